@@ -84,7 +84,7 @@ public final class MemoryFile implements InputFile {
         return new FileSlice("file:/" + name, "", start, Math.min(most, bytes.length - start), bytes.length, List.of());
     }
 
-    void assertRefused(Input<?, ?> input, String part) {
+    public void assertRefused(Input<?, ?> input, String part) {
         String message = assertThrows(UnreadableInput.class, () -> rows(input)).getMessage();
         assertTrue(message.contains("file:/" + name) && message.contains(part), message);
     }

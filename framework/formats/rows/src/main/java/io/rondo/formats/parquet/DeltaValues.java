@@ -175,6 +175,12 @@ final class DeltaValues extends Values {
             suffixes = new Lengths(page, endOf(page, at, end), end);
         }
 
+        /** Lets the first value share bytes with the last one of another page, which has been read to its end. */
+        void follow(Prefixes before) {
+            bytes = before.bytes;
+            previous = before.previous;
+        }
+
         @Override
         void range(int index, int count, long[] out, int to) throws IOException {
             if (shared.length < count) {

@@ -33,6 +33,10 @@ final class Dictionary {
         return raw.length;
     }
 
+    long raw(int index) {
+        return raw[index];
+    }
+
     /** The raw values of the entries that a page's indexes name. */
     Values entries(RunValues indexes) {
         return new Values(bytes) {

@@ -1,5 +1,6 @@
 package io.rondo.formats.parquet;
 
+import io.rondo.api.io.InputFile;
 import io.rondo.formats.parquet.SchemaNode.Meaning;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
@@ -8,177 +9,161 @@ import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.LongUnaryOperator;
-import java.util.function.Supplier;
 import org.apache.parquet.format.FieldRepetitionType;
-import org.apache.parquet.io.api.Converter;
-import org.apache.parquet.io.api.GroupConverter;
-import org.apache.parquet.schema.GroupType;
-import org.apache.parquet.schema.PrimitiveType;
-import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
-import org.apache.parquet.schema.Type;
-import org.apache.parquet.schema.Type.Repetition;
 
-/** The part of a file's schema that a type needs, and the converter that assembles its values. */
-record Projection(Type schema, Converter converter) {
+/** Matches a type with the part of a file's schema that it needs, and makes the {@link Assembler} of its values. */
+final class Projection {
     /**
-     * A value that does not fit becomes null and is reported, since the library cannot go on after an exception.
+     * A node with its highest levels.
      *
-     * @param path names the column in messages
+     * @param path names it in messages about values, and lacks the groups within lists and maps
+     * @param storedPath names it in messages about pages
      */
-    private record Place(String path, Consumer<BadValue> problems, LongUnaryOperator rowBytes, List<Risk> risks) {
-        Place below(String name) {
-            return new Place(path + "." + name, problems, rowBytes, risks);
+    private record Place(SchemaNode node, String path, String storedPath, int definition, int repetition) {
+        static Place of(SchemaNode column) {
+            return new Place(null, "", "", 0, 0).enter(column, column.name, column.name);
         }
 
-        Object attempt(Supplier<Object> step) {
-            try {
-                return step.get();
-            } catch (BadValue e) {
-                problems.accept(e.in(path));
-                return null;
-            }
+        Place member(int position) {
+            SchemaNode child = node.children.get(position);
+            return enter(child, path + "." + child.name, storedPath + "." + child.name);
+        }
+
+        /** A child of a list or a map, or of the group within. */
+        Place part(int position) {
+            SchemaNode child = node.children.get(position);
+            return enter(child, path, storedPath + "." + child.name);
+        }
+
+        private Place enter(SchemaNode child, String childPath, String childStoredPath) {
+            return new Place(
+                    child,
+                    childPath,
+                    childStoredPath,
+                    definition + (child.repetition == FieldRepetitionType.REQUIRED ? 0 : 1),
+                    repetition + (child.isRepeated() ? 1 : 0));
+        }
+
+        /** The levels of a list of this node, which is null below the given definition level. */
+        Assembler.Repetition repeatedFrom(int present) {
+            return new Assembler.Repetition(present, definition, node.isRepeated() ? repetition : -1);
         }
     }
 
-    /**
-     * The projection of rows onto one of their columns.
-     *
-     * @param target gets the column's value, unless that is null
-     * @param problems gets those of the row that is being assembled
-     * @param rowBytes adds to the bytes that have been assembled for that row, and returns their sum
-     * @param risks gets the ways in which a row could have problems
-     */
-    static Projection ofColumn(
-            SchemaNode stored,
-            ColumnType type,
-            Consumer<Object> target,
-            Consumer<BadValue> problems,
-            LongUnaryOperator rowBytes,
-            List<Risk> risks) {
-        List<Runnable> atEnd = new ArrayList<>();
-        Projection column = field(stored, type, new Place(stored.name, problems, rowBytes, risks), target, atEnd);
-        return group(stored, List.of(column), () -> {}, () -> atEnd.forEach(Runnable::run));
+    /** The ways in which a row could have problems. */
+    final List<Risk> risks = new ArrayList<>();
+
+    private final InputFile file;
+    private final Footer footer;
+    private final Assembler.Row row;
+
+    Projection(InputFile file, Footer footer, Assembler.Row row) {
+        this.file = file;
+        this.footer = footer;
+        this.row = row;
     }
 
-    private static Projection of(SchemaNode stored, ColumnType type, Place place, Consumer<Object> target) {
-        boolean isList = stored.meaning == Meaning.LIST;
-        boolean isMap = stored.meaning == Meaning.MAP;
-        if (stored.isColumn()) {
-            if (type instanceof ScalarType scalar) {
-                var conversion = new Conversion(
-                        stored,
-                        scalar,
-                        place.path(),
-                        (row, bad) -> place.problems().accept(bad));
-                place.risks().add(conversion);
-                return new Projection(
-                        primitive(stored), new ScalarConverter(stored, conversion, target, place.rowBytes()));
-            }
-            BadValue mismatch = BadValue.mismatch("a single value", type).in(place.path());
-            if (stored.repetition != FieldRepetitionType.OPTIONAL) {
-                throw mismatch;
-            }
-            place.risks().add(Risk.ALWAYS);
-            // A writer that has seen only nulls cannot know that they stand for records or lists.
-            return asText(stored, value -> place.problems().accept(mismatch));
+    /** Throws {@link BadValue} if the column of the file's rows has another shape than the type. */
+    Assembler column(SchemaNode stored, ColumnType type) {
+        return field(Place.of(stored), type);
+    }
+
+    private Assembler field(Place place, ColumnType type) {
+        if (!place.node.isRepeated()) {
+            return value(place, type);
+        } else if (type instanceof ListType list) { // protobuf's lists have no group around them
+            return new Assembler.Elements(list, value(place, list.element()), place.repeatedFrom(0), place.path, row);
+        }
+        throw BadValue.mismatch("a list", type).in(place.path);
+    }
+
+    /** Of a node that is repeated, this is one element. */
+    private Assembler value(Place place, ColumnType type) {
+        boolean isList = place.node.meaning == Meaning.LIST;
+        boolean isMap = place.node.meaning == Meaning.MAP;
+        if (place.node.isColumn()) {
+            return type instanceof ScalarType scalar ? scalar(place, scalar) : mismatch(place, type);
         } else if (isList && type instanceof ListType list) {
-            return list(stored, list, place, target);
+            return list(place, list);
         } else if (isMap && type instanceof MapType map) {
-            return map(stored, map, place, target);
-        } else if (!isList && !isMap && type instanceof RowType<?> row) {
-            return fields(stored, row, place, values -> target.accept(place.attempt(() -> row.create(values))));
+            return map(place, map);
+        } else if (!isList && !isMap && type instanceof RowType<?> record) {
+            return struct(place, record);
         }
         throw BadValue.mismatch(isList ? "a list" : isMap ? "a map" : "a struct", type)
-                .in(place.path());
+                .in(place.path);
     }
 
-    private static Projection fields(SchemaNode stored, RowType<?> type, Place place, Consumer<Object[]> target) {
+    private Assembler scalar(Place place, ScalarType type) {
+        var conversion = new Conversion(place.node, type, place.path, (number, bad) -> row.report(bad));
+        risks.add(conversion);
+        return new Assembler.Scalar(leaf(place, conversion), place.node, conversion, row);
+    }
+
+    /** A writer that has seen only nulls cannot know that they stand for records or lists. */
+    private Assembler mismatch(Place place, ColumnType type) {
+        BadValue mismatch = BadValue.mismatch("a single value", type).in(place.path);
+        if (place.node.repetition != FieldRepetitionType.OPTIONAL) {
+            throw mismatch;
+        }
+        risks.add(Risk.ALWAYS);
+        return new Assembler.Mismatch(leaf(place, null), mismatch, row);
+    }
+
+    private LeafEntries leaf(Place place, Conversion conversion) {
+        return new LeafEntries(
+                file, footer, place.node, place.storedPath, place.definition, place.repetition, conversion);
+    }
+
+    private Assembler struct(Place place, RowType<?> type) {
         Object[] blank = new Object[type.fields().size()];
-        int[] positions = positions(stored, type, blank, place);
+        int[] positions;
+        try {
+            positions = place.node.positionsOf(type, blank);
+        } catch (BadValue e) {
+            throw e.in(place.path);
+        }
         if (type.mayRefuse(positions)) {
-            place.risks().add(Risk.ALWAYS);
+            risks.add(Risk.ALWAYS);
         }
-        Object[] values = new Object[positions.length];
-        Map<Integer, Projection> parts = new TreeMap<>();
-        List<Runnable> bareLists = new ArrayList<>();
-        for (int i = 0; i < positions.length; i++) {
-            if (positions[i] < 0) {
-                continue;
+        record Member(int field, Assembler assembler) {}
+        Map<Integer, Member> byPosition = new TreeMap<>();
+        for (int field = 0; field < positions.length; field++) {
+            if (positions[field] >= 0) {
+                ColumnType wanted = type.fields().get(field).type();
+                byPosition.put(positions[field], new Member(field, field(place.member(positions[field]), wanted)));
             }
-            int field = i;
-            SchemaNode column = stored.children.get(positions[i]);
-            parts.put(
-                    positions[i],
-                    field(
-                            column,
-                            type.fields().get(i).type(),
-                            place.below(column.name),
-                            value -> values[field] = value,
-                            bareLists));
         }
-        return group(
-                stored,
-                parts.isEmpty() ? List.of(ignored(stored.children.get(0))) : List.copyOf(parts.values()),
-                () -> {
-                    for (int i = 0; i < blank.length; i++) {
-                        values[i] = blank[i] instanceof byte[] bytes ? bytes.clone() : blank[i];
-                    }
-                },
-                () -> {
-                    bareLists.forEach(Runnable::run);
-                    target.accept(values);
-                });
-    }
-
-    /** @param atEnd gets what must run at the end of the group around the field */
-    private static Projection field(
-            SchemaNode stored, ColumnType type, Place place, Consumer<Object> target, List<Runnable> atEnd) {
-        if (!stored.isRepeated()) {
-            return of(stored, type, place, target);
-        } else if (type instanceof ListType list) { // protobuf's lists have no group around them
-            List<Object> elements = new ArrayList<>();
-            atEnd.add(() -> target.accept(take(elements, list, place)));
-            return of(stored, list.element(), place, elements::add);
+        if (byPosition.isEmpty()) {
+            byPosition.put(0, new Member(-1, ignored(place)));
         }
-        throw BadValue.mismatch("a list", type).in(place.path());
+        Assembler[] members = new Assembler[byPosition.size()];
+        int[] fields = new int[members.length];
+        int i = 0;
+        for (Member member : byPosition.values()) {
+            members[i] = member.assembler;
+            fields[i++] = member.field;
+        }
+        return new Assembler.Struct(type, members, fields, blank, place.definition, place.path, row);
     }
 
     /** Some column must be read to learn whether a struct is null, even if the record wants none of them. */
-    private static Projection ignored(SchemaNode stored) {
-        if (stored.isColumn()) {
-            return asText(stored, value -> {});
+    private Assembler ignored(Place struct) {
+        Place place = struct;
+        while (!place.node.isColumn()) {
+            place = place.member(0);
         }
-        return group(stored, List.of(ignored(stored.children.get(0))), () -> {}, () -> {});
+        return new Assembler.Ignored(leaf(place, null), struct.repetition);
     }
 
-    private static Projection asText(SchemaNode column, Consumer<Object> target) {
-        record AnyValue(String text) {}
-        return of(
-                column,
-                RowType.of(AnyValue.class).fields().get(0).type(),
-                new Place(column.name, bad -> {}, bytes -> bytes, new ArrayList<>()),
-                target);
-    }
-
-    private static Projection list(SchemaNode stored, ListType type, Place place, Consumer<Object> target) {
-        List<Object> elements = new ArrayList<>();
-        SchemaNode repeated = stored.children.get(0);
-        Projection each;
-        if (isElement(repeated, stored.name)) {
-            each = of(repeated, type.element(), place, elements::add);
-        } else {
-            Projection element = of(
-                    repeated.children.get(0), type.element(), place, value -> elements.set(elements.size() - 1, value));
-            each = group(repeated, List.of(element), () -> elements.add(null), () -> {});
-        }
-        return group(stored, List.of(each), () -> {}, () -> target.accept(take(elements, type, place)));
+    private Assembler list(Place place, ListType type) {
+        Place repeated = place.part(0);
+        Place element = isElement(repeated.node, place.node.name) ? repeated : repeated.part(0);
+        return new Assembler.Elements(
+                type, value(element, type.element()), repeated.repeatedFrom(place.definition), place.path, row);
     }
 
     /** Older lists have two levels, not three. These are the rules of the format's LogicalTypes.md. */
@@ -190,67 +175,12 @@ record Projection(Type schema, Converter converter) {
                 || repeated.name.equals(list + "_tuple");
     }
 
-    private static Object take(List<Object> elements, ListType type, Place place) {
-        List<Object> taken = new ArrayList<>(elements);
-        elements.clear();
-        return place.attempt(() -> type.create(taken));
-    }
-
-    private static Projection map(SchemaNode stored, MapType type, Place place, Consumer<Object> target) {
-        SchemaNode repeated = stored.children.get(0);
-        Map<Object, Object> entries = new LinkedHashMap<>();
-        Object[] entry = new Object[2];
-        List<Projection> parts = new ArrayList<>();
-        parts.add(of(repeated.children.get(0), type.key(), place, key -> entry[0] = key));
-        if (repeated.children.size() > 1) {
-            parts.add(of(repeated.children.get(1), type.value(), place, value -> entry[1] = value));
-        }
-        Projection each = group(repeated, parts, () -> Arrays.fill(entry, null), () -> entries.put(entry[0], entry[1]));
-        return group(stored, List.of(each), entries::clear, () -> target.accept(new LinkedHashMap<>(entries)));
-    }
-
-    private static Projection group(SchemaNode stored, List<Projection> parts, Runnable atStart, Runnable atEnd) {
-        GroupConverter converter = new GroupConverter() {
-            @Override
-            public Converter getConverter(int index) {
-                return parts.get(index).converter();
-            }
-
-            @Override
-            public void start() {
-                atStart.run();
-            }
-
-            @Override
-            public void end() {
-                atEnd.run();
-            }
-        };
-        return new Projection(
-                new GroupType(
-                        repetition(stored),
-                        stored.name,
-                        parts.stream().map(Projection::schema).toList()),
-                converter);
-    }
-
-    /** The library needs no logical types, since the converters know them. */
-    private static Type primitive(SchemaNode stored) {
-        PrimitiveTypeName name = stored.physical == org.apache.parquet.format.Type.BYTE_ARRAY
-                ? PrimitiveTypeName.BINARY
-                : PrimitiveTypeName.valueOf(stored.physical.name());
-        return new PrimitiveType(repetition(stored), name, stored.width(), stored.name);
-    }
-
-    private static Repetition repetition(SchemaNode stored) {
-        return Repetition.valueOf(stored.repetition.name());
-    }
-
-    private static int[] positions(SchemaNode stored, RowType<?> type, Object[] absent, Place place) {
-        try {
-            return stored.positionsOf(type, absent);
-        } catch (BadValue e) {
-            throw e.in(place.path());
-        }
+    private Assembler map(Place place, MapType type) {
+        Place repeated = place.part(0);
+        Assembler keys = field(repeated.part(0), type.key());
+        Assembler[] parts = repeated.node.children.size() > 1
+                ? new Assembler[] {keys, field(repeated.part(1), type.value())}
+                : new Assembler[] {keys};
+        return new Assembler.Entries(parts, repeated.repeatedFrom(place.definition));
     }
 }

@@ -1,6 +1,9 @@
 package io.rondo.formats.parquet;
 
+import io.rondo.plan.bytes.ByteScan;
 import java.io.IOException;
+import org.apache.parquet.format.Encoding;
+import org.apache.parquet.format.Type;
 
 /**
  * Decodes the values of one page, which are asked for by ascending index, into raw longs. A number is as in a
@@ -13,6 +16,34 @@ abstract class Values {
 
     Values(byte[] bytes) {
         this.bytes = bytes;
+    }
+
+    /** The values from {@code at} up to {@code end} of a page that needs no dictionary. */
+    static Values of(SchemaNode column, Encoding encoding, byte[] page, int at, int end) throws IOException {
+        Type physical = column.physical;
+        if (encoding == Encoding.PLAIN) {
+            return PlainValues.of(column, page, at, end);
+        } else if (encoding == Encoding.RLE && physical == Type.BOOLEAN) {
+            return new RunValues(page, at + Integer.BYTES, endOfCounted(page, at, end), 1);
+        } else if (encoding == Encoding.DELTA_BINARY_PACKED && (physical == Type.INT32 || physical == Type.INT64)) {
+            return new DeltaValues(page, at, end, column.width() * Byte.SIZE);
+        } else if (encoding == Encoding.DELTA_LENGTH_BYTE_ARRAY && column.holdsBytes()) {
+            return new DeltaValues.Lengths(page, at, end);
+        } else if (encoding == Encoding.DELTA_BYTE_ARRAY && column.holdsBytes()) {
+            return new DeltaValues.Prefixes(page, at, end);
+        } else if (encoding == Encoding.BYTE_STREAM_SPLIT) {
+            return PlainValues.ofStreams(column, page, at, end);
+        }
+        throw new IOException(physical + " cannot have the encoding " + encoding);
+    }
+
+    /** The end of bytes that come after their number, and may go up to {@code limit}. */
+    static int endOfCounted(byte[] page, int at, int limit) throws IOException {
+        int length = (int) ByteScan.word(page, at);
+        if (length < 0 || length > limit - at - Integer.BYTES) {
+            throw tooFew();
+        }
+        return at + Integer.BYTES + length;
     }
 
     static long span(int start, int length) {

@@ -1,37 +1,58 @@
 package io.rondo.formats.parquet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rondo.formats.MemoryFile;
 import io.rondo.formats.Parquet;
-import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.StoredValues;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Instant;
 import java.util.List;
-import org.apache.parquet.bytes.BytesInput;
-import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.Encoding;
-import org.apache.parquet.column.page.DataPageV1;
 import org.apache.parquet.schema.MessageTypeParser;
 import org.junit.jupiter.api.Test;
 
 /** Cases that files of apache/parquet-testing have shown. */
 class OddFilesTest {
-    private static final ColumnDescriptor TIMES = MessageTypeParser.parseMessageType(
-                    "message m { repeated int96 times; }")
-            .getColumns()
-            .get(0);
+    record Marks(List<Integer> x) {}
+
+    private static MemoryFile ofPage(String column, int entries, Encoding levels, byte[] page) throws IOException {
+        var schema = MessageTypeParser.parseMessageType("message m { " + column + " }");
+        return new MemoryFile("odd", RandomFile.ofPage(schema, entries, levels, page));
+    }
 
     @Test
-    void aColumnThatBeginsWithinAListIsRefused() {
-        byte[] levelOne = {2, 0, 0, 0, 2, 1};
-        var page = new DataPageV1(
-                BytesInput.from(levelOne), 1, levelOne.length, null, Encoding.RLE, Encoding.RLE, Encoding.PLAIN);
-        assertThrows(BadValue.class, () -> ChunkPages.requireStartOfRow(page, TIMES));
+    void aColumnThatBeginsWithinAListIsRefused() throws IOException {
+        byte[] page = {2, 0, 0, 0, 2, 1, 2, 0, 0, 0, 2, 1, 7, 0, 0, 0};
+        ofPage("repeated int32 x;", 1, Encoding.RLE, page)
+                .assertRefused(
+                        Parquet.rows("in", Marks.class), "in column x, a page is damaged (a row begins within a list)");
+    }
+
+    @Test
+    void aLevelAboveTheHighestIsRefused() throws IOException {
+        byte[] page = {2, 0, 0, 0, 2, 0, 2, 0, 0, 0, 2, 3, 7, 0, 0, 0};
+        ofPage("optional group x (LIST) { repeated int32 array; }", 1, Encoding.RLE, page)
+                .assertRefused(Parquet.rows("in", Marks.class), "in column x.array, a page is damaged (it has a level");
+    }
+
+    @Test
+    void aListWithFewerValuesThanLevelsIsRefused() throws IOException {
+        byte[] page = {2, 0, 0, 0, 4, 0, 2, 0, 0, 0, 4, 1, 7, 0, 0, 0};
+        ofPage("repeated int32 x;", 2, Encoding.RLE, page)
+                .assertRefused(Parquet.rows("in", Marks.class), "in column x, a page is damaged (it has fewer values");
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void theOldestLevelsOfListsHaveTheirHighestBitFirst() throws IOException {
+        byte[] page = {0, (byte) 0b10_01_00_10, 7, 0, 0, 0, 9, 0, 0, 0};
+        assertEquals(
+                List.of(new Marks(List.of(7)), new Marks(List.of()), new Marks(null), new Marks(List.of(9))),
+                ofPage("optional group x (LIST) { repeated int32 array; }", 4, Encoding.BIT_PACKED, page)
+                        .rows(Parquet.rows("in", Marks.class)));
     }
 
     @Test

@@ -147,7 +147,7 @@ final class RandomFile {
         }
     }
 
-    private record Encodings(Random random) implements ValuesWriterFactory {
+    record Encodings(Random random) implements ValuesWriterFactory {
         @Override
         public void initialize(ParquetProperties properties) {}
 
