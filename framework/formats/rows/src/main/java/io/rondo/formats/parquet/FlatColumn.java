@@ -5,14 +5,12 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.file.BadRow;
 import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.plan.bytes.ByteScan;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.parquet.format.Encoding;
 import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.PageType;
-import org.apache.parquet.format.Type;
 
 /**
  * Reads a column with one value or null in each row. For the rows of a batch that lie in one page, the definition
@@ -219,7 +217,7 @@ final class FlatColumn implements ColumnReader {
             levels = optional ? new RunValues(page, pages.length - pages.definitionBytes, pages.length, 1) : null;
             return 0;
         } else if (pages.definitionEncoding == Encoding.RLE) {
-            int end = endOfCounted(0);
+            int end = Values.endOfCounted(page, 0, pages.length);
             levels = new RunValues(page, Integer.BYTES, end, 1);
             return end;
         } else if (pages.definitionEncoding == Encoding.BIT_PACKED) {
@@ -233,22 +231,10 @@ final class FlatColumn implements ColumnReader {
         throw new IOException("its levels have the encoding " + pages.definitionEncoding);
     }
 
-    /** The end of bytes that come after their number. */
-    private int endOfCounted(int at) throws IOException {
-        int length = (int) ByteScan.word(page, at);
-        if (length < 0 || length > pages.valuesEnd() - at - Integer.BYTES) {
-            throw Values.tooFew();
-        }
-        return at + Integer.BYTES + length;
-    }
-
     @SuppressWarnings("deprecation") // writers of the format's first version go on using PLAIN_DICTIONARY
     private Values openValues(int at, int end) throws IOException {
-        Type physical = column.physical;
         Encoding encoding = pages.encoding;
-        if (encoding == Encoding.PLAIN) {
-            return PlainValues.of(column, page, at, end);
-        } else if (encoding == Encoding.RLE_DICTIONARY || encoding == Encoding.PLAIN_DICTIONARY) {
+        if (encoding == Encoding.RLE_DICTIONARY || encoding == Encoding.PLAIN_DICTIONARY) {
             if (dictionary == null) {
                 throw new IOException("its dictionary is missing");
             }
@@ -258,18 +244,8 @@ final class FlatColumn implements ColumnReader {
                             || (conversion.compact == Compact.TEXT
                                     && dictionary.size() <= chunkRows / ROWS_PER_SHARED_TEXT));
             return sharing ? indexes : dictionary.entries(indexes);
-        } else if (encoding == Encoding.RLE && physical == Type.BOOLEAN) {
-            return new RunValues(page, at + Integer.BYTES, endOfCounted(at), 1);
-        } else if (encoding == Encoding.DELTA_BINARY_PACKED && (physical == Type.INT32 || physical == Type.INT64)) {
-            return new DeltaValues(page, at, end, column.width() * Byte.SIZE);
-        } else if (encoding == Encoding.DELTA_LENGTH_BYTE_ARRAY && column.holdsBytes()) {
-            return new DeltaValues.Lengths(page, at, end);
-        } else if (encoding == Encoding.DELTA_BYTE_ARRAY && column.holdsBytes()) {
-            return new DeltaValues.Prefixes(page, at, end);
-        } else if (encoding == Encoding.BYTE_STREAM_SPLIT) {
-            return PlainValues.ofStreams(column, page, at, end);
         }
-        throw new IOException(physical + " cannot have the encoding " + encoding);
+        return Values.of(column, encoding, page, at, end);
     }
 
     /** Reads rows among which there may be nulls, for which a page has no values. */
