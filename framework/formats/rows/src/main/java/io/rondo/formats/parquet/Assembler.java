@@ -103,7 +103,7 @@ abstract class Assembler {
             }
             Object value = shared[(int) raw];
             if (value == null) {
-                value = convert(leaf.dictionary.raw((int) raw), leaf.dictionary.bytes);
+                value = convert(leaf.dictionary.raw((int) raw), leaf.bytes);
                 shared[(int) raw] = value;
             } else {
                 count(width > 0 ? width : Integer.BYTES); // a further reference to the same object

@@ -50,6 +50,7 @@ final class LeafEntries {
     private Levels levels;
 
     private Values values;
+    private boolean indexed;
     private int pageEntries;
     private int entriesDecoded;
     private int valuesDecoded;
@@ -220,10 +221,12 @@ final class LeafEntries {
         long[] out = raw;
         values.range(valuesDecoded, present, out, 0);
         valuesDecoded += present;
-        bytes = values.bytes;
-        for (int i = 0; shared != null && i < present; i++) {
-            if (out[i] >= shared.length) {
+        bytes = indexed ? dictionary.bytes : values.bytes;
+        for (int i = 0; indexed && i < present; i++) {
+            if (out[i] >= dictionary.size()) {
                 throw new IOException("it names an entry that its dictionary lacks");
+            } else if (shared == null) {
+                out[i] = dictionary.raw((int) out[i]);
             }
         }
         // Each value moves to its entry, the last first. What an entry without a value gets is never read.
@@ -267,15 +270,14 @@ final class LeafEntries {
 
     @SuppressWarnings("deprecation") // writers of the format's first version go on using PLAIN_DICTIONARY
     private Values openValues(int at, int valuesEnd) throws IOException {
-        if (pages.encoding == Encoding.RLE_DICTIONARY || pages.encoding == Encoding.PLAIN_DICTIONARY) {
+        indexed = pages.encoding == Encoding.RLE_DICTIONARY || pages.encoding == Encoding.PLAIN_DICTIONARY;
+        shared = indexed ? dictionaryObjects : null;
+        if (indexed) {
             if (dictionary == null) {
                 throw new IOException("its dictionary is missing");
             }
-            RunValues indexes = new RunValues(page, at + 1, valuesEnd, page[at]);
-            shared = dictionaryObjects;
-            return shared != null ? indexes : dictionary.entries(indexes);
+            return new RunValues(page, at + 1, valuesEnd, page[at]);
         }
-        shared = null;
         Values opened = Values.of(column, pages.encoding, page, at, valuesEnd);
         if (pagesDepend && opened instanceof DeltaValues.Prefixes prefixes) {
             if (lastPrefixes != null) {
