@@ -9,7 +9,6 @@ import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.ScalarType.Kind;
 import io.rondo.formats.row.StoredValues;
-import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
 import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
@@ -256,25 +255,7 @@ final class Conversion implements Risk {
         }
     }
 
-    /** Values lie in the order of their rows. Unless few are wanted, one test for ASCII serves them all. */
     private static void strings(long[] raw, byte[] bytes, int[] rows, int from, int to, Object[] out) {
-        long last = raw[rows[to - 1]];
-        if (Values.isDense(rows, from, to)
-                && ByteScan.isAscii(bytes, Values.start(raw[rows[from]]), Values.start(last) + Values.length(last))) {
-            asciiStrings(raw, bytes, rows, from, to, out);
-        } else {
-            anyStrings(raw, bytes, rows, from, to, out);
-        }
-    }
-
-    private static void asciiStrings(long[] raw, byte[] bytes, int[] rows, int from, int to, Object[] out) {
-        for (int i = from; i < to; i++) {
-            long span = raw[rows[i]];
-            out[rows[i]] = Utf8.decodeAscii(bytes, Values.start(span), Values.length(span));
-        }
-    }
-
-    private static void anyStrings(long[] raw, byte[] bytes, int[] rows, int from, int to, Object[] out) {
         for (int i = from; i < to; i++) {
             long span = raw[rows[i]];
             out[rows[i]] = Utf8.decode(bytes, Values.start(span), Values.length(span));

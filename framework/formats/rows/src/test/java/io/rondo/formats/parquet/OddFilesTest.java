@@ -8,9 +8,13 @@ import io.rondo.formats.row.StoredValues;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.parquet.column.Encoding;
+import org.apache.parquet.column.ParquetProperties;
+import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.schema.MessageTypeParser;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +69,26 @@ class OddFilesTest {
         assertEquals(
                 List.of(new Only(7), new Only(null), new Only(9), new Only(null)),
                 new MemoryFile("old", file).rows(Parquet.rows("in", Only.class)));
+    }
+
+    @Test
+    void theTextsOfADictionaryNeedNotLieInTheOrderOfTheirRows() throws IOException {
+        record Word(String x) {}
+        // The second page begins and ends with the dictionary's first entry, which is ASCII.
+        List<Word> words =
+                Stream.of("a", "b", "a", "a", "ë", "a").map(Word::new).toList();
+        byte[] file = RandomFile.write(
+                MessageTypeParser.parseMessageType("message m { required binary x (STRING); }"),
+                words.stream()
+                        .map(word -> new Object[] {word.x.getBytes(StandardCharsets.UTF_8)})
+                        .toList(),
+                ParquetProperties.builder()
+                        .withPageRowCountLimit(3)
+                        .withMinRowCountForPageSizeCheck(1)
+                        .build(),
+                CompressionCodecName.UNCOMPRESSED,
+                words.size());
+        assertEquals(words, new MemoryFile("words", file).rows(Parquet.rows("in", Word.class)));
     }
 
     @Test
