@@ -256,15 +256,26 @@ final class Conversion implements Risk {
         }
     }
 
-    /** Values lie in the order of their rows. Unless few are wanted, one test for ASCII serves them all. */
+    /** If the values lie one after the other, as those of a dictionary need not, one test for ASCII serves them all. */
     private static void strings(long[] raw, byte[] bytes, int[] rows, int from, int to, Object[] out) {
         long last = raw[rows[to - 1]];
         if (Values.isDense(rows, from, to)
+                && ascend(raw, rows, from, to)
                 && ByteScan.isAscii(bytes, Values.start(raw[rows[from]]), Values.start(last) + Values.length(last))) {
             asciiStrings(raw, bytes, rows, from, to, out);
         } else {
             anyStrings(raw, bytes, rows, from, to, out);
         }
+    }
+
+    private static boolean ascend(long[] raw, int[] rows, int from, int to) {
+        for (int i = from + 1; i < to; i++) {
+            long before = raw[rows[i - 1]];
+            if (Values.start(raw[rows[i]]) < Values.start(before) + Values.length(before)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static void asciiStrings(long[] raw, byte[] bytes, int[] rows, int from, int to, Object[] out) {

@@ -86,6 +86,15 @@ class LazyColumnsTest {
     }
 
     @Test
+    void textsOfALargeDictionaryKeepTheirLettersInAnyOrder() throws IOException {
+        IntFunction<String> text = row -> row % 100 == 50 ? "caf\u00e9" : "a text that repeats " + row / 4;
+        List<Texts> rows = file(text, row -> "b", bytes -> {}).rows(Parquet.rows("in", Texts.class));
+        for (int row = 0; row < rows.size(); row++) {
+            assertEquals(text.apply(row), rows.get(row).left);
+        }
+    }
+
+    @Test
     void tasksShareAFooterOnlyWhileItsBytesAreTheSame() throws IOException {
         Footer footer = Footer.of(file(row -> "1", row -> "2", bytes -> {}), true);
         assertSame(footer, Footer.of(file(row -> "1", row -> "2", bytes -> {}), true));
