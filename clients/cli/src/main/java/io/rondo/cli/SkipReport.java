@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What a job's filters spare it of each input of files, for {@code bin/submit --explain}. It reads their footers. */
+/** What a job's filters spare it of each input of files, for {@code bin/submit --explain}. It reads footers and indexes. */
 record SkipReport(List<Skipped> inputs) {
     /** @param files the number of those that have any skipped rows */
     record Skipped(String path, String ranges, long rows, int files) {}

@@ -22,7 +22,7 @@ import java.util.List;
 /** A file in memory that counts the bytes that are read. */
 public final class MemoryFile implements InputFile {
     final String name;
-    final byte[] bytes;
+    public final byte[] bytes;
     long bytesRead;
     long failAfter = Long.MAX_VALUE;
 
@@ -35,7 +35,7 @@ public final class MemoryFile implements InputFile {
         return new MemoryFile("a.txt", content.getBytes(StandardCharsets.UTF_8));
     }
 
-    static <R extends Record> MemoryFile of(Output<Object, Record> output, Class<R> type, List<R> rows)
+    public static <R extends Record> MemoryFile of(Output<Object, Record> output, Class<R> type, List<R> rows)
             throws IOException {
         return of(output.format().forValues(type), null, rows);
     }

@@ -13,7 +13,7 @@ import org.apache.parquet.format.Type;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 
 /**
- * What the footer says of a column's values in a row group.
+ * What the footer says of a column's values in a row group, or a {@link PageIndex} of those in a page.
  *
  * @param nulls -1 if unknown
  * @param min as it is stored; null, like {@code max}, if it is unknown or cannot be trusted
@@ -47,17 +47,21 @@ record ChunkStatistics(SchemaNode column, long values, long nulls, byte[] min, b
             }
         }
         if (min != null && max != null) {
-            if (!footer.unknownOrders.get(column.leaf) || Arrays.equals(min, max)) {
-                return new ChunkStatistics(column, chunk.values, nulls, min, max);
-            }
+            return bounded(footer, column, chunk.values, nulls, min, max);
         } else if (oldMin != null && oldMax != null && areOldLimitsRight(footer, column, oldMin, oldMax)) {
             return new ChunkStatistics(column, chunk.values, nulls, oldMin, oldMax);
         }
         return new ChunkStatistics(column, chunk.values, nulls, null, null);
     }
 
+    /** With bounds in the order that the footer names for the column. */
+    static ChunkStatistics bounded(Footer footer, SchemaNode column, long values, long nulls, byte[] min, byte[] max) {
+        boolean known = !footer.unknownOrders.get(column.leaf) || Arrays.equals(min, max);
+        return new ChunkStatistics(column, values, nulls, known ? min : null, known ? max : null);
+    }
+
     /** Polars may merge the bounds of a decimal's pages as unsigned bytes. */
-    private static boolean isKnownToErr(String writer, SchemaNode column) {
+    static boolean isKnownToErr(String writer, SchemaNode column) {
         return writer != null
                 && column.holdsBytes()
                 && (OLD_ARROW.matcher(writer).lookingAt()

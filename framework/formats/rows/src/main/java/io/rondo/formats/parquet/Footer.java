@@ -52,6 +52,13 @@ final class Footer {
 
         /** Where its statistics are in the footer; 0 if it has none. */
         int statisticsAt;
+
+        /** Where the two parts of its {@link PageIndex} are in the file; 0 if it has none. */
+        long offsetIndexAt;
+
+        long offsetIndexBytes;
+        long columnIndexAt;
+        long columnIndexBytes;
     }
 
     /** @param bytes of all its chunks */
@@ -223,11 +230,16 @@ final class Footer {
     private static Chunk readChunk(ThriftReader in) throws IOException {
         Chunk chunk = new Chunk();
         for (int id = in.field(0); id != END; id = in.field(id)) {
-            if (id == 3) {
-                readColumnMetaData(in, chunk);
-            } else {
-                chunk.encrypted |= id == 8;
-                in.skip();
+            switch (id) {
+                case 3 -> readColumnMetaData(in, chunk);
+                case 4 -> chunk.offsetIndexAt = in.number();
+                case 5 -> chunk.offsetIndexBytes = in.number();
+                case 6 -> chunk.columnIndexAt = in.number();
+                case 7 -> chunk.columnIndexBytes = in.number();
+                default -> {
+                    chunk.encrypted |= id == 8;
+                    in.skip();
+                }
             }
         }
         return chunk;

@@ -9,6 +9,7 @@ import io.rondo.formats.file.BadRow;
 import io.rondo.formats.file.BadRows;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.parquet.Footer.RowGroup;
+import io.rondo.formats.parquet.WantedRows.Run;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.RowType;
@@ -16,6 +17,8 @@ import io.rondo.formats.row.ScalarType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.apache.parquet.CorruptDeltaByteArrays;
@@ -64,6 +67,12 @@ final class ParquetBatches implements SliceBatches {
      */
     private BitSet[] risky;
 
+    /** By row group, the rows to read of one that is read. */
+    private final List<List<Run>> runs = new ArrayList<>();
+
+    /** Those of the current row group that have not been begun. */
+    private Iterator<Run> runsLeft = Collections.emptyIterator();
+
     private Ranges ranges = Ranges.ALL;
     private long skippedRows;
     private BadRows badRows;
@@ -75,6 +84,7 @@ final class ParquetBatches implements SliceBatches {
     private long groupStart;
 
     private long groupEnd;
+    private long runEnd;
     private long batchStart;
     private long batchEnd;
 
@@ -149,10 +159,10 @@ final class ParquetBatches implements SliceBatches {
         batchStart = batchEnd;
         if (failure != null) {
             throw new BadRow(0, failure);
-        } else if (batchStart == groupEnd && !nextGroup()) {
+        } else if (batchStart == runEnd && !nextRun()) {
             return -1;
         }
-        int count = (int) Math.min(batchRows, groupEnd - batchStart);
+        int count = (int) Math.min(batchRows, runEnd - batchStart);
         bad.clear();
         System.arraycopy(Column.ALL_ROWS, 0, rows, 0, count);
         for (int field = tested.nextSetBit(0); field >= 0; field = tested.nextSetBit(field + 1)) {
@@ -182,6 +192,16 @@ final class ParquetBatches implements SliceBatches {
         return kept;
     }
 
+    private boolean nextRun() throws IOException {
+        if (!runsLeft.hasNext() && !nextGroup()) {
+            return false;
+        }
+        Run run = runsLeft.next();
+        batchStart = groupStart + run.start();
+        runEnd = groupStart + run.end();
+        return true;
+    }
+
     private boolean nextGroup() throws IOException {
         if (nextGroup == 0) {
             chooseGroups();
@@ -193,11 +213,13 @@ final class ParquetBatches implements SliceBatches {
             groupEnd += next.rows();
             if (risky[nextGroup - 1] != null) {
                 open(next, risky[nextGroup - 1]);
+                runsLeft = runs.get(nextGroup - 1).iterator();
                 return true;
             }
         }
         batchStart = groupEnd;
         batchEnd = groupEnd;
+        runEnd = groupEnd;
         return false;
     }
 
@@ -214,50 +236,71 @@ final class ParquetBatches implements SliceBatches {
         return skippedRows;
     }
 
-    /** Finds the row groups to read. One that may have a bad row is read whatever the ranges are. */
+    /** Finds the row groups to read, and their rows. */
     private void chooseGroups() throws IOException {
         if (risky != null) {
             return;
         }
         BitSet[] found = new BitSet[footer.groups.size()];
-        long end = 0;
+        runs.clear();
         for (int number = 0; number < found.length; number++) {
             RowGroup each = footer.groups.get(number);
-            end += each.rows();
             if (each.rows() > 0
                     && isInSlice(each)
                     && (tested.isEmpty() || filter.group().test(statistics(each)))) {
                 found[number] = riskyFields(each);
-                if (!ranges.isAll() && found[number].isEmpty() && !ranges.mayHoldAny(field -> span(each, field))) {
-                    found[number] = null;
-                    skippedRows += each.rows() - deletedAmong(end - each.rows(), end);
-                }
             }
+            runs.add(found[number] == null ? List.of() : List.of(new Run(0, each.rows())));
+        }
+        if (!ranges.isAll()) {
+            skippedRows = narrow(found);
         }
         risky = found;
+    }
+
+    /**
+     * Takes what the ranges rule out from the groups and their runs, and returns the number of these rows. A group that
+     * may have a bad row stays whole.
+     */
+    private long narrow(BitSet[] found) throws IOException {
+        WantedRows wanted = new WantedRows(file, footer, type, stored, absent, ranges);
+        BitSet candidates = new BitSet();
+        List<ByteRange> indexes = new ArrayList<>();
+        for (int number = 0; number < found.length; number++) {
+            if (found[number] != null && found[number].isEmpty() && wanted.mayBeIn(footer.groups.get(number))) {
+                candidates.set(number);
+                indexes.addAll(wanted.indexes(footer.groups.get(number)));
+            }
+        }
+        if (!indexes.isEmpty()) {
+            file.willRead(indexes);
+        }
+        long skipped = 0;
+        long first = 0;
+        for (int number = 0; number < found.length; number++) {
+            RowGroup each = footer.groups.get(number);
+            if (found[number] != null && found[number].isEmpty()) {
+                runs.set(number, candidates.get(number) ? wanted.in(each) : List.of());
+                found[number] = runs.get(number).isEmpty() ? null : found[number];
+                skipped += rowsAmong(first, first + each.rows());
+                for (Run run : runs.get(number)) {
+                    skipped -= rowsAmong(first + run.start(), first + run.end());
+                }
+            }
+            first += each.rows();
+        }
+        return skipped;
+    }
+
+    /** Deleted rows do not count. */
+    private long rowsAmong(long from, long to) {
+        return to - from - deletedAmong(from, to);
     }
 
     private long deletedAmong(long from, long to) {
         return from < deleted.length()
                 ? deleted.get((int) from, (int) Math.min(to, deleted.length())).cardinality()
                 : 0;
-    }
-
-    private Ranges.Span span(RowGroup of, int field) {
-        SchemaNode column = stored[field];
-        if (column == null) {
-            return Ranges.Span.of(absent[field]);
-        }
-        if (!column.isColumn()
-                || column.isRepeated()
-                || !(type.fields().get(field).type() instanceof ScalarType scalar)) {
-            return Ranges.Span.UNKNOWN;
-        }
-        try {
-            return ColumnFilters.span(ChunkStatistics.of(footer, of.chunks()[column.leaf], column), scalar);
-        } catch (IOException damaged) {
-            return Ranges.Span.UNKNOWN;
-        }
     }
 
     /** Tells the file which chunks are needed. */

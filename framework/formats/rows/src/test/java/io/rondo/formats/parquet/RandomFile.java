@@ -76,7 +76,8 @@ final class RandomFile {
         List<ColumnDescriptor> descriptors = schema.getColumns();
         for (int start = 0; start < rows.size(); start += groupRows) {
             List<Object[]> group = rows.subList(start, Math.min(rows.size(), start + groupRows));
-            var pages = new ColumnChunkPageWriteStore(new Compressor(codec), schema, HEAP, 64);
+            var pages = new ColumnChunkPageWriteStore(
+                    new Compressor(codec), schema, HEAP, properties.getColumnIndexTruncateLength());
             ColumnWriteStore columns = properties.newColumnWriteStore(schema, pages);
             List<ColumnWriter> writers =
                     descriptors.stream().map(columns::getColumnWriter).toList();

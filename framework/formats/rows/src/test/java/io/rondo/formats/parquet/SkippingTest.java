@@ -44,7 +44,7 @@ import org.apache.parquet.schema.MessageTypeParser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Row groups that filters cannot accept are left out, and nobody can tell. {@code -Drondo.files=1000} tries more. */
+/** Row groups and pages that filters cannot accept are left out, and nobody can tell. {@code -Drondo.files=1000} tries more. */
 @SuppressWarnings("BigDecimalEquals")
 class SkippingTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
@@ -169,11 +169,11 @@ class SkippingTest {
                     .append(forms.get(i).type().replace("%", Row.class.getRecordComponents()[i].getName()))
                     .append(";");
         }
-        int groupRows = 1 + random.nextInt(4);
+        int pageRows = 1 + random.nextInt(4);
         List<Object[]> rows = new ArrayList<>();
         int[] middles = new int[forms.size()];
-        for (int number = 0; number < 12 * groupRows; number++) {
-            if (number % groupRows == 0) {
+        for (int number = 0; number < 12 * pageRows; number++) {
+            if (number % pageRows == 0) {
                 Arrays.setAll(middles, i -> random.nextInt(19) - 10);
             }
             Object[] row = new Object[forms.size()];
@@ -184,8 +184,11 @@ class SkippingTest {
                             : forms.get(i).stored().apply(middles[i] + (long) random.nextInt(3)));
             rows.add(row);
         }
-        ParquetProperties.Builder properties =
-                ParquetProperties.builder().withStatisticsTruncateLength(1 + random.nextInt(5));
+        ParquetProperties.Builder properties = ParquetProperties.builder()
+                .withStatisticsTruncateLength(1 + random.nextInt(5))
+                .withColumnIndexTruncateLength(1 + random.nextInt(5))
+                .withPageRowCountLimit(pageRows)
+                .withMinRowCountForPageSizeCheck(1);
         if (random.nextInt(3) == 0) {
             properties.withStatisticsEnabled(
                     Row.class.getRecordComponents()[random.nextInt(forms.size())].getName(), false);
@@ -195,7 +198,7 @@ class SkippingTest {
                 rows,
                 properties.build(),
                 CompressionCodecName.UNCOMPRESSED,
-                groupRows);
+                pageRows * (random.nextBoolean() ? 1 : 2 + random.nextInt(5)));
     }
 
     /** What can be seen of a filter over a file, and the number of skipped rows. */
