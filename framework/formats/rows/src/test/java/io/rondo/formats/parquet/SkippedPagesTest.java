@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
@@ -51,9 +52,14 @@ class SkippedPagesTest {
 
     private static <R extends Record> Result read(byte[] file, Class<R> type, Function1<R, Boolean> filter)
             throws Exception {
+        return read(file, new ParquetInput<>(type, Where.ALL), type, filter);
+    }
+
+    private static <R> Result read(byte[] file, ParquetInput<R> input, Class<R> type, Function1<R, Boolean> filter)
+            throws Exception {
         List<Long> keys = new ArrayList<>();
         FileSlice slice = new FileSlice("file:/a", "", 0, file.length, file.length, List.of());
-        try (var reader = Parquet.rows("a", type).format().open(new MemoryFile("a", file), slice)) {
+        try (var reader = input.open(new MemoryFile("a", file), slice)) {
             ((SkippingReader) reader).skipOutside(FilterRanges.of(filter, type));
             long skipped = ((SkippingReader) reader).skippedRows();
             long read = 0;
@@ -154,6 +160,18 @@ class SkippedPagesTest {
         String message = assertThrows(IOException.class, () -> read(file, Row.class, row -> row.id() == 120))
                 .getMessage();
         assertTrue(message.contains("at row 101: in column name, a page is damaged"), message);
+    }
+
+    @Test
+    void aTablesDeletedRowsAreNeitherReadNorCountedAsSkipped() throws Exception {
+        BitSet deleted = new BitSet();
+        deleted.set(190, 253);
+        deleted.set(999);
+        List<TableColumn> columns = List.of(
+                new TableColumn(1, "id", List.of("id"), null, List.of()),
+                new TableColumn(2, "name", List.of("name"), null, List.of()));
+        var input = new ParquetInput<>(Row.class, Where.ALL).through(new TableView(columns, true, deleted));
+        assertEquals(result(253, 260, 889), read(file(), input, Row.class, BY_ID));
     }
 
     @Test
