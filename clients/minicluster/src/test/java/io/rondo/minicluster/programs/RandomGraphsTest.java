@@ -1,5 +1,7 @@
 package io.rondo.minicluster.programs;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.rondo.api.local.LocalJobRunner;
@@ -7,14 +9,19 @@ import io.rondo.api.local.TestJob;
 import io.rondo.base.config.Settings;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.testing.graph.Expected;
 import io.rondo.testing.graph.Expected.Found;
 import io.rondo.testing.graph.Habit;
 import io.rondo.testing.graph.RandomGraph;
+import io.rondo.testing.graph.RandomGraph.Scale;
 import io.rondo.testing.graph.Trial;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,14 +50,42 @@ class RandomGraphsTest {
             check(programs, RandomGraphsTest::locally);
             return;
         }
-        Settings unsynced = Settings.of(Map.of("rondo.durability", "none"));
-        try (MiniCluster cluster =
-                MiniCluster.start(MiniClusterSettings.small().with(1, 1, 2).with(unsynced))) {
+        try (MiniCluster cluster = startCluster()) {
             check(
                     programs,
                     (arguments, settings, out) ->
                             Found.in(out, cluster.run(job(arguments, settings)).counters()));
         }
+    }
+
+    /** Only a cluster counts the skipped rows. A filter may well skip none, so it draws until programs do. */
+    @Test
+    void filtersOnRangesSkipRowsAndChangeNoResult() throws Exception {
+        Set<Long> skipping = new HashSet<>();
+        try (MiniCluster cluster = startCluster()) {
+            for (long seed = SEED; skipping.size() < 2; seed++) {
+                assertTrue(seed < SEED + 30, "From seed " + SEED + ", only these programs skip rows: " + skipping);
+                RandomGraph graph = new RandomGraph(seed, Set.of(Habit.RANGE_FILTER));
+                Path in = directory.resolve(seed + "-in");
+                Path out = directory.resolve(seed + "-out");
+                Optional<Expected> expected = graph.prepare(in, Scale.ONE_BATCH);
+                if (expected.isPresent()) {
+                    Map<String, Long> counters = cluster.run(
+                                    job(graph.arguments(in, out), Trial.settings(graph, Scale.ONE_BATCH, 0)))
+                            .counters();
+                    assertEquals(
+                            Optional.empty(), expected.get().difference(Found.in(out, counters), out), graph::toString);
+                    if (counters.getOrDefault("rondo.map-skipped-records", 0L) > 0) {
+                        skipping.add(seed);
+                    }
+                }
+            }
+        }
+    }
+
+    private static MiniCluster startCluster() throws Exception {
+        Settings unsynced = Settings.of(Map.of("rondo.durability", "none"));
+        return MiniCluster.start(MiniClusterSettings.small().with(1, 1, 2).with(unsynced));
     }
 
     private void check(int programs, Trial.Runner runner) {

@@ -165,6 +165,41 @@ final class Catalogue {
                 new Code(Role.MAPPER, "Pieces", Sale.class, null, Size.class, Item.class, Pieces.class));
     }
 
+    /** Filters that compare components with bounds, which lie among the values of an input if {@code n} is below 30. */
+    static List<Code> rangeFilters(int n) {
+        long id = (long) n * n;
+        int quantity = n % 12;
+        double weight = n % 5 == 0 ? 0.0 : n / 4.0;
+        String shop = shopOf(n);
+        BigDecimal price = BigDecimal.valueOf(5L * n, 1);
+        LocalDate day = RandomInput.FIRST_DAY.plusDays(n);
+        Instant time = Instant.ofEpochMilli(500 * id);
+        return List.of(
+                filter("idFrom" + id, Sale.class, s -> s.id() >= id),
+                filter("idNear" + id, Sale.class, s -> s.id() > id && s.id() <= 2 * id),
+                filter("quantityOf" + quantity, Sale.class, s -> s.quantity() != null && s.quantity() == quantity),
+                filter("noQuantityOrIdBelow" + id, Sale.class, s -> s.quantity() == null || s.id() < id),
+                filter("upTo" + weight, Sale.class, s -> s.weight() <= weight),
+                filter("notAbove" + weight, Sale.class, s -> !(s.weight() > weight)),
+                filter("notBelow" + weight, Sale.class, s -> !(s.weight() < weight)),
+                filter("shopOf" + n, Sale.class, s -> shop.equals(s.shop())),
+                filter(
+                        "afterShopOf" + n,
+                        Sale.class,
+                        s -> s.shop() == null || s.shop().compareTo(shop) > 0),
+                filter(
+                        "above" + price,
+                        Sale.class,
+                        s -> s.price() != null && s.price().compareTo(price) > 0),
+                filter("notOn" + day, Sale.class, s -> !day.equals(s.day())),
+                filter(
+                        "before" + day,
+                        Sale.class,
+                        s -> s.day() != null && s.day().isBefore(day)),
+                filter("earlyOrHeavy" + n, Sale.class, s -> s.time().isBefore(time) || s.weight() > weight),
+                filter("noSizeOrIdOf" + id, Sale.class, s -> s.size() == null || s.id() == id));
+    }
+
     private void ofRecords(int n, Counter seen) {
         add(
                 map("Item::shop?", Item.class, String.class, Item::shop),

@@ -101,7 +101,17 @@ final class Drawing {
         read.n = input.number();
         read.small = input.small();
         read.valueType = input.format() == RandomInput.Format.LINES ? String.class : Sale.class;
-        return read.valueType == Sale.class ? add(read) : apply(Catalogue.PARSE, add(read));
+        add(read);
+        return switch (input.format()) {
+            case LINES -> apply(Catalogue.PARSE, read);
+            case CSV, PARQUET -> read;
+            case FOREIGN_PARQUET -> oneIn(4) ? union(inRange(read), inRange(read)) : inRange(read);
+        };
+    }
+
+    private Step inRange(Step rows) {
+        Step filtered = apply(pick(Catalogue.rangeFilters(random.nextInt(RandomInput.DAYS))), rows);
+        return oneIn(4) ? inRange(filtered) : filtered;
     }
 
     private Step show(Habit habit, Step rows) {
@@ -142,7 +152,7 @@ final class Drawing {
                 count.keyType = AwkwardCode.NAME.gives();
                 yield keyBy(Catalogue.DIGEST, apply(code(Role.WITH_KEY, count), add(count)));
             }
-            case NULLS, ODD_DOUBLES, DECIMAL_SCALES -> rows; // these are in the inputs and the catalogue
+            case NULLS, ODD_DOUBLES, DECIMAL_SCALES, RANGE_FILTER -> rows; // these are in the inputs and the catalogue
         };
     }
 

@@ -37,7 +37,9 @@ public enum Habit {
     /** Equal decimals have different scales. */
     DECIMAL_SCALES,
     /** A function, a mapper or a reducer gives the same mutable object for each record. */
-    REUSED_OBJECT;
+    REUSED_OBJECT,
+    /** Filters on ranges directly follow the read of Parquet files, whose statistics may be absent, old or wrong. */
+    RANGE_FILTER;
 
     /** Whether the engine may refuse a program that has it. Any other program must run. */
     boolean mayBeRefused() {

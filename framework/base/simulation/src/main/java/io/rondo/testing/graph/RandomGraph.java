@@ -79,7 +79,9 @@ public final class RandomGraph {
             }
         }
         for (int number = 0, count = 1 + random.nextInt(3); number < count; number++) {
-            RandomInput.Format format = RandomInput.Format.values()[random.nextInt(3)];
+            RandomInput.Format format = number == count - 1 && habits.contains(Habit.RANGE_FILTER)
+                    ? RandomInput.Format.FOREIGN_PARQUET
+                    : RandomInput.Format.values()[random.nextInt(3)];
             inputs.add(new RandomInput(seed, number, format, number < count - 1 && random.nextBoolean(), habits));
         }
     }

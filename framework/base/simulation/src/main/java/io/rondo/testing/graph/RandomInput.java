@@ -29,6 +29,7 @@ import java.util.function.Function;
 record RandomInput(long seed, int number, Format format, boolean small, Set<Habit> habits) {
     static final LocalDate FIRST_DAY = LocalDate.of(1969, 12, 20);
 
+    static final int DAYS = 30;
     private static final String HEADER = "id,shop,quantity,weight,price,day,time,size";
     private static final String EMPTY = "\"\"";
     private static final int FILES = 3;
@@ -39,7 +40,12 @@ record RandomInput(long seed, int number, Format format, boolean small, Set<Habi
     enum Format {
         LINES,
         CSV,
-        PARQUET
+        PARQUET,
+        /**
+         * Of small pages, whose values lie close together. The size is in the names of directories, since text for an
+         * enum could be bad and would have all rows read.
+         */
+        FOREIGN_PARQUET
     }
 
     Input<?, ?> declare(String directory) throws ReflectiveOperationException {
@@ -63,6 +69,9 @@ record RandomInput(long seed, int number, Format format, boolean small, Set<Habi
     List<Sale> sales(RandomGraph.Scale scale) {
         SplittableRandom random = new SplittableRandom(31 * seed + number);
         int count = (small ? RandomGraph.Scale.FEW_ROWS : scale).rows(random);
+        if (format == Format.FOREIGN_PARQUET) {
+            return clustered(count, random);
+        }
         List<Sale> sales = new ArrayList<>();
         for (int id = 0; id < count; id++) {
             double weight = habits.contains(Habit.ODD_DOUBLES) && random.nextInt(8) == 0
@@ -77,9 +86,38 @@ record RandomInput(long seed, int number, Format format, boolean small, Set<Habi
                     orNull(random.nextInt(12), random),
                     weight,
                     orNull(price, random),
-                    orNull(FIRST_DAY.plusDays(random.nextInt(30)), random),
+                    orNull(FIRST_DAY.plusDays(random.nextInt(DAYS)), random),
                     Instant.ofEpochMilli(250L * (random.nextInt(2 * count) - 3)),
                     orNull(Size.values()[random.nextInt(3)], random)));
+        }
+        return sales;
+    }
+
+    /** Each component has a level for a stretch of rows, and in some stretches some or all of its values are odd. */
+    private List<Sale> clustered(int count, SplittableRandom random) {
+        List<Sale> sales = new ArrayList<>();
+        int[] levels = new int[5];
+        int[] oddInFour = new int[levels.length];
+        int[] values = new int[levels.length];
+        boolean[] odd = new boolean[levels.length];
+        for (int id = 0; id < count; id++) {
+            for (int i = 0; i < levels.length; i++) {
+                if (id == 0 || random.nextInt(2 + count / 20) == 0) {
+                    levels[i] = random.nextInt(DAYS);
+                    oddInFour[i] = List.of(0, 0, 0, 1, 4).get(random.nextInt(5));
+                }
+                values[i] = levels[i] + random.nextInt(2);
+                odd[i] = random.nextInt(4) < oddInFour[i];
+            }
+            sales.add(new Sale(
+                    id,
+                    odd[0] ? null : Values.shopOf(values[0]),
+                    odd[1] ? null : Integer.valueOf(values[1] % 12),
+                    odd[2] ? List.of(Double.NaN, 0.0, -0.0).get(values[2] % 3) : (values[2] - 3.5) / 4,
+                    odd[3] ? null : BigDecimal.valueOf(50L * (values[3] - 3), ForeignParquet.SCALE),
+                    odd[4] ? null : FIRST_DAY.plusDays(values[4]),
+                    Instant.ofEpochMilli(250L * (2 * id - random.nextInt(4))),
+                    Arrays.asList(Size.LARGE, Size.SMALL, null).get(FILES * id / count)));
         }
         return sales;
     }
@@ -91,6 +129,20 @@ record RandomInput(long seed, int number, Format format, boolean small, Set<Habi
     void write(Path directory, RandomGraph.Scale scale, List<Sale> sales) throws Exception {
         Path files = Files.createDirectories(directory.resolve(String.valueOf(number)));
 
+        if (format == Format.FOREIGN_PARQUET) {
+            SplittableRandom random = new SplittableRandom(seed + scale.ordinal());
+            for (Size size : Arrays.asList(Size.LARGE, Size.SMALL, null)) {
+                Path partition = files.resolve("size=" + (size == null ? "__HIVE_DEFAULT_PARTITION__" : size));
+                Files.write(
+                        Files.createDirectory(partition).resolve("sales.parquet"),
+                        ForeignParquet.of(
+                                sales.stream()
+                                        .filter(sale -> sale.size() == size)
+                                        .toList(),
+                                random));
+            }
+            return;
+        }
         // A single file of about 1,024 rows ends near the end of a batch.
         int parts = scale == RandomGraph.Scale.ONE_BATCH ? 1 : FILES;
         if (format == Format.PARQUET) {
