@@ -5,6 +5,7 @@ import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.Schema;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -47,11 +48,16 @@ final class BatchSizer {
      * @param step makes the step, which passes its results to the sink that it is given
      */
     BatchSink around(Column[] results, BatchSink next, UnaryOperator<BatchSink> step) {
+        return around(results, () -> results, next, step);
+    }
+
+    /** @param weighed the results with what the step has gathered beside them, which a later step may copy for each row */
+    BatchSink around(Column[] results, Supplier<Column[]> weighed, BatchSink next, UnaryOperator<BatchSink> step) {
         if (!schema.varies()) {
             return step.apply(next);
         }
         BatchSink sized = step.apply(batch -> {
-            saw(results, batch.rows(), batch.count());
+            saw(weighed.get(), batch.rows(), batch.count());
             next.accept(batch);
             if (rows < Column.BATCH_ROWS) {
                 forget(results, batch.rows(), batch.count());

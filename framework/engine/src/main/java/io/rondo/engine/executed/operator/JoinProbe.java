@@ -82,7 +82,11 @@ final class JoinProbe implements BatchSink {
                         results.columns())
                 .orElse(null);
         pairs = new Pairs();
-        probe = sizer.around(results.columns(), next, sized -> batch -> join(batch, sized));
+        probe = sizer.around(
+                results.columns(),
+                () -> calls == whole ? results.columns() : passing.withGathered(),
+                next,
+                sized -> batch -> join(batch, sized));
     }
 
     /** The loops that call the function with these components of both sides. */

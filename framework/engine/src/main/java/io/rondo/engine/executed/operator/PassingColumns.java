@@ -59,6 +59,13 @@ final class PassingColumns {
         return argument.with(copied.read().get(parameter));
     }
 
+    /** The columns of the results, except those that lie in an argument's batch, which are empty here. */
+    Column[] withGathered() {
+        Column[] all = computed.clone();
+        Arrays.setAll(all, i -> gathered[i] == null ? computed[i] : gathered[i]);
+        return all;
+    }
+
     RowSetter setter() {
         return setter;
     }

@@ -16,7 +16,7 @@ import java.util.Map;
 
 /**
  * Encodes up to a batch of rows, column after column, to travel or to spill where their order does not matter. The
- * bytes follow from the values alone. For one thread.
+ * bytes follow from the values and from the forms of their columns, so a task that runs again writes the same. For one thread.
  *
  * <pre>
  * chunk    rows column... padding:8
@@ -162,17 +162,16 @@ public final class Chunks {
 
     private void writeCompact(Column column, int[] rows, int from, int count) {
         out.writeByte(COMPACT);
-        int before = out.position;
         if (column.compact != Compact.TEXT) {
             writeNumbers(column, rows, from, count);
-            objectBytes += Schema.weighEncoded(count, out.position - before);
+            objectBytes += Schema.weighEncoded(count, count * Long.BYTES);
             return;
         }
         for (int i = 0; i < count; i++) {
             numbers[i] = column.length(rows[from + i]);
         }
         writeGathered(column.nulls, rows, from, count);
-        before = out.position;
+        int before = out.position;
         byte[] bytes = column.packed.bytes;
         for (int i = 0; i < count; i++) {
             out.write(bytes, numbers[i] == 0 ? 0 : column.start(rows[from + i]), (int) numbers[i]);

@@ -99,7 +99,7 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
     /** The same for a range of them, at most a batch, from row 0 on. To be asked for in order. */
     public abstract Column[] range(int from, int count);
 
-    /** Estimates its memory, from the values alone. */
+    /** Estimates its memory, in the way of {@link Schema#weigh}. */
     public abstract long bytes();
 
     /** Says that its states may have grown much, though by few rows. */

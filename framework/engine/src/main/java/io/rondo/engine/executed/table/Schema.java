@@ -114,8 +114,8 @@ public final class Schema {
     }
 
     /**
-     * Estimates the memory of a range of rows. It follows from their values alone, so that a task that runs again
-     * finds its tables full at the same rows.
+     * Estimates the memory of a range of rows. It follows from their values and from the forms of their columns, which the
+     * input decides. So a task that runs again finds its tables full at the same rows.
      */
     public long weigh(Column[] columns, int from, int to) {
         long bytes = (long) arrayBytes * (to - from);
@@ -139,12 +139,16 @@ public final class Schema {
         }
     }
 
-    /** A number takes four bytes more than a reference, and the array of a text has room to grow. */
+    /** A compact value weighs as much as its object, which a table may have to make. The array of a text has room to grow. */
     private long weigh(int index, Column column, int row) {
         if (column.compact == null) {
             return weigh(index, column.objects[row]);
+        } else if (column.isNull(row)) {
+            return 0;
         }
-        return Integer.BYTES + (column.compact == Compact.TEXT && !column.isNull(row) ? 2L * column.length(row) : 0);
+        return column.compact == Compact.TEXT
+                ? (long) column.length(row) + Math.max(OBJECT, column.length(row))
+                : OBJECT + ARRAY;
     }
 
     private long weigh(int column, Object value) {

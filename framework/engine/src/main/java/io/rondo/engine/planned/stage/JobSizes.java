@@ -18,9 +18,8 @@ import java.util.List;
  * @param keyFilters whether one shuffled side of a join may be filtered by the keys of the other; older clients cut
  *     their stages without that
  * @param objectSteps those that must not work on batches
- * @param fewerSorts whether tops, mutable states and all that only an output of rows follows take hashed shuffles, and
- *     these have compact columns; older
- *     clients cut their stages without that
+ * @param fewerSorts false in the job of an older client, which knows none of these: tops, mutable states and all that
+ *     only an output of rows follows take hashed shuffles; those have compact columns; and joins may share one
  */
 public record JobSizes(
         List<Integer> splits,

@@ -27,7 +27,7 @@ import java.util.Set;
  * must be streamed although it is much the smaller, it is the one that is measured, before the second way is tried.
  *
  * <p>A left side from which the right one was computed cannot wait for its size, as the links in each round of PageRank.
- * It is shuffled once, for all its joins.
+ * Its unsorted joins share one shuffle of it, if they need the same components in equally many partitions.
  *
  * <p>Only the side with less input is measured, because measuring the other would cost the shuffle that a broadcast
  * avoids.

@@ -14,7 +14,11 @@ import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.executed.table.Chunks;
+import io.rondo.engine.executed.table.ColumnBuffer;
+import io.rondo.engine.executed.table.JoinTable;
 import io.rondo.engine.executed.table.KeyFilter;
+import io.rondo.engine.executed.table.ParallelWork;
+import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.Layouts.Layout;
 import io.rondo.engine.planned.stage.Shuffle;
@@ -24,6 +28,7 @@ import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -118,6 +123,37 @@ class TablesTest {
         feed(rows(KEYS.get(0), 100, 100, 0), layout, large);
         assertEquals(100, waiting.stream().mapToInt(count -> count).sum());
         assertEquals(3, waiting.stream().mapToInt(count -> count).max().orElseThrow());
+    }
+
+    @Test
+    void fewResultsWithALargeCopiedComponentWaitForTheNextStep() {
+        record Document(String text) {}
+        record Copy(String text) {}
+        Layout left = KEYS.get(0).withValues(Long.class);
+        Layout right = KEYS.get(0).withValues(Document.class);
+        ColumnBuffer table = new ColumnBuffer(Schema.of(right).width(), 1);
+        feed(
+                List.of(new Row(1L, new Document("x".repeat(1 << 20)))),
+                right,
+                batch -> table.append(
+                        Schema.concat(batch.keys(right.keys()), batch.values(right.values())),
+                        batch.rows(),
+                        batch.count()));
+        Function2<Long, Document, Copy> copy = (number, document) -> new Copy(document.text());
+        @SuppressWarnings("unchecked")
+        var function = (Function2<Object, Object, Object>) (Function2<?, ?, ?>) copy;
+        List<Integer> waiting = new ArrayList<>();
+        JoinProbe probe = new JoinProbe(
+                new Action.Join(JoinType.INNER, null, null, null, null, function, false),
+                new Layouts.Join(left, right, Optional.of(KEYS.get(0).withValues(Copy.class))),
+                host,
+                batch -> waiting.add(batch.count()));
+        probe.use(new JoinTable(right.keys(), right.values(), table, false, ParallelWork.ALONE), JoinType.INNER);
+
+        feed(Collections.nCopies(100, new Row(1L, 0L)), left, probe);
+
+        assertEquals(100, waiting.stream().mapToInt(count -> count).sum());
+        assertEquals(3, Collections.max(waiting));
     }
 
     @Test

@@ -98,6 +98,19 @@ class CompactColumnsTest {
 
     @ParameterizedTest
     @EnumSource
+    void aCompactColumnWeighsNoLessThanItsObjects(Compact form) {
+        Random random = new Random(3);
+        Object[] values = new Object[ROWS];
+        Arrays.setAll(values, row -> value(form, random, false));
+        Column compact = Column.ofCompact(form, ROWS);
+        assertTrue(form.convert(values, Column.ALL_ROWS, 0, ROWS, Column.ALL_ROWS, compact));
+        Schema schema = new Schema(List.of(shapeOf(form)));
+        Column[] objects = {compact.asObjects(Column.ALL_ROWS, ROWS)};
+        assertTrue(schema.weigh(new Column[] {compact}, 0, ROWS) >= schema.weigh(objects, 0, ROWS));
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void rowsThatAreReplacedAgainAndAgainTakeBoundedMemory(Compact form) {
         Random random = new Random(2);
         Object[] values = new Object[ROWS];

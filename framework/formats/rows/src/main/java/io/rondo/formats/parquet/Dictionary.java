@@ -11,7 +11,13 @@ final class Dictionary {
      */
     private static final int MAX_INTERNED = 64;
 
+    private static final int ROWS_PER_SHARED_TEXT = 8;
+
+    /** A batch is sized by the bytes of its pages, so a longer entry must not be copied for each of its rows. */
+    private static final int MAX_COPIED_BYTES = 4096;
+
     final byte[] bytes;
+    private final boolean hasLongEntry;
     private final long[] raw;
     private Object[] objects;
 
@@ -27,10 +33,20 @@ final class Dictionary {
         }
         raw = new long[page.values];
         PlainValues.of(column, bytes, 0, page.length).range(0, raw.length, raw, 0);
+        int longest = 0;
+        for (int i = 0; column.holdsBytes() && i < raw.length; i++) {
+            longest = Math.max(longest, Values.length(raw[i]));
+        }
+        hasLongEntry = longest > MAX_COPIED_BYTES;
     }
 
     int size() {
         return raw.length;
+    }
+
+    /** Whether the rows of a chunk should share the strings of these texts: they repeat often, or one is long. */
+    boolean isWorthObjects(long rows) {
+        return raw.length <= rows / ROWS_PER_SHARED_TEXT || hasLongEntry;
     }
 
     long raw(int index) {

@@ -18,9 +18,6 @@ import org.apache.parquet.format.PageType;
  * makes the component's values of them.
  */
 final class FlatColumn implements ColumnReader {
-    /** A text that fewer rows repeat is not worth an object. */
-    private static final int ROWS_PER_SHARED_TEXT = 8;
-
     private final SchemaNode column;
     private final Conversion conversion;
     private final Pages pages;
@@ -243,8 +240,7 @@ final class FlatColumn implements ColumnReader {
             RunValues indexes = new RunValues(page, at + 1, end, page[at]);
             sharing = conversion.isWorthSharing()
                     && (conversion.compact == null
-                            || (conversion.compact == Compact.TEXT
-                                    && dictionary.size() <= chunkRows / ROWS_PER_SHARED_TEXT));
+                            || (conversion.compact == Compact.TEXT && dictionary.isWorthObjects(chunkRows)));
             return sharing ? indexes : dictionary.entries(indexes);
         }
         return Values.of(column, encoding, page, at, end);

@@ -95,6 +95,14 @@ class LazyColumnsTest {
     }
 
     @Test
+    void rowsShareALongTextOfALargeDictionary() throws IOException {
+        String large = "x".repeat(5000);
+        IntFunction<String> text = row -> row % 2 == 0 ? large : "a text that repeats " + row / 4;
+        List<Texts> rows = file(text, row -> "b", bytes -> {}).rows(Parquet.rows("in", Texts.class));
+        assertSame(rows.get(0).left, rows.get(2).left);
+    }
+
+    @Test
     void tasksShareAFooterOnlyWhileItsBytesAreTheSame() throws IOException {
         Footer footer = Footer.of(file(row -> "1", row -> "2", bytes -> {}), true);
         assertSame(footer, Footer.of(file(row -> "1", row -> "2", bytes -> {}), true));
