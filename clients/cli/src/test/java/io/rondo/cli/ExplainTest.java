@@ -59,6 +59,14 @@ class ExplainTest {
                     .write(Text.table(args.get(1)));
             }
         }
+        class Prices implements Program {
+            record Sale(java.math.BigDecimal price) {}
+            public void define(Plan plan, Args args) {
+                var sales = plan.read(io.rondo.formats.Csv.rows(args.get(0), Sale.class));
+                sales.groupBy(Sale::price).count().write(Text.table(args.get(1)));
+                sales.top(3, Sale::price).write(Text.values(args.get(1) + "-top"));
+            }
+        }
         class Rounds implements io.rondo.client.Workflow {
             public void run(io.rondo.client.Jobs jobs, Args args) { throw new IllegalStateException("it has run"); }
         }
@@ -117,6 +125,13 @@ class ExplainTest {
         try (Stream<Path> files = Files.list(data)) {
             assertEquals(List.of(input), files.toList());
         }
+    }
+
+    @Test
+    void blamesNoUnknownTypeForADecimalKeyOrATop() throws IOException {
+        String text = explain(ExitCode.SUCCEEDED, "Prices", input("in"));
+        assertTrue(text.contains("keys of BigDecimal must be encoded to be compared"), text);
+        assertTrue(text.contains("top has no loop here"), text);
     }
 
     @Test

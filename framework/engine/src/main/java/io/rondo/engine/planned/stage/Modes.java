@@ -124,7 +124,7 @@ public final class Modes {
                 : layouts.foldOfAny(send.step(), shuffle.format());
     }
 
-    private static boolean hasLoop(Form form) {
+    static boolean hasLoop(Form form) {
         return form instanceof Form.Filter
                 || form instanceof Form.KeyBy
                 || form instanceof Form.MapValue

@@ -115,8 +115,14 @@ public record Reasons(StageGraph graph) {
                 || Layouts.isEnd(step)
                 || operator.operation() instanceof Operation.MergeJoin) {
             return "they come from a sorted shuffle";
-        } else if (graph.modes().layouts().before(step, 0).isEmpty()
-                || graph.modes().layouts().after(step).isEmpty()) {
+        }
+        Optional<Layouts.Layout> in = graph.modes().layouts().before(step, 0);
+        boolean hasTable = Layouts.isStart(step) || step.action() instanceof Action.Join;
+        if (in.isPresent() && hasTable && !in.get().keys().isHashable()) {
+            return "keys of " + in.get().keys().type().getSimpleName() + " must be encoded to be compared";
+        }
+        boolean givesValues = step.action() instanceof Action.Join || Modes.hasLoop(Layouts.formOf(step.action()));
+        if (in.isEmpty() || (givesValues && graph.modes().layouts().after(step).isEmpty())) {
             return "the program does not show their types";
         }
         return step.verb() + " has no loop here";
