@@ -293,7 +293,7 @@ if [ -t 1 ]; then quiet_flags+=(-Dio.rondo.terminal-output=true); fi # see Termi
 
 engine_flags() { # heap in MiB; why these, see JvmFlags.java
   # A large heap starts with room for the table of a broadcast join, which otherwise causes a full collection.
-  flags=(-XX:+UseParallelGC -XX:+UseCondCardMark
+  flags=(-XX:+UseParallelGC -XX:+UseCondCardMark -XX:TLABSize=128k
     -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000
     -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=200
     -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=2000000 -XX:InlineSmallCode=1000

@@ -13,6 +13,8 @@ import java.util.List;
  *   <li>The young generation is bounded, since growing into untouched memory takes seconds.
  *   <li>A card of the collector is marked only if it is not marked yet. Otherwise two threads that mark neighbouring
  *       cards for each record compete for a cache line.
+ *   <li>A thread's first buffer for new objects is small, and grows with its use. Otherwise each of the dozens of threads
+ *       that hardly allocate takes megabytes, which the kernel must clear, and a small job needs a collection.
  *   <li>Both compilers start ten times later than by default, since on two cores they compete with the first second
  *       of a job. Methods with loops are the exception. They are compiled whole after few calls, and so need not be
  *       compiled a second time for entry in the midst of a loop.
@@ -64,6 +66,7 @@ public final class JvmFlags {
         List<String> flags = new ArrayList<>(List.of(
                 "-XX:+UseParallelGC",
                 "-XX:+UseCondCardMark",
+                "-XX:TLABSize=128k",
                 "-XX:Tier3InvocationThreshold=2000",
                 "-XX:Tier3MinInvocationThreshold=10",
                 "-XX:Tier3CompileThreshold=8000",
