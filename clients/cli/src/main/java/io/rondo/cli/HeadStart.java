@@ -10,20 +10,48 @@ import java.util.UUID;
 import java.util.concurrent.ThreadFactory;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.slf4j.LoggerFactory;
 
 /**
- * Sets up, on other threads, the slow parts of the JDK that every job needs. A job's start is a chain of steps that
+ * Sets up, on other threads, the slow parts of the JDK and of libraries that every job needs. A job's start is a chain of steps that
  * leaves the other cores idle, and would meet these one after the other.
  */
 final class HeadStart {
     private static final String SIGNING_ALGORITHM = "HmacSHA256";
+    private static final String ASM_CLASSES = "ClassReader tree.MethodNode tree.InsnList Label Type"
+            + " tree.analysis.SourceInterpreter ClassWriter SymbolTable MethodWriter Frame";
+    private static final String LOG_PROVIDER = "slf4j.provider";
+    private static final String LOG_VERBOSITY = "slf4j.internal.verbosity";
 
     private HeadStart() {}
 
     static void begin(String... arguments) {
         ThreadFactory threads = new DaemonThreads("head-start");
-        threads.newThread(HeadStart::openJars).start();
+        threads.newThread(HeadStart::loadLibraries).start();
         threads.newThread(() -> loadProviders(arguments)).start();
+        bindLogger();
+    }
+
+    /**
+     * Names the logger to SLF4J, whose search for it would hold up every thread until all jars are open. The properties
+     * are cleared again, since a program may bring its own SLF4J.
+     */
+    private static void bindLogger() {
+        if (System.getProperty(LOG_PROVIDER) != null || System.getProperty(LOG_VERBOSITY) != null) {
+            return;
+        }
+        try {
+            System.setProperty(
+                    LOG_PROVIDER,
+                    Class.forName("io.rondo.logging.ProcessLogProvider").getName());
+            System.setProperty(LOG_VERBOSITY, "WARN");
+            LoggerFactory.getILoggerFactory();
+        } catch (ClassNotFoundException e) {
+            // Spark's driver has Spark's logger.
+        } finally {
+            System.clearProperty(LOG_PROVIDER);
+            System.clearProperty(LOG_VERBOSITY);
+        }
     }
 
     /** Call it once the logger is set up, since SLF4J warns if another thread logs meanwhile. */
@@ -48,9 +76,19 @@ final class HeadStart {
         }
     }
 
-    /** The first search for a service, such as the logger, opens all jars. */
-    private static void openJars() {
+    /**
+     * The first search for a service or for a program's class opens all jars. And Java 17 archives no class of ASM, as
+     * their format is too old, so the planner would wait while they are read and verified.
+     */
+    private static void loadLibraries() {
         ClassLoader.getSystemResource("META-INF/services/none");
+        for (String name : ASM_CLASSES.split(" ")) {
+            try {
+                Class.forName("org.objectweb.asm." + name);
+            } catch (ClassNotFoundException e) {
+                // The jar for Spark has them under other names.
+            }
+        }
     }
 
     /** Those of security, for random names, digests and a bucket's signatures, and those of locales, for the names of tasks. */
