@@ -6,6 +6,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.disk.DataDirectory;
 import io.rondo.base.disk.Disk;
+import io.rondo.base.disk.DiskOperations;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
@@ -238,7 +239,12 @@ public final class MiniCluster implements AutoCloseable {
         StorageNodeSettings settings =
                 StorageNodeSettings.of(shape.settings(), data, networks.bind(), networks.host(), shape.nodes());
         StorageNode node = running.add(StorageNode.start(
-                change.apply(embedded ? settings.withoutSync().remembering(EMBEDDED_REMEMBERED) : settings),
+                change.apply(
+                        embedded
+                                ? settings.withoutSync()
+                                        .with(data, DiskOperations.SCRATCH)
+                                        .remembering(EMBEDDED_REMEMBERED)
+                                : settings),
                 networks.rpc(PeerRole.STORAGE),
                 networks.bulk(PeerRole.STORAGE),
                 coordination));

@@ -21,6 +21,9 @@ import java.util.List;
 public interface DiskOperations {
     DiskOperations REAL = new RealDisk();
 
+    /** For files that end with their process: it syncs neither directories nor the files that it replaces. */
+    DiskOperations SCRATCH = new ScratchDisk();
+
     /** Opens a file like {@link FileChannel#open}. {@link #REAL} returns the JDK's own channel. */
     FileChannel open(Path file, OpenOption... options) throws IOException;
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The file systems of this host. */
-final class RealDisk implements DiskOperations {
+class RealDisk implements DiskOperations {
     @Override
     public FileChannel open(Path file, OpenOption... options) throws IOException {
         return FileChannel.open(file, options);
