@@ -6,9 +6,9 @@ import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +31,8 @@ final class OpenFiles implements AutoCloseable {
 
     private final Consumer<NamespaceRequest> namespace;
     private final Duration period;
-    private final Set<PathStatus> files = new LinkedHashSet<>();
+    /** By inode and generation. */
+    private final Map<List<Long>, PathStatus> files = new LinkedHashMap<>();
     /** Whether {@link #keepOpen} will run. */
     private boolean waiting;
 
@@ -43,16 +44,20 @@ final class OpenFiles implements AutoCloseable {
     }
 
     synchronized void add(PathStatus file) {
-        files.add(file);
+        files.put(key(file), file);
         waitIfNeeded();
     }
 
     synchronized void remove(PathStatus file) {
-        files.remove(file);
+        files.remove(key(file));
+    }
+
+    private static List<Long> key(PathStatus file) {
+        return List.of(file.inode(), file.generation());
     }
 
     private synchronized List<PathStatus> all() {
-        return List.copyOf(files);
+        return List.copyOf(files.values());
     }
 
     private void waitIfNeeded() {

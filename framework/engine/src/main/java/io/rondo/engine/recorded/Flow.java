@@ -79,7 +79,9 @@ record Flow(PlanRecorder plan, Step step, Keys keys, boolean sorted, List<Call> 
 
     /** @param functions the user's objects that the action calls; they may have captured lookups */
     Flow then(String verb, Action action, StepTypes types, Object... functions) {
-        List<Call> earlier = types().equals(INTERNAL) ? step.calls() : pending;
+        // The first call of a record's equals would make classes, for which every program's start would wait.
+        boolean internal = types().keys() == INTERNAL.keys() && types().values() == INTERNAL.values();
+        List<Call> earlier = internal ? step.calls() : pending;
         Step next = plan.add(verb, earlier, List.of(step.id()), action, types, functions);
         boolean inOrder = sorted && action instanceof Action.Each each && each.code() == Code.KEEPS_KEYS;
         return new Flow(plan, next, Keys.SCATTERED, inOrder, List.of());

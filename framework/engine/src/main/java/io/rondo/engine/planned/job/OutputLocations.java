@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -150,10 +149,10 @@ final class OutputLocations {
 
     /** Finds the output in which a file lies, among those that may exist. For one thread. */
     static Function<String, Optional<PlannedOutput>> around(List<PlannedOutput> outputs) {
-        Map<PlannedOutput, Location> places = new LinkedHashMap<>();
-        outputs.stream()
+        List<Map.Entry<PlannedOutput, Location>> places = outputs.stream()
                 .filter(PlannedOutput::mayExist)
-                .forEach(output -> places.put(output, Location.of(output.place())));
+                .map(output -> Map.entry(output, Location.of(output.place())))
+                .toList();
         if (places.isEmpty()) {
             return uri -> Optional.empty();
         }
@@ -163,8 +162,9 @@ final class OutputLocations {
             Location file = directories
                     .computeIfAbsent(uri.substring(0, name), Location::of)
                     .child(uri.substring(name));
-            return places.keySet().stream()
-                    .filter(output -> places.get(output).contains(file))
+            return places.stream()
+                    .filter(place -> place.getValue().contains(file))
+                    .map(Map.Entry::getKey)
                     .findFirst();
         };
     }

@@ -2,6 +2,7 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import java.util.Objects;
 
 /**
  * A job's state as users see it.
@@ -18,6 +19,15 @@ record CurrentState(JobState state, long since, long finished, Failure failure, 
 
     CurrentState next(JobState next, Failure reason, long time) {
         return new CurrentState(next, time, next.isFinal() ? time : 0, reason != null ? reason : failure, note);
+    }
+
+    /** The opposite of {@code equals}, whose first call makes classes while the first job waits. */
+    boolean differsFrom(CurrentState other) {
+        return state != other.state
+                || since != other.since
+                || finished != other.finished
+                || !Objects.equals(failure, other.failure)
+                || !Objects.equals(note, other.note);
     }
 
     CurrentState noted(String text) {

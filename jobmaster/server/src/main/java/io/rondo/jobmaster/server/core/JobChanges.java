@@ -39,7 +39,7 @@ final class JobChanges {
                 || record instanceof Planned
                 || record instanceof MapLost
                 || record instanceof MapMoved;
-        boolean statusChanged = progress || !next.current().equals(job.current());
+        boolean statusChanged = progress || next.current().differsFrom(job.current());
         return mapsChanged || statusChanged
                 ? next.versions(job.version() + (statusChanged ? 1 : 0), job.mapsVersion() + (mapsChanged ? 1 : 0))
                 : next;
