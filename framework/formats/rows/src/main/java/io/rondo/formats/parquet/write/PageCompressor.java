@@ -18,14 +18,19 @@ final class PageCompressor {
 
     /** Snappy's tag for a literal whose length, less one, is in the next byte. */
     private static final int SHORT_LITERAL = 60 << 2;
+    /** The same for a length in the next two bytes. */
+    private static final int LONG_LITERAL = 61 << 2;
     /** Pages up to this size become one literal, so that a small result does not wait for the native library. */
     private static final int MAX_LITERAL = 256;
+    /** So do the first pages, while they have no more bytes than this in all. */
+    private static final int FIRST_LITERALS = 8 << 10;
 
     /** Its number in files. */
     final int codec;
 
     private final ByteOutput page = new ByteOutput(256);
     private final ByteOutput compressed = new ByteOutput(256);
+    private long plainBytes;
 
     PageCompressor(String compression) {
         codec = switch (compression) {
@@ -54,10 +59,17 @@ final class PageCompressor {
 
     private byte[] snappy(byte[] bytes, int length) throws IOException {
         compressed.position = 0;
+        plainBytes += length;
         if (length <= MAX_LITERAL) {
             compressed.writeLength(length);
             compressed.writeByte(SHORT_LITERAL);
             compressed.writeByte(length - 1);
+            compressed.write(bytes, 0, length);
+        } else if (plainBytes <= FIRST_LITERALS) {
+            compressed.writeLength(length);
+            compressed.writeByte(LONG_LITERAL);
+            compressed.writeByte(length - 1);
+            compressed.writeByte((length - 1) >>> 8);
             compressed.write(bytes, 0, length);
         } else {
             compressed.ensure(Snappy.maxCompressedLength(length));
