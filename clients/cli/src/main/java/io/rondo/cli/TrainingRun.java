@@ -41,6 +41,7 @@ final class TrainingRun {
                 submit("-D", "rondo.cluster=", "examples", "wordcount", input.toString(), directory + "/out");
         TrainingSource.run(directory, input);
         TrainingTables.run(directory);
+        TrainingEvents.run(directory);
         try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {
             String addresses = cluster.addresses();
             succeeded &= submit("--cluster", addresses, "examples", "wordcount", "file:" + input, "rondo:/out");
