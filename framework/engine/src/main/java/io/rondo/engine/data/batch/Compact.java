@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
 
 /**
  * The ways in which the numbers of a {@link Column} stand for objects. Such values are copied, weighed, shuffled and
@@ -139,7 +140,7 @@ public enum Compact {
 
     private static long number(Object value) {
         if (value instanceof LocalDateTime time) {
-            return micros(time.toEpochSecond(ZoneOffset.UTC), time.getNano());
+            return micros(time.toEpochSecond(ZoneOffset.UTC), time.get(ChronoField.NANO_OF_SECOND));
         } else if (value instanceof Instant time) {
             return micros(time.getEpochSecond(), time.getNano());
         }

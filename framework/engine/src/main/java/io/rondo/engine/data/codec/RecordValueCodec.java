@@ -44,6 +44,7 @@ final class RecordValueCodec<T> implements Codec<T> {
     }
 
     @Override
+    @SuppressWarnings("unchecked")
     public T copy(T value) {
         Object[] values = new Object[codecs.size()];
         for (int i = 0; i < values.length; i++) {
