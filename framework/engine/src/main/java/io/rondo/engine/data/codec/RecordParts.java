@@ -1,8 +1,10 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.engine.data.bytecode.RecordCode;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Encodes a record as its components, one after the other. It takes the first records apart by method handles. For many,
@@ -11,6 +13,13 @@ import java.util.List;
 public class RecordParts {
     /** Generating a class costs about as much as this many records gain by it. */
     private static final int BEFORE_GENERATED = 4096;
+
+    private static final ClassValue<Optional<Class<?>>> SUBCLASSES = new ClassValue<>() {
+        @Override
+        protected Optional<Class<?>> computeValue(Class<?> record) {
+            return RecordCode.define(record, RecordParts.class, Codec.class);
+        }
+    };
 
     /** Each writes what tells where it ends. */
     protected Codec<Object>[] parts;
@@ -30,10 +39,21 @@ public class RecordParts {
     /** The quickest way for the next record. */
     final RecordParts next() {
         if (generated == null && ++records == BEFORE_GENERATED) {
-            generated = RecordCode.instanceFor(properties.owner()).orElse(this);
+            generated = SUBCLASSES
+                    .get(properties.owner())
+                    .map(RecordParts::instanceOf)
+                    .orElse(this);
             generated.parts = parts;
         }
         return generated == null ? this : generated;
+    }
+
+    private static RecordParts instanceOf(Class<?> subclass) {
+        try {
+            return (RecordParts) subclass.getConstructor().newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(subclass + " has no instances", e);
+        }
     }
 
     protected void write(Object record, ByteOutput out) {

@@ -1,4 +1,4 @@
-package io.rondo.engine.data.codec;
+package io.rondo.engine.data.bytecode;
 
 import static org.objectweb.asm.Opcodes.AALOAD;
 import static org.objectweb.asm.Opcodes.ACC_FINAL;
@@ -20,8 +20,6 @@ import static org.objectweb.asm.Opcodes.SIPUSH;
 import static org.objectweb.asm.Opcodes.V17;
 
 import io.rondo.api.codec.Descending;
-import io.rondo.engine.data.bytecode.Nestmates;
-import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.lang.invoke.MethodHandles.Lookup;
@@ -34,7 +32,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Type;
 
 /**
- * Writes the subclass of {@link RecordParts} for a plain record. Each component has a call of its own, which the JIT
+ * Writes the codec of a plain record, as a subclass of one that has the codecs of its components. Each component has a call of its own, which the JIT
  * compiler inlines. For {@code record Sale(long id, String note)} it is:
  *
  * <pre>{@code
@@ -42,9 +40,7 @@ import org.objectweb.asm.Type;
  * Object read(ByteInput in) { return new Sale(readLong(in), (String) parts[1].read(in)); }
  * }</pre>
  */
-final class RecordCode {
-    private static final String PARENT = Type.getInternalName(RecordParts.class);
-    private static final String CODEC = Type.getInternalName(Codec.class);
+public final class RecordCode {
     private static final String OUT = Type.getDescriptor(ByteOutput.class);
     private static final String IN = Type.getDescriptor(ByteInput.class);
     private static final String WRITE = "(Ljava/lang/Object;" + OUT + ")V";
@@ -52,47 +48,38 @@ final class RecordCode {
     private static final Map<Class<?>, String> READERS =
             Map.of(long.class, "readLong", double.class, "readDouble", int.class, "readInt");
 
-    private static final ClassValue<Optional<Class<?>>> CLASSES = new ClassValue<>() {
-        @Override
-        protected Optional<Class<?>> computeValue(Class<?> record) {
-            return PlainRecords.isPlain(record)
-                    ? Nestmates.of(record).map(nest -> define(nest, record))
-                    : Optional.empty();
-        }
-    };
-
+    private final String parent;
+    private final String codec;
     private final String owner;
     private final RecordComponent[] components;
     private final ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_MAXS);
     private MethodVisitor code;
 
-    private RecordCode(Class<?> record) {
+    private RecordCode(Class<?> record, Class<?> parentClass, Class<?> codecInterface) {
+        parent = Type.getInternalName(parentClass);
+        codec = Type.getInternalName(codecInterface);
         owner = Type.getInternalName(record);
         components = record.getRecordComponents();
-        type.visit(V17, ACC_PUBLIC | ACC_FINAL | ACC_SYNTHETIC, owner + "$$Parts", null, PARENT, null);
+        type.visit(V17, ACC_PUBLIC | ACC_FINAL | ACC_SYNTHETIC, owner + "$$Parts", null, parent, null);
         code = type.visitMethod(ACC_PUBLIC, "<init>", "()V", null, null);
         code.visitVarInsn(ALOAD, 0);
-        code.visitMethodInsn(INVOKESPECIAL, PARENT, "<init>", "()V", false);
+        code.visitMethodInsn(INVOKESPECIAL, parent, "<init>", "()V", false);
         end(RETURN);
         writeWrite();
         writeRead();
     }
 
     /** Empty if the record is not plain, or is closed to the engine. */
-    static Optional<RecordParts> instanceFor(Class<?> record) {
-        return CLASSES.get(record).map(generated -> {
-            try {
-                return (RecordParts) generated.getConstructor().newInstance();
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(generated + " has no instances", e);
-            }
-        });
-    }
-
-    private static Class<?> define(Lookup nest, Class<?> record) {
+    public static Optional<Class<?>> define(Class<?> record, Class<?> parent, Class<?> codec) {
+        Optional<Lookup> nest = PlainRecords.isPlain(record) ? Nestmates.of(record) : Optional.empty();
+        if (nest.isEmpty()) {
+            return Optional.empty();
+        }
         try {
-            return nest.defineHiddenClass(new RecordCode(record).type.toByteArray(), true, Lookup.ClassOption.NESTMATE)
-                    .lookupClass();
+            byte[] code = new RecordCode(record, parent, codec).type.toByteArray();
+            return Optional.of(nest.get()
+                    .defineHiddenClass(code, true, Lookup.ClassOption.NESTMATE)
+                    .lookupClass());
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("no class can be defined beside " + record, e);
         }
@@ -119,9 +106,9 @@ final class RecordCode {
             }
             code.visitVarInsn(ALOAD, 2);
             if (isDirect(i)) {
-                code.visitMethodInsn(INVOKESTATIC, PARENT, "write", "(" + descriptor + OUT + ")V", false);
+                code.visitMethodInsn(INVOKESTATIC, parent, "write", "(" + descriptor + OUT + ")V", false);
             } else {
-                code.visitMethodInsn(INVOKEINTERFACE, CODEC, "write", WRITE, true);
+                code.visitMethodInsn(INVOKEINTERFACE, codec, "write", WRITE, true);
             }
         }
         end(RETURN);
@@ -138,12 +125,12 @@ final class RecordCode {
             constructor.append(descriptor);
             if (isDirect(i)) {
                 code.visitVarInsn(ALOAD, 1);
-                code.visitMethodInsn(INVOKESTATIC, PARENT, READERS.get(declared), "(" + IN + ")" + descriptor, false);
+                code.visitMethodInsn(INVOKESTATIC, parent, READERS.get(declared), "(" + IN + ")" + descriptor, false);
                 continue;
             }
             loadPart(i);
             code.visitVarInsn(ALOAD, 1);
-            code.visitMethodInsn(INVOKEINTERFACE, CODEC, "read", READ, true);
+            code.visitMethodInsn(INVOKEINTERFACE, codec, "read", READ, true);
             code.visitTypeInsn(CHECKCAST, boxOf(declared));
             if (declared.isPrimitive()) {
                 code.visitMethodInsn(INVOKEVIRTUAL, boxOf(declared), declared + "Value", "()" + descriptor, false);
@@ -166,7 +153,7 @@ final class RecordCode {
 
     private void loadPart(int index) {
         code.visitVarInsn(ALOAD, 0);
-        code.visitFieldInsn(GETFIELD, PARENT, "parts", "[L" + CODEC + ";");
+        code.visitFieldInsn(GETFIELD, parent, "parts", "[L" + codec + ";");
         code.visitIntInsn(SIPUSH, index);
         code.visitInsn(AALOAD);
     }
