@@ -11,7 +11,7 @@ import java.util.Optional;
  * it changes to {@linkplain RecordCode generated code}, which gives the same bytes. For one thread.
  */
 public class RecordParts {
-    /** Generating a class costs about as much as this many records gain by it. */
+    /** The records that pass before code is generated, so that a small job does not wait for it. */
     private static final int BEFORE_GENERATED = 4096;
 
     private static final ClassValue<Optional<Class<?>>> SUBCLASSES = new ClassValue<>() {
@@ -21,7 +21,7 @@ public class RecordParts {
         }
     };
 
-    /** Each writes what tells where it ends. */
+    /** The codecs of the components. Their bytes are self-delimiting, so they can follow one another. */
     protected Codec<Object>[] parts;
 
     private Properties properties;

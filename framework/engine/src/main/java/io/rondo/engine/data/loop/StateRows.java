@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The primitive components of a fold's states, with those of one group side by side. A row of the input then costs a
- * large table one or two cache misses, where columns would cost one for each component. For one thread.
+ * The primitive components of a fold's states, with those of one group side by side. A row of the input then touches
+ * one place in memory, where columns would have one for each component. For one thread.
  *
  * <p>The getters and setters that it gives are bound to columns that all have its array. They take the place of a
  * component from their shape's {@link Place}.
