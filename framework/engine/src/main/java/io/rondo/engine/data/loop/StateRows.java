@@ -101,6 +101,16 @@ public final class StateRows {
             return columns;
         }
 
+        /** The primitives of all groups and states, until the capacity changes. */
+        public long[] words() {
+            return words.numbers;
+        }
+
+        /** Where the primitives of a group begin among these. */
+        public int start(int group) {
+            return group * stride + place.first;
+        }
+
         /** Whether a column is the state's own, with a row for each group. */
         public boolean owns(int column) {
             return columns[column] != words;

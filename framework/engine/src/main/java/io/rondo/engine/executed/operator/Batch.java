@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.operator;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.Schema;
@@ -39,7 +40,18 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
         return columns(keys, shape);
     }
 
-    /** The keys as a table compares them. */
+    /** The keys as a fold's table compares them: only texts stay compact. */
+    Column[] groupKeys(Shape shape) throws IOException {
+        Column[] columns = keysInAnyForm(shape);
+        for (int i = 0; i < columns.length; i++) {
+            if (columns[i] != null && columns[i].compact != Compact.TEXT) {
+                columns[i] = columns[i].asObjects(rows, count);
+            }
+        }
+        return TextKeys.canonical(shape, columns, rows, count);
+    }
+
+    /** The keys as a join's table compares them. */
     Column[] tableKeys(Shape shape) throws IOException {
         return TextKeys.canonical(shape, keys(shape), rows, count);
     }

@@ -80,7 +80,7 @@ final class FoldReceiver extends ChunkReceiver {
             decoded.clear();
             chunks.decode(chunk, decoded);
             Batch batch = origins.batch(decoded.columns(), decoded.size());
-            table.group(batch.keys(keys), batch.rows(), batch.count(), true);
+            table.group(batch.keysInAnyForm(keys), batch.rows(), batch.count(), true);
             Column[] states = Arrays.copyOfRange(decoded.columns(), keys.width(), decoded.columns().length);
             table.mergeStates(states, batch.rows(), batch.count(), batch.enter(host.cursor()));
             // One row may bring all values of a frequent key.

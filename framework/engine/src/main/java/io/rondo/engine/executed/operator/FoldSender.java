@@ -138,7 +138,7 @@ final class FoldSender implements BatchSink {
     public void accept(Batch batch) throws Exception {
         int before = table.size();
         table.group(
-                table.comparesBytes() ? batch.keysInAnyForm(fold.keys()) : batch.tableKeys(fold.keys()),
+                table.comparesBytes() ? batch.keysInAnyForm(fold.keys()) : batch.groupKeys(fold.keys()),
                 batch.rows(),
                 batch.count(),
                 unsearched == 0);

@@ -46,33 +46,40 @@ record NarrowSteps(Cursor cursor) {
         Argument argument = Argument.of(function, values);
         // Only a setter gives all NaNs the same bits, as keys need them.
         boolean asIs = argument.resultsAsColumn() == keys && keys.type() != Double.class && keys.type() != Float.class;
-        Results results = asIs ? null : Results.of(keys);
-        BatchSink apply = asIs ? null : apply(function, argument.shape(), results);
-        return batch -> {
-            if (asIs) {
-                next.accept(batch.withKeys(argument.results(batch, cursor)));
-            } else {
-                apply.accept(batch);
-                next.accept(batch.withKeys(results.columns));
-            }
-        };
+        if (asIs) {
+            return batch -> next.accept(batch.withKeys(argument.results(batch, cursor)));
+        }
+        Computation computation = computation(function, argument.shape(), keys, Results.of(keys));
+        return batch -> next.accept(
+                batch.withKeys(batch.withValues(computation.of(batch)).values(keys)));
     }
 
     BatchSink map(Function1<Object, Object> function, Shape values, Shape mapped, BatchSink next) {
         Results results = Results.of(mapped);
+        Computation computation = computation(function, values, mapped, results);
+        return new BatchSizer(mapped)
+                .around(results.columns, next, sized -> batch -> sized.accept(batch.withValues(computation.of(batch))));
+    }
+
+    /** Gives the results of a function for the values of a batch. */
+    private interface Computation {
+        Batch.Columns of(Batch batch) throws Exception;
+    }
+
+    /** The components that the function only copies pass it by. */
+    private Computation computation(Function1<Object, Object> function, Shape values, Shape shape, Results results) {
         BatchSink whole = apply(function, values, results);
         PassingColumns passing = PassingColumns.of(
-                        function, List.of(values), mapped, CopiedComponents.NONE, results.columns)
+                        function, List.of(values), shape, CopiedComponents.NONE, results.columns)
                 .orElse(null);
         BatchSink rest = passing == null
                 ? null
                 : apply(function, passing.read(0, values), new Results(results.columns, passing.setter()));
-        return new BatchSizer(mapped).around(results.columns, next, sized -> batch -> {
+        return batch -> {
             boolean passes = passing != null && !PassingColumns.mayHaveNull(batch, values);
             (passes ? rest : whole).accept(batch);
-            sized.accept(
-                    batch.withValues(passes ? passing.results(0, batch.values()) : Batch.Columns.of(results.columns)));
-        });
+            return passes ? passing.results(0, batch.values()) : Batch.Columns.of(results.columns);
+        };
     }
 
     private BatchSink apply(Function1<Object, Object> function, Shape values, Results results) {

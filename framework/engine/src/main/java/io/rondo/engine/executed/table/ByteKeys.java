@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.table;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
@@ -91,16 +92,25 @@ final class ByteKeys implements KeyTable {
 
     @Override
     public Column[] range(int from, int count) {
-        Column keys = strings ? Column.ofObjects(count) : Column.ofNumbers(count);
-        keys.packed = strings ? null : known;
+        Column keys = Column.ofNumbers(count);
+        keys.packed = known;
+        boolean ownBytes = true;
         for (int key = from; key < from + count; key++) {
-            if (!strings) {
-                keys.numbers[key - from] = Column.span(starts[key], starts[key + 1]);
-            } else {
-                keys.objects[key - from] = text.read(in.reset(known.bytes, starts[key], starts[key + 1] - starts[key]));
-            }
+            keys.numbers[key - from] = Column.span(starts[key], starts[key + 1]);
+            ownBytes &= isOwnEncoding(keys, key - from);
         }
+        if (strings && !ownBytes) {
+            Column decoded = Column.ofObjects(count);
+            Arrays.setAll(decoded.objects, row -> text.read(in.reset(known.bytes, keys.start(row), keys.length(row))));
+            return new Column[] {decoded};
+        }
+        keys.compact = strings ? Compact.TEXT : null;
         return new Column[] {keys};
+    }
+
+    /** Only null, and texts that may be all zeros, are encoded as something else than their bytes. */
+    private static boolean isOwnEncoding(Column texts, int row) {
+        return texts.length(row) > 0 && texts.packed.bytes[texts.start(row)] != 0;
     }
 
     @Override
@@ -145,11 +155,7 @@ final class ByteKeys implements KeyTable {
         for (int i = from; i < from + count; i++) {
             int start = out.position;
             int row = rows[i];
-            // Only null, and texts that may be all zeros, are encoded as something else than their bytes.
-            if (keys.compact != null
-                    && !keys.isNull(row)
-                    && keys.length(row) > 0
-                    && keys.packed.bytes[keys.start(row)] != 0) {
+            if (keys.compact != null && !keys.isNull(row) && isOwnEncoding(keys, row)) {
                 out.write(keys.packed.bytes, keys.start(row), keys.length(row));
             } else {
                 text.write(keys.get(row, String.class), out);

@@ -121,6 +121,7 @@ public final class Chunks {
         } else if (column.numbers != null) {
             writeNumbers(column, rows, from, count);
         } else if (form != null
+                && !schema.isKey(index) // a key that is an object remembers its hash
                 && !(form == Compact.TEXT && mostlyRepeat(column.objects, rows, from, count))
                 && form.convert(column.objects, rows, from, count, Column.ALL_ROWS, emptied(form))) {
             writeCompact(passing.get(form), Column.ALL_ROWS, 0, count);
@@ -235,8 +236,9 @@ public final class Chunks {
             writeStrings(objects, rows, from, count, schema.codec(column));
         } else {
             int before = out.position;
+            Delimited<Object> codec = schema.codec(column);
             for (int i = 0; i < count; i++) {
-                schema.codec(column).write(objects[rows[from + i]], out);
+                codec.write(objects[rows[from + i]], out);
             }
             objectBytes += schema.type(column).isEnum() ? 0 : Schema.weighEncoded(count, out.position - before);
         }
@@ -375,12 +377,14 @@ public final class Chunks {
                 objects[at + i] = numbers[i] == NO_DATE ? null : date(numbers[i]);
             }
         } else if (schema.type(column) == String.class) {
+            Delimited<Object> codec = schema.codec(column);
             for (int i = 0; i < count; i++) {
-                objects[at + i] = readString(schema.codec(column));
+                objects[at + i] = readString(codec);
             }
         } else {
+            Delimited<Object> codec = schema.codec(column);
             for (int i = 0; i < count; i++) {
-                objects[at + i] = schema.codec(column).read(in);
+                objects[at + i] = codec.read(in);
             }
         }
     }

@@ -157,7 +157,7 @@ final class ColumnKeys implements KeyTable {
     }
 
     private static void dropUnequal(Column batch, int[] rows, int count, Column known, int[] found) {
-        if (batch != null && known != null && batch.numbers != null && batch.nulls == null && known.nulls == null) {
+        if (KeyHashes.isPlainNumbers(batch) && KeyHashes.isPlainNumbers(known)) {
             for (int i = 0; i < count; i++) {
                 if (found[i] != NONE && known.numbers[found[i]] != batch.numbers[rows[i]]) {
                     found[i] = NONE;

@@ -8,6 +8,8 @@ import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.loop.StateRows;
 import io.rondo.engine.recorded.aggregate.Columnar;
+import io.rondo.engine.recorded.aggregate.DecimalTotal;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,7 +40,8 @@ public final class FoldTable extends GroupTable {
     private long rowsInAll;
     private long bytes;
 
-    private record Part(Shape shape, StateRows.State state, RowGetter values, FoldLoop loop) {
+    /** @param sums null unless the part adds a column of decimals */
+    private record Part(Shape shape, StateRows.State state, RowGetter values, FoldLoop loop, DecimalSums sums) {
         Column[] states() {
             return state.columns();
         }
@@ -56,11 +59,15 @@ public final class FoldTable extends GroupTable {
             RowGetter in = input.values.getter();
             StateRows.State state = primitives.add(part.state());
             RowGetter getter = part.state().type() == Long.class ? new LongStates() : state.getter();
+            boolean addsDecimals = part.state().type() == DecimalTotal.class
+                    && input.values.type() == BigDecimal.class
+                    && input.of == SAME;
             parts.add(new Part(
                     part.state(),
                     state,
                     in,
-                    FoldLoop.of(input.of, input.start, part.merge(), in, getter, state.setter())));
+                    FoldLoop.of(input.of, input.start, part.merge(), in, getter, state.setter()),
+                    addsDecimals ? new DecimalSums() : null));
         }
         this.range = new ColumnBuffer(ofStates.width(), 0);
     }
@@ -165,6 +172,16 @@ public final class FoldTable extends GroupTable {
     /** Merges the rows of the last batch into one part's states. */
     public void merge(int index, Column[] values, int[] rows, int count, Cursor cursor) throws Exception {
         Part part = parts.get(index);
+        if (part.sums != null && values[0].compact != null) {
+            int others = part.sums.add(values[0], rows, groups, count, part.state);
+            runLoop(part, values, part.sums.otherRows, part.sums.otherGroups, others, cursor);
+        } else {
+            runLoop(part, values, rows, groups, count, cursor);
+        }
+    }
+
+    private void runLoop(Part part, Column[] values, int[] rows, int[] groups, int count, Cursor cursor)
+            throws Exception {
         for (int i = 0; part.shape.isRecord() && i < part.states().length - 1; i++) {
             Column column = part.states()[i];
             if (column.nulls == null

@@ -24,7 +24,7 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
         this.keys = ByteKeys.holds(keyShape) ? new ByteKeys(keyShape) : new ColumnKeys(keyShape, Column.BATCH_ROWS);
         shapes.add(keyShape);
         shapes.addAll(states);
-        this.schema = new Schema(shapes);
+        this.schema = Schema.ofGroups(shapes);
         this.ofStates = new Schema(states);
     }
 
@@ -54,7 +54,7 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
         return keys.size();
     }
 
-    /** Whether it compares strings by their bytes, so that they need not be {@linkplain TextKeys canonical}. */
+    /** Whether it compares all strings by their bytes, so that they need not be {@linkplain TextKeys canonical}. */
     public final boolean comparesBytes() {
         return keys instanceof ByteKeys;
     }
@@ -62,6 +62,7 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
     /**
      * Finds the groups of a batch's rows, which are to be merged next.
      *
+     * @param batch the keys, of which only texts may be compact
      * @param search false to give each row a group of its own, which must then hold until the table is cleared
      */
     public final void group(Column[] batch, int[] rows, int count, boolean search) {

@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.table;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.TableHash;
 import java.time.Instant;
@@ -12,7 +13,7 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * Hashes keys that lie in columns. A <em>quick</em> hash takes a string by its {@code hashCode}, which the string
+ * Hashes keys that lie in columns, of which only texts may be compact. A <em>quick</em> hash takes a string by its {@code hashCode}, which the string
  * remembers, and adds up the parts of a time or a UUID, so anybody can make keys that collide. A <em>thorough</em> one
  * takes each character and part, and keys that collide under one seed do not under another.
  */
@@ -52,7 +53,9 @@ public final class KeyHashes {
         Arrays.fill(hashes, 0, count, seed);
         for (int i = 0; i < shape.width() - (shape.isRecord() ? 1 : 0); i++) {
             Column column = keys[i];
-            if (column.numbers != null && column.nulls == null) {
+            if (column.compact != null) {
+                addTexts(column, rows, count, hashes);
+            } else if (column.numbers != null && column.nulls == null) {
                 addNumbers(column.numbers, rows, count, hashes);
             } else if (column.numbers != null) {
                 addNullable(column, rows, count, hashes);
@@ -82,6 +85,15 @@ public final class KeyHashes {
         for (int i = 0; i < count; i++) {
             String text = (String) strings[rows[i]];
             hashes[i] = mix(hashes[i] + (text == null ? NULL : text.hashCode()));
+        }
+    }
+
+    /** A compact text has the hash of its string. */
+    private void addTexts(Column texts, int[] rows, int count, long[] hashes) {
+        for (int i = 0; i < count; i++) {
+            hashes[i] = thorough
+                    ? mix(withParts(hashes[i], Compact.getString(texts, rows[i])))
+                    : mix(hashes[i] + (texts.isNull(rows[i]) ? NULL : TextKeys.hashCode(texts, rows[i])));
         }
     }
 
@@ -149,6 +161,10 @@ public final class KeyHashes {
     static boolean equal(Column one, int row, Column other, int otherRow) {
         if (one == null || other == null) {
             return (one == null || one.numbers[row] == 0) && (other == null || other.numbers[otherRow] == 0);
+        } else if (one.compact != null || other.compact != null) {
+            return one.compact != null
+                    ? TextKeys.equal(one, row, other, otherRow)
+                    : TextKeys.equal(other, otherRow, one, row);
         } else if (one.numbers == null) {
             Object x = one.objects[row];
             Object y = other.objects[otherRow];
@@ -166,6 +182,11 @@ public final class KeyHashes {
             return true;
         }
         boolean single = shape.isRecord() ? shape.width() == 2 && keys[1] == null : shape.width() == 1;
-        return single && keys[0].numbers != null && keys[0].nulls == null;
+        return single && isPlainNumbers(keys[0]);
+    }
+
+    /** Whether rows of a column are equal exactly if their numbers are. */
+    static boolean isPlainNumbers(Column column) {
+        return column != null && column.numbers != null && column.compact == null && column.nulls == null;
     }
 }

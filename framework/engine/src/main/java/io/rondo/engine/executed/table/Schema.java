@@ -33,6 +33,7 @@ public final class Schema {
 
     private final int arrayBytes;
     private final int firstWidth;
+    private final boolean compactTextKeys;
 
     /** The columns whose objects count besides. Enums and dates are shared between rows. */
     private final int[] weighed;
@@ -45,7 +46,17 @@ public final class Schema {
         return new Schema(List.of(layout.keys(), layout.values()));
     }
 
+    /** The keys of a fold, whose texts may be compact, and then its states. */
+    static Schema ofGroups(List<Shape> shapes) {
+        return new Schema(shapes, true);
+    }
+
     public Schema(List<Shape> shapes) {
+        this(shapes, false);
+    }
+
+    private Schema(List<Shape> shapes, boolean compactTextKeys) {
+        this.compactTextKeys = compactTextKeys;
         List<Class<?>> all = new ArrayList<>();
         int[] objects = new int[shapes.stream().mapToInt(Shape::width).sum()];
         int count = 0;
@@ -82,9 +93,15 @@ public final class Schema {
         return types.length;
     }
 
-    /** The form in which a column may travel. Null if it has none, or belongs to the keys, which are the first shape. */
+    /** The form in which a column may travel, or null. */
     Compact compact(int column) {
-        return column < firstWidth ? null : Compact.of(types[column]);
+        Compact form = Compact.of(types[column]);
+        return !isKey(column) || (compactTextKeys && form == Compact.TEXT) ? form : null;
+    }
+
+    /** Whether a column belongs to the first shape. */
+    boolean isKey(int column) {
+        return column < firstWidth;
     }
 
     Class<?> type(int column) {

@@ -1,13 +1,16 @@
 package io.rondo.engine.executed.table;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
 
 /**
- * Gives the strings of keys the form in which they come out of a shuffle, so that a key which has travelled equals one
- * which has not. Only a string with half a surrogate pair, as {@code substring} can leave it, has another.
+ * Makes the texts of keys comparable, whichever way they came. A string must first get the form in which it comes out of
+ * a shuffle; only one with half a surrogate pair, as {@code substring} can leave it, has another. A compact text is
+ * hashed and compared as that string would be.
  */
 public final class TextKeys {
     private TextKeys() {}
@@ -15,11 +18,42 @@ public final class TextKeys {
     /** Replaces the columns that have such strings in the listed rows by changed copies, and returns the array. */
     public static Column[] canonical(Shape shape, Column[] keys, int[] rows, int count) {
         for (int i = 0; i < keys.length; i++) {
-            if (shape.columns().get(i) == String.class && anyHasSurrogates(keys[i].objects, rows, count)) {
+            if (shape.columns().get(i) == String.class
+                    && keys[i].compact == null
+                    && anyHasSurrogates(keys[i].objects, rows, count)) {
                 keys[i] = throughBytes(keys[i], rows, count);
             }
         }
         return keys;
+    }
+
+    /** That of the string of a compact text, which is not null. */
+    static int hashCode(Column texts, int row) {
+        byte[] bytes = texts.packed.bytes;
+        int end = texts.start(row) + texts.length(row);
+        int hash = 0;
+        int signs = 0;
+        for (int at = texts.start(row); at < end; at++) {
+            hash = 31 * hash + bytes[at];
+            signs |= bytes[at];
+        }
+        return signs >= 0 ? hash : Compact.getString(texts, row).hashCode();
+    }
+
+    /** Whether a compact text equals a text in either form. */
+    static boolean equal(Column texts, int row, Column other, int otherRow) {
+        if (texts.isNull(row) || other.isNull(otherRow)) {
+            return texts.isNull(row) && other.isNull(otherRow);
+        } else if (other.compact == null) {
+            return other.objects[otherRow].equals(Compact.getString(texts, row));
+        }
+        return texts.length(row) == other.length(otherRow)
+                && ByteScan.equal(
+                        texts.packed.bytes,
+                        texts.start(row),
+                        other.packed.bytes,
+                        other.start(otherRow),
+                        texts.length(row));
     }
 
     private static boolean anyHasSurrogates(Object[] strings, int[] rows, int count) {

@@ -37,8 +37,12 @@ final class TopTable extends GroupTable {
 
     private Column[] allKeys;
 
+    @SuppressWarnings("unused") // see Column.readAhead
+    private long touched;
+
     // Of the batch that is being merged.
     private final int[] changedGroups = new int[Column.BATCH_ROWS];
+    private final int[] rivals = new int[Column.BATCH_ROWS];
     private final int[] losers = new int[Column.BATCH_ROWS];
     private int lost;
     private final int[] winners = new int[Column.BATCH_ROWS];
@@ -93,6 +97,9 @@ final class TopTable extends GroupTable {
         batchSide.bind(states);
         if (kept.size() > 0) {
             keptSide.bind(kept.columns);
+            if (size() > FoldTable.CACHED_GROUPS && keptSide.rank != null) {
+                readAhead(count);
+            }
         }
         int changed = 0;
         for (int i = 0; i < count; i++) {
@@ -101,6 +108,14 @@ final class TopTable extends GroupTable {
             changed += enters(rows[i], groups[i] * perGroup) ? 1 : 0;
         }
         copyWinners(states, changed);
+    }
+
+    /** Brings the last place of each row's group into the cache, and then the rank that the row has to beat. */
+    private void readAhead(int count) {
+        for (int i = 0; i < count; i++) {
+            rivals[i] = Math.max(0, places[groups[i] * perGroup + perGroup - 1]);
+        }
+        touched += keptSide.rank.readAhead(rivals, count);
     }
 
     private boolean enters(int row, int first) {

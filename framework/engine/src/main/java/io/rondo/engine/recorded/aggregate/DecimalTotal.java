@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param rest what has not fitted a long; null if there is none
  */
-record DecimalTotal(long count, long unscaled, int scale, BigDecimal rest) {
+public record DecimalTotal(long count, long unscaled, int scale, BigDecimal rest) {
     private static final int LONG_DIGITS = 18;
     private static final long OVERFLOW = Long.MIN_VALUE;
 

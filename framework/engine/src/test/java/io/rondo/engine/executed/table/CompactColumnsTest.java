@@ -1,5 +1,10 @@
 package io.rondo.engine.executed.table;
 
+import org.junit.jupiter.api.Test;
+import io.rondo.engine.data.loop.StateRows;
+import io.rondo.engine.data.loop.RowSetter;
+import io.rondo.engine.recorded.aggregate.DecimalTotal;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CompactColumnsTest {
     private static final int ROWS = 100;
@@ -126,5 +132,105 @@ class CompactColumnsTest {
             assertEquals(Arrays.asList(expected), valuesOf(form, kept));
             assertTrue(form != Compact.TEXT || kept.columns()[0].packed.position < 200_000);
         }
+    }
+
+    record Name(String text) {}
+
+    private static final List<String> TEXTS =
+            Arrays.asList(null, "", "\0", "\0\0", "\0a", "a", "b", "é", "\uDCFF", "😀", "a long text, and yet short");
+
+    /** Keys from {@link #TEXTS} in either form. In even rounds, none is null or begins with a zero. */
+    private static Column[] keys(Shape shape, Random random, int round, Object[] values) {
+        int first = round % 2 == 0 ? TEXTS.indexOf("a") : 0;
+        Arrays.setAll(values, row -> TEXTS.get(random.nextInt(first, TEXTS.size())));
+        Column texts = Column.ofCompact(Compact.TEXT, ROWS);
+        Compact.TEXT.convert(values, Column.ALL_ROWS, 0, ROWS, Column.ALL_ROWS, texts);
+        return Arrays.copyOf(
+                new Column[] {random.nextBoolean() ? texts : texts.asObjects(Column.ALL_ROWS, ROWS)}, shape.width());
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {String.class, Name.class})
+    void aTextIsOneKeyInBothForms(Class<?> type) {
+        Random random = new Random(4);
+        Shape shape = Shape.of(type);
+        KeyTable table = ByteKeys.holds(shape) ? new ByteKeys(shape) : new ColumnKeys(shape, Column.BATCH_ROWS);
+        for (int round = 0; round < 40; round++) {
+            List<Object> expected = new ArrayList<>();
+            for (int batch = 0; batch < 4; batch++) {
+                Object[] values = new Object[ROWS];
+                int[] found = new int[Column.BATCH_ROWS];
+                table.add(keys(shape, random, round, values), Column.ALL_ROWS, 5 * batch + 1, found);
+                for (int row = 0; row <= 5 * batch; row++) {
+                    if (!expected.contains(values[row])) {
+                        expected.add(values[row]);
+                    }
+                    assertEquals(expected.indexOf(values[row]), found[row]);
+                }
+            }
+            Column known = table.range(0, table.size())[0];
+            assertEquals(
+                    expected,
+                    IntStream.range(0, table.size())
+                            .mapToObj(row -> known.get(row, String.class))
+                            .toList());
+            table.clear();
+        }
+    }
+
+    @Test
+    void aTextHasOneHashInBothForms() {
+        Column texts = Column.ofCompact(Compact.TEXT, TEXTS.size());
+        Compact.TEXT.convert(TEXTS.toArray(), Column.ALL_ROWS, 0, TEXTS.size(), Column.ALL_ROWS, texts);
+        for (KeyHashes function : List.of(KeyHashes.SHARED, KeyHashes.QUICK, KeyHashes.THOROUGH)) {
+            long[][] hashes = new long[2][TEXTS.size()];
+            Column[] forms = {texts, texts.asObjects(Column.ALL_ROWS, TEXTS.size())};
+            for (int form = 0; form < forms.length; form++) {
+                function.hash(
+                        Shape.of(String.class),
+                        new Column[] {forms[form]},
+                        Column.ALL_ROWS,
+                        TEXTS.size(),
+                        hashes[form]);
+            }
+            assertArrayEquals(hashes[0], hashes[1]);
+        }
+    }
+
+    @Test
+    void decimalsAreAddedInPlaceOnlyWhereTheSumStaysExact() {
+        Shape shape = Shape.of(DecimalTotal.class);
+        StateRows words = new StateRows(List.of(shape));
+        StateRows.State totals = words.add(shape);
+        List<DecimalTotal> before = List.of(
+                new DecimalTotal(2, 150, 2, BigDecimal.TEN),
+                new DecimalTotal(0, 0, 2, null),
+                new DecimalTotal(1, 150, 3, null),
+                new DecimalTotal(1, Long.MAX_VALUE - 24, 2, null),
+                new DecimalTotal(1, 150, 2, null));
+        int count = before.size();
+        words.reset(count, 0, count);
+        Arrays.stream(totals.columns())
+                .filter(column -> column.capacity() == 0)
+                .forEach(column -> column.resize(count));
+        RowSetter setter = totals.setter();
+        setter.bind(totals.columns(), count);
+        Column decimals = Column.ofCompact(Compact.DECIMAL, count);
+        for (int row = 0; row < count; row++) {
+            setter.set(row, before.get(row));
+            decimals.setNumber(row, Compact.decimal(25, 2));
+        }
+        decimals.setNull(4);
+
+        DecimalSums sums = new DecimalSums();
+        int left = sums.add(decimals, Column.ALL_ROWS, Column.ALL_ROWS, count, totals);
+
+        assertArrayEquals(new int[] {1, 2, 3}, Arrays.copyOf(sums.otherRows, left));
+        RowGetter getter = totals.getter();
+        getter.bind(totals.columns());
+        assertEquals(new DecimalTotal(3, 175, 2, BigDecimal.TEN), getter.get(0));
+        assertEquals(
+                before.subList(1, count),
+                IntStream.range(1, count).mapToObj(getter::get).toList());
     }
 }
