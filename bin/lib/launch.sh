@@ -299,6 +299,13 @@ engine_flags() { # heap in MiB; why these, see JvmFlags.java
     -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=2000000 -XX:InlineSmallCode=1000
     -Dsun.reflect.inflationThreshold=1000
     "-Xms$(($1 < 256 ? $1 : $1 < 1024 ? 256 : 512))m" "-Xmx${1}m" "-Xmn$(($1 < 768 ? $1 / 4 : 192))m")
+  flags+=(-XX:CompileCommand=quiet)
+  local methods
+  for methods in engine.executed.operator.{'*::accept',Batch::columns,'Batch::*Keys','JoinProbe::*','ChunkEmitter*::*'} \
+    engine.executed.table.{GroupTable::group,'FoldTable::*',ColumnBuffer::append,Chunks::write} 'engine.data.loop.*::run' \
+    formats.file.BatchedRows::{column,decode} formats.parquet.FlatColumn::read; do
+    flags+=("-XX:CompileCommand=dontinline,io.rondo.$methods")
+  done
   local huge_pages=
   read -r huge_pages 2>/dev/null </sys/kernel/mm/transparent_hugepage/enabled || true
   case "$huge_pages" in *'[madvise]'*) flags+=(-XX:+UseTransparentHugePages) ;; esac

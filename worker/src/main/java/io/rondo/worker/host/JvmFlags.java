@@ -20,6 +20,8 @@ import java.util.List;
  *       compiled a second time for entry in the midst of a loop.
  *   <li>The optimising compiler does not inline a method that already has more than 1,000 bytes of machine code. The
  *       steps of a task call each other in a row, and each would otherwise be inlined again into every earlier step.
+ *   <li>Nor does it inline the methods that take a whole batch. That would save one call for a thousand rows, and
+ *       compiling such chains would take half of its time.
  *   <li>Java 17 makes a class for a method that reflection has called 15 times, which the first messages of a job
  *       would do for dozens of methods. The limit is raised to a thousand calls.
  *   <li>The heap asks for huge pages where Linux gives them on request. They save page faults, and misses of the TLB
@@ -40,6 +42,22 @@ public final class JvmFlags {
 
     /** Heap size in MiB above which the young generation does not grow. */
     private static final long LARGE_HEAP = 768;
+
+    /** Patterns of the methods that take a whole batch, below {@code io.rondo}. */
+    static final List<String> PER_BATCH = List.of(
+            "engine.executed.operator.*::accept",
+            "engine.executed.operator.Batch::columns",
+            "engine.executed.operator.Batch::*Keys",
+            "engine.executed.operator.JoinProbe::*",
+            "engine.executed.operator.ChunkEmitter*::*",
+            "engine.data.loop.*::run",
+            "engine.executed.table.GroupTable::group",
+            "engine.executed.table.FoldTable::*",
+            "engine.executed.table.ColumnBuffer::append",
+            "engine.executed.table.Chunks::write",
+            "formats.file.BatchedRows::column",
+            "formats.file.BatchedRows::decode",
+            "formats.parquet.FlatColumn::read");
 
     private JvmFlags() {}
 
@@ -77,6 +95,8 @@ public final class JvmFlags {
                 "-XX:InlineSmallCode=1000",
                 "-Dsun.reflect.inflationThreshold=1000",
                 "-Xmn" + (megabytes < LARGE_HEAP ? megabytes : LARGE_HEAP) / 4 + "m"));
+        flags.add("-XX:CompileCommand=quiet");
+        PER_BATCH.forEach(methods -> flags.add("-XX:CompileCommand=dontinline,io.rondo." + methods));
         if (hugePagesOnRequest()) {
             flags.add("-XX:+UseTransparentHugePages");
         }

@@ -1,11 +1,16 @@
 package io.rondo.worker.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A script starts the first JVM, and that one starts the others; all JVMs that run jobs must have the same flags. */
@@ -17,6 +22,27 @@ class JvmFlagsTest {
                     .filter(flag -> !flag.startsWith("-Xms") && !flag.startsWith("-Xmx"))
                     .toList();
             assertEquals(new HashSet<>(JvmFlags.forHeapOf(megabytes)), new HashSet<>(flagsOfScript));
+        }
+    }
+
+    /** The JVM ignores a pattern that fits nothing, so a new name of a method would cost speed in silence. */
+    @Test
+    void theMethodsThatAreNotInlinedExist() throws IOException {
+        List<Path> sources;
+        try (Stream<Path> files = Stream.concat(
+                Files.walk(Path.of("../framework/engine/src/main/java/io/rondo")),
+                Files.walk(Path.of("../framework/formats/rows/src/main/java/io/rondo")))) {
+            sources = files.toList();
+        }
+        for (String pattern : JvmFlags.PER_BATCH) {
+            String[] parts = pattern.replace('.', '/').replace("*", "\\w*").split("::", -1);
+            Pattern declaration = Pattern.compile("\\w[\\[\\]>]* " + parts[1] + "\\([A-Za-z\\[\\]]+ \\w");
+            boolean found = false;
+            for (Path file : sources) {
+                found |= file.toString().matches(".*/io/rondo/" + parts[0] + "\\.java")
+                        && declaration.matcher(Files.readString(file)).find();
+            }
+            assertTrue(found, pattern);
         }
     }
 
