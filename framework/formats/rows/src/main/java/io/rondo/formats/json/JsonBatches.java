@@ -19,6 +19,7 @@ import java.util.List;
 final class JsonBatches implements SliceBatches {
     private final RowType<?> type;
     private final boolean fromStart;
+    private final JsonFactory parsers = JsonText.parsers();
 
     /** Null for a later slice of a document. */
     private final JsonRows source;
@@ -31,7 +32,6 @@ final class JsonBatches implements SliceBatches {
     JsonBatches(InputFile file, FileSlice slice, RowType<?> type, List<String> members) throws IOException {
         this.type = type;
         fromStart = slice.start() == 0;
-        JsonFactory parsers = JsonText.parsers();
         JsonHead head = members.isEmpty() ? new JsonHead(file, slice, parsers) : null;
         boolean hasLines = head != null && head.hasLines();
         if (fromStart) {
@@ -58,6 +58,9 @@ final class JsonBatches implements SliceBatches {
     public void select(BitSet fields) {
         objects = new JsonObjects(type, fields, Column.BATCH_ROWS);
         reader = objects::read;
+        if (source instanceof LineRows lines) {
+            lines.tryFirst(new PlainObjects(objects, new LineTokens(parsers.streamReadConstraints())));
+        }
     }
 
     /** {@link #nextBatch} has reported the values that do not fit, which leaves the missing ones. */

@@ -28,23 +28,24 @@ import java.util.Map;
  */
 final class JsonObjects {
     /** Longer texts are neither numbers nor times, and are not cached. */
-    private static final int SHORT_TEXT = 40;
+    static final int SHORT_TEXT = 40;
 
     private static final int MAX_KNOWN_NAMES = 1024;
 
     private static final JsonFactory GENERATORS = new JsonFactory();
 
-    private static final byte MISSING = 0;
+    static final byte MISSING = 0;
     private static final byte BY_SIMILAR_NAME = 1;
     private static final byte BY_EQUAL_NAME = 2;
 
     /** The field for a member's name, and how it was found. */
-    private record Match(int field, byte found) {}
+    record Match(int field, byte found) {}
 
     private static final Match SKIPPED = new Match(-1, MISSING);
 
     private final RowType<?> type;
-    private final BitSet selected;
+    private final Class<?>[] classes;
+    private final boolean[] unusedStrings;
     private final Column[] columns;
     private final TextColumn[] texts;
     private final Map<String, Match> matches = new HashMap<>();
@@ -60,17 +61,24 @@ final class JsonObjects {
     JsonObjects(RowType<?> type, BitSet selected, int rows) {
         this.type = type;
         int width = type.fields().size();
-        this.selected = selected;
+        classes = new Class<?>[width];
+        unusedStrings = new boolean[width];
         columns = new Column[width];
         texts = new TextColumn[width];
         found = new byte[width];
         failures = new BadValue[width];
         for (int field = 0; field < columns.length; field++) {
-            columns[field] = Column.of(type.classOf(field), rows);
+            classes[field] = type.classOf(field);
+            unusedStrings[field] = !selected.get(field) && classes[field] == String.class;
+            columns[field] = Column.of(classes[field], rows);
             if (type.fields().get(field).type() instanceof ScalarType scalar) {
                 texts[field] = new TextColumn(scalar, columns[field], width);
             }
         }
+    }
+
+    RowType<?> type() {
+        return type;
     }
 
     Column column(int field) {
@@ -117,7 +125,7 @@ final class JsonObjects {
         }
     }
 
-    private Match match(String name) {
+    Match match(String name) {
         Match match = matches.get(name);
         if (match == null) {
             int field = type.fieldOf(name);
@@ -133,22 +141,32 @@ final class JsonObjects {
 
     private void readField(JsonParser parser, int field, int row) throws IOException {
         JsonToken token = parser.currentToken();
-        if (token == JsonToken.VALUE_STRING && !selected.get(field) && type.classOf(field) == String.class) {
+        if (token == JsonToken.VALUE_STRING && isUnusedString(field)) {
             parser.finishToken(); // which is stricter than skipping it
             return;
         }
-        if (texts[field] != null && token.isScalarValue() && token != JsonToken.VALUE_NULL) {
-            int length = copyShortText(parser);
-            // A whole number is no text: it has no negative zero, and is no Base64.
-            boolean whole = token == JsonToken.VALUE_NUMBER_INT;
-            boolean asText = !(whole && (isNegativeZero() || texts[field].holdsBytes()))
-                    && !(token.isNumeric() && texts[field].hasPattern());
-            if (length >= 0 && asText) {
-                texts[field].set(row, shortText, 0, length);
-                return;
-            }
+        TextColumn text = textColumn(field, token);
+        int length = text == null ? -1 : copyShortText(parser);
+        if (length >= 0 && !isNegativeZero(token, shortText, 0)) {
+            text.set(row, shortText, 0, length);
+        } else {
+            columns[field].set(row, value(parser, type.fields().get(field).type()));
         }
-        columns[field].set(row, value(parser, type.fields().get(field).type()));
+    }
+
+    boolean isUnusedString(int field) {
+        return unusedStrings[field];
+    }
+
+    /** What reads a field from the text of such a token, or null. A number has no pattern, and a whole one is no Base64. */
+    TextColumn textColumn(int field, JsonToken token) {
+        TextColumn text = texts[field];
+        boolean isText = text != null
+                && token.isScalarValue()
+                && token != JsonToken.VALUE_NULL
+                && !(token.isNumeric() && text.hasPattern())
+                && !(token == JsonToken.VALUE_NUMBER_INT && text.holdsBytes());
+        return isText ? text : null;
     }
 
     /** Copies the token's text and returns its length; -1 if it is long or not ASCII. */
@@ -167,8 +185,9 @@ final class JsonObjects {
         return all <= Byte.MAX_VALUE ? length : -1;
     }
 
-    private boolean isNegativeZero() {
-        return shortText[0] == '-' && shortText[1] == '0';
+    /** As a whole number it is 0, which its text is not. */
+    static boolean isNegativeZero(JsonToken token, byte[] text, int start) {
+        return token == JsonToken.VALUE_NUMBER_INT && text[start] == '-' && text[start + 1] == '0';
     }
 
     Object value(JsonParser parser, ColumnType wanted) throws IOException {
@@ -180,7 +199,9 @@ final class JsonObjects {
         } else if (wanted instanceof ScalarType scalar && scalar.kind() == ScalarType.Kind.STRING) {
             return asText(parser);
         } else if (token == JsonToken.START_OBJECT && wanted instanceof RowType<?> record) {
-            return nested.computeIfAbsent(record, JsonObjects::ofSingleRecords).record(parser);
+            JsonObjects inner = nested(record);
+            inner.read(parser, 0);
+            return inner.record();
         } else if (token == JsonToken.START_OBJECT && wanted instanceof MapType map) {
             Map<Object, Object> entries = new LinkedHashMap<>();
             for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
@@ -236,17 +257,22 @@ final class JsonObjects {
         return text.toString();
     }
 
+    /** Reads the records of a type within these objects, each into its only row. */
+    JsonObjects nested(RowType<?> record) {
+        return nested.computeIfAbsent(record, JsonObjects::ofSingleRecords);
+    }
+
     private static JsonObjects ofSingleRecords(RowType<?> type) {
         var all = new BitSet();
         all.set(0, type.fields().size());
         return new JsonObjects(type, all, 1);
     }
 
-    private Object record(JsonParser parser) throws IOException {
-        read(parser, 0);
+    /** The record of the first row. */
+    Object record() {
         Object[] values = new Object[columns.length];
         for (int field = 0; field < values.length; field++) {
-            values[field] = columns[field].get(0, type.classOf(field));
+            values[field] = columns[field].get(0, classes[field]);
         }
         return type.create(values);
     }

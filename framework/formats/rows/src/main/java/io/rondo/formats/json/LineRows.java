@@ -12,6 +12,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.BadValue;
+import io.rondo.formats.text.TextColumn;
 import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
 import io.rondo.plan.format.LineRuns;
@@ -19,11 +20,23 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * The objects of a slice of JSON lines; a line may have several. A parser costs as much to make as a line to parse, so
- * one parser reads on through a run of lines. If it fails or strays beyond a line, the rest of that line is read again
- * by a parser of its own, whose verdict counts.
+ * The objects of a slice of JSON lines; a line may have several. A line goes to a parser unless the {@link Shortcut}
+ * takes it whole. A parser costs as much to make as a line to parse, so one parser reads on through such lines. If it
+ * fails or strays beyond a line, the rest of that line is read again by a parser of its own, whose verdict counts.
  */
 final class LineRows extends JsonRows {
+    /** Reads a row as the {@link ObjectReader} would, without a parser. */
+    interface Shortcut {
+        /**
+         * Returns the end of the object with which a line begins, or -1 to leave the line to the parser. The line has a
+         * line feed, and {@link TextColumn#PADDING} bytes after it.
+         */
+        int read(byte[] bytes, int start, int row);
+    }
+
+    /** After so many lines in a row that the shortcut has left, it is not tried for the rest of the batch. */
+    private static final int MAX_MISSES = 16;
+
     private static final String ONE_A_LINE = "In a file of JSON lines, each line must be one whole object";
 
     private final JsonFactory parsers;
@@ -51,14 +64,27 @@ final class LineRows extends JsonRows {
 
     private int parserStart;
 
+    /** Null if there is none. */
+    private Shortcut shortcut;
+
+    /** Where the lines of the run end that have what the shortcut needs after them. */
+    private int paddedEnd;
+
+    private int misses;
+
     LineRows(InputFile file, FileSlice slice, JsonFactory parsers) throws IOException {
         this.parsers = parsers;
         runs = new LineRuns(file, slice);
         position = slice.start();
     }
 
+    void tryFirst(Shortcut quick) {
+        shortcut = quick;
+    }
+
     @Override
     boolean nextBatch() throws IOException {
+        misses = 0;
         locate(0, nextLine, linesRead + 1);
         ends[0] = -1;
         if (next < textEnd || nextLine < runEnd) {
@@ -73,6 +99,10 @@ final class LineRows extends JsonRows {
         nextLine = run.offset;
         runEnd = run.offset + run.length;
         position = runs.key() - nextLine;
+        paddedEnd = Math.min(runEnd, bytes.length - TextColumn.PADDING);
+        while (paddedEnd > nextLine && bytes[paddedEnd - 1] != '\n') {
+            paddedEnd--;
+        }
         return true;
     }
 
@@ -88,6 +118,8 @@ final class LineRows extends JsonRows {
         while (next == textEnd) {
             if (nextLine == runEnd) {
                 return false;
+            } else if (shortcut != null && nextLine < paddedEnd && misses < MAX_MISSES && readQuickly(row)) {
+                return true;
             }
             beginLine();
         }
@@ -101,6 +133,24 @@ final class LineRows extends JsonRows {
         if (bad != null) {
             throw bad;
         }
+        return true;
+    }
+
+    private boolean readQuickly(int row) throws IOException {
+        int end = shortcut.read(bytes, nextLine, row);
+        int feed = end;
+        while (end >= 0 && isSpace(bytes[feed])) {
+            feed++;
+        }
+        if (end < 0 || bytes[feed] != '\n') {
+            misses++;
+            return false;
+        }
+        misses = 0;
+        dropParser();
+        locate(row, nextLine, ++linesRead);
+        ends[row] = end;
+        nextLine = feed + 1;
         return true;
     }
 
@@ -122,7 +172,7 @@ final class LineRows extends JsonRows {
         }
     }
 
-    private static boolean isSpace(byte character) {
+    static boolean isSpace(byte character) {
         return character == ' ' || character == '\t' || character == '\r';
     }
 
