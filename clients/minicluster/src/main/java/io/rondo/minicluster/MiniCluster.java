@@ -9,6 +9,7 @@ import io.rondo.base.disk.Disk;
 import io.rondo.base.disk.DiskOperations;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.leader.SnapshotStore;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.metrics.Monitored;
@@ -96,7 +97,7 @@ public final class MiniCluster implements AutoCloseable {
 
     private final List<JobMaster> masters = new ArrayList<>();
     private final StepSupervisor supervisor;
-    private final RondoFileStore store;
+    private final FileStore store;
     private final Storages storages;
     private final JobClient jobs;
     private final Rondo client;
@@ -137,26 +138,29 @@ public final class MiniCluster implements AutoCloseable {
                         zooKeeper.connectString(), settings.duration(SettingKey.SESSION), secret));
                 zooKeeperParts = zooKeeper::monitored;
             }
-            for (int i = 0; i < shape.nodes(); i++) {
-                startNode(i);
+            Closer storage = closer.add(new Closer());
+            if (embedded && networks.secrets().isEmpty()) { // tasks in other processes need a real store
+                StoreOnDemand late = new StoreOnDemand(() -> {
+                    RondoFileStore started = startStore(storage);
+                    awaitNodes();
+                    return started;
+                });
+                store = closer.add(new EmbeddedStore(late));
+                startMasters(late.snapshots());
+            } else {
+                RondoFileStore started = startStore(storage);
+                store = started;
+                shape.export().ifPresent(this::importNames);
+                boolean recovers = !shape.temporary() || shape.export().isPresent();
+                if (recovers) { // the masters may read their state from the store
+                    awaitNodes();
+                }
+                startMasters(started.snapshots());
+                if (!recovers) {
+                    awaitNodes();
+                }
             }
-            List<Address> seeds = nodes.values().stream()
-                    .map(running -> running.node().address())
-                    .toList();
-            store = closer.add(RondoFileStore.connect(
-                    seeds, networks.rpc(PeerRole.MASTER), networks.bulk(PeerRole.MASTER), storeSettings(settings)));
             storages = new Storages(store);
-            shape.export().ifPresent(this::importNames);
-            boolean recovers = !shape.temporary() || shape.export().isPresent();
-            if (recovers) { // the masters may read their state from the store
-                awaitNodes(seeds);
-            }
-            for (int i = 0; i < shape.masters(); i++) {
-                startMaster(i);
-            }
-            if (!recovers) {
-                awaitNodes(seeds);
-            }
             awaitBriefly(CompletableFuture.anyOf(
                     masters.stream().map(JobMaster::firstTerm).toArray(CompletableFuture<?>[]::new)));
             jobs = JobClient.connect(masterAddresses(), networks.rpc(PeerRole.CLIENT));
@@ -185,7 +189,23 @@ public final class MiniCluster implements AutoCloseable {
         return new MiniCluster(shape, shape.takeDirectory(), networks, false);
     }
 
-    private void awaitNodes(List<Address> seeds) {
+    private RondoFileStore startStore(Closer parts) {
+        for (int i = 0; i < shape.nodes(); i++) {
+            startNode(i, settings -> settings, parts);
+        }
+        return parts.add(RondoFileStore.connect(
+                nodeAddresses(),
+                networks.rpc(PeerRole.MASTER),
+                networks.bulk(PeerRole.MASTER),
+                storeSettings(shape.settings())));
+    }
+
+    private List<Address> nodeAddresses() {
+        return nodes.values().stream().map(running -> running.node().address()).toList();
+    }
+
+    private void awaitNodes() {
+        List<Address> seeds = nodeAddresses();
         awaitBriefly(CompletableFuture.allOf(
                 nodes.values().stream().map(running -> running.node().joined()).toArray(CompletableFuture<?>[]::new)));
         StorageReadiness.await(new NamespaceClient(seeds, networks.rpc(PeerRole.MASTER), TIMEOUT), seeds);
@@ -233,8 +253,12 @@ public final class MiniCluster implements AutoCloseable {
 
     /** Starts a storage node with changed settings. */
     public void startNode(int number, UnaryOperator<StorageNodeSettings> change) {
+        startNode(number, change, closer);
+    }
+
+    private void startNode(int number, UnaryOperator<StorageNodeSettings> change, Closer parts) {
         List<Path> data = List.of(shape.data().resolve("storage-" + number));
-        Closer running = closer.add(new Closer());
+        Closer running = parts.add(new Closer());
         Coordination coordination = running.add(sessions.get());
         StorageNodeSettings settings =
                 StorageNodeSettings.of(shape.settings(), data, networks.bind(), networks.host(), shape.nodes());
@@ -258,10 +282,7 @@ public final class MiniCluster implements AutoCloseable {
 
     /** A client of the store's namespace leader, for maintenance. */
     public NamespaceClient namespace() {
-        return new NamespaceClient(
-                nodes.values().stream().map(running -> running.node().address()).toList(),
-                networks.rpc(PeerRole.CLIENT),
-                TIMEOUT);
+        return new NamespaceClient(nodeAddresses(), networks.rpc(PeerRole.CLIENT), TIMEOUT);
     }
 
     /**
@@ -325,7 +346,13 @@ public final class MiniCluster implements AutoCloseable {
         return StoreCheck.of(namespace(), store, networks.rpc(PeerRole.CLIENT), path);
     }
 
-    private void startMaster(int number) {
+    private void startMasters(SnapshotStore snapshots) {
+        for (int i = 0; i < shape.masters(); i++) {
+            startMaster(i, snapshots);
+        }
+    }
+
+    private void startMaster(int number, SnapshotStore snapshots) {
         Coordination coordination = closer.add(sessions.get());
         JobMasterSettings settings =
                 JobMasterSettings.of(shape.settings(), "master-" + number, networks.bind(), networks.host());
@@ -335,7 +362,7 @@ public final class MiniCluster implements AutoCloseable {
                 networks.rpc(PeerRole.MASTER),
                 coordination,
                 store,
-                store.snapshots())));
+                snapshots)));
     }
 
     private List<Address> masterAddresses() {

@@ -133,6 +133,7 @@ final class LongService {
             Class<? extends Program> program =
                     jar.loadClass(Export.class.getName()).asSubclass(Program.class);
             objects(); // loads classes
+            rondo.run(program, IDS, "rondo:/first"); // starts the store, which the history needs sooner or later
             run(rondo, program, args[0], firstJobs, callers);
             Use first = settled();
             String firstObjects = objects();
