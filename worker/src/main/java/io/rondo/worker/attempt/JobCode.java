@@ -32,6 +32,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,7 +77,7 @@ public final class JobCode implements AutoCloseable {
     /** Fetches the job's files into the directory and checks the digest of each. */
     public static JobCode load(JobSubmission submission, FileStore store, Path directory, JobLoaders loaders)
             throws IOException {
-        Map<Artifact, Path> copies = new HashMap<>();
+        Map<Artifact, Path> copies = new IdentityHashMap<>();
         for (Artifact artifact : submission.code().jars()) {
             copies.put(artifact, localCopy(artifact, store, directory));
         }

@@ -28,11 +28,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -74,7 +74,7 @@ public final class Fetcher implements ShuffleReader {
 
     private final ConcurrentLinkedQueue<Path> files = new ConcurrentLinkedQueue<>();
     /** Segments that are read from other attempts' files instead of being copied. */
-    private final Map<SegmentSource, MapLocation> inPlace = new ConcurrentHashMap<>();
+    private final Queue<Map.Entry<SegmentSource, MapLocation>> inPlace = new ConcurrentLinkedQueue<>();
 
     /** Bytes of this partition, and of all, in map outputs on this worker. */
     private long partitionBytes;
@@ -237,7 +237,7 @@ public final class Fetcher implements ShuffleReader {
     }
 
     private SegmentSource readInPlace(MapLocation map, SegmentSource source) {
-        inPlace.put(source, map);
+        inPlace.add(Map.entry(source, map));
         return source;
     }
 
@@ -274,7 +274,7 @@ public final class Fetcher implements ShuffleReader {
     @Override
     public int reportDamagedOutputs(AttemptId reduce, Consumer<Report> reports) {
         int damaged = 0;
-        for (Map.Entry<SegmentSource, MapLocation> one : inPlace.entrySet()) {
+        for (Map.Entry<SegmentSource, MapLocation> one : inPlace) {
             try {
                 SegmentCheck.check(one.getKey());
             } catch (CorruptSegment | NoSuchFileException e) {

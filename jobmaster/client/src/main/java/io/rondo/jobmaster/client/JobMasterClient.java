@@ -54,6 +54,15 @@ public final class JobMasterClient {
         this.visitor = visitor;
     }
 
+    private static boolean isChange(RpcMethod<?, ?> method) {
+        for (RpcMethod<?, ?> change : ClientProtocol.CHANGES) {
+            if (change.name().equals(method.name())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /**
      * Returns the reply or throws the master's refusal. A RETRYABLE refusal is thrown only after the timeout, and
      * RETRYABLE {@code no-cluster} if no leader has answered by then. If the
@@ -62,7 +71,7 @@ public final class JobMasterClient {
      * <p>A change takes effect at most once; after a RETRYABLE failure it is not known whether it does.
      */
     public <Q, A> A call(RpcMethod<Q, A> method, Q request, Duration timeout) {
-        if (visitor.isEmpty() && ClientProtocol.CHANGES.contains(method)) {
+        if (visitor.isEmpty() && isChange(method)) {
             try (ClientSessions.Change change = sessions.begin()) {
                 return callLeader(master -> change.send(stamp -> master.call(method, request, CALL, stamp)), timeout);
             }

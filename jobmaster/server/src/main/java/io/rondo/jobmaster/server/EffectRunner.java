@@ -46,7 +46,21 @@ final class EffectRunner implements AutoCloseable {
     }
 
     /** An effect, and the term that asked for it. */
-    private record RequestedEffect(long epoch, JobEffect.OnStore effect) {}
+    private record RequestedEffect(long epoch, JobEffect.OnStore effect) {
+        /** Written out, since the JVM takes milliseconds to link those of a record, and every start needs these. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof RequestedEffect that
+                    && epoch == that.epoch
+                    && effect.getClass() == that.effect.getClass()
+                    && effect.job().equals(that.effect.job());
+        }
+
+        @Override
+        public int hashCode() {
+            return effect.job().hashCode();
+        }
+    }
 
     EffectRunner(
             StoreEffects storeEffects,

@@ -25,6 +25,17 @@ public record Address(String host, int port) {
         return host.equals("localhost") || host.matches("127(\\.\\d{1,3}){3}") || host.equals("::1");
     }
 
+    /** Written out, since the JVM takes milliseconds to link those of a record, and every start needs these. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Address that && host.equals(that.host) && port == that.port;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * host.hashCode() + port;
+    }
+
     @Override
     public String toString() {
         return host + ":" + port;

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 
@@ -20,7 +21,18 @@ public class UndoMap<K, V> extends AbstractMap<K, V> {
     private final Object identity = new Object();
 
     /** A key as a variable of the log. */
-    private record Place(Object map, Object key) {}
+    private record Place(Object map, Object key) {
+        /** Written out, since the JVM takes milliseconds to link those of a record, and every start needs these. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Place that && map.equals(that.map) && Objects.equals(key, that.key);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * map.hashCode() + Objects.hashCode(key);
+        }
+    }
 
     /** Creates an unordered map. */
     public UndoMap(UndoLog log) {

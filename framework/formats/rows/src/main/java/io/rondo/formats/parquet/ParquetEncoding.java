@@ -42,4 +42,10 @@ public record ParquetEncoding(String compression, long rowGroupBytes) implements
     public String columns(InputFile file, FileSlice whole) throws IOException {
         return ParquetShape.of(file).inWords();
     }
+
+    /** A record's own text, which is part of each plan's fingerprint and takes the JVM milliseconds to link. */
+    @Override
+    public String toString() {
+        return "ParquetEncoding[compression=" + compression + ", rowGroupBytes=" + rowGroupBytes + "]";
+    }
 }

@@ -5,6 +5,7 @@ import io.rondo.base.text.Excerpt;
 import io.rondo.base.wire.Unsigned;
 import io.rondo.engine.planned.stage.TaskNames;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
@@ -59,6 +60,21 @@ public record AttemptId(String job, @Unsigned int stage, int task, int attempt) 
         return id -> (task < 0 || id.task == task)
                 && (attempt < 0 || id.attempt == attempt)
                 && StageKind.nameOf(id.stage).equals(parts[0]);
+    }
+
+    /** Written out, since the JVM takes milliseconds to link those of a record, and every start needs these. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof AttemptId that
+                && Objects.equals(job, that.job)
+                && stage == that.stage
+                && task == that.task
+                && attempt == that.attempt;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * (31 * (31 * Objects.hashCode(job) + stage) + task) + attempt;
     }
 
     @Override

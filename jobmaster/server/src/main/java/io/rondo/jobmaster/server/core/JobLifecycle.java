@@ -99,7 +99,7 @@ final class JobLifecycle {
         if (effect instanceof JobEffect.ReadDecision) {
             return job.undecided();
         }
-        return storeWork(job, job.state()).contains(effect);
+        return storeWork(job, job.state()).stream().anyMatch(due -> due.getClass() == effect.getClass());
     }
 
     private static CommandResult<JobRecord, JobEffect> committing(Job job, long now) {
