@@ -43,7 +43,10 @@ public final class JvmFlags {
     /** Heap size in MiB above which the young generation does not grow. */
     private static final long LARGE_HEAP = 768;
 
-    /** Patterns of the methods that take a whole batch, below {@code io.rondo}. */
+    /**
+     * Patterns of the methods that take a whole batch, below {@code io.rondo}. A star also takes in a class's lambdas, so
+     * none of these may be called for each row.
+     */
     static final List<String> PER_BATCH = List.of(
             "engine.executed.operator.*::accept",
             "engine.executed.operator.Batch::columns",

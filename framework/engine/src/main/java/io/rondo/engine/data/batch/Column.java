@@ -32,7 +32,7 @@ public final class Column {
     /**
      * Null unless the column is packed, or compact text. Then its values are in these bytes, and each of its
      * {@link #numbers} is the {@linkplain #span span} of one. Only the keys of a fold are packed, on their way into a
-     * sorted shuffle.
+     * sorted shuffle. The bytes may be those of a page, a chunk or a table, and last only as long as the batch.
      */
     public ByteOutput packed;
 

@@ -7,6 +7,8 @@ import java.util.Objects;
 
 /** Merges each row into the state of its group. A state is null until its group has had a value that is not. */
 public abstract class FoldLoop {
+    public static final Function1<Object, Object> SAME = value -> value;
+
     Function1<Object, Object> of;
     Function1<Object, Object> start;
     Combiner<Object> merge;

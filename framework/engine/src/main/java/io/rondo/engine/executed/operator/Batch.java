@@ -52,7 +52,7 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
     }
 
     /** The keys as a join's table compares them. */
-    Column[] tableKeys(Shape shape) throws IOException {
+    Column[] joinKeys(Shape shape) throws IOException {
         return TextKeys.canonical(shape, keys(shape), rows, count);
     }
 

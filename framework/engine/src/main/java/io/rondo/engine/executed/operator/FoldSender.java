@@ -3,6 +3,7 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.data.loop.FoldLoop;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.EncodedKey;
@@ -102,7 +103,7 @@ final class FoldSender implements BatchSink {
             inputs.add(
                     column == null
                             ? new FoldTable.Input(argument.shape(), part.of(), part.start())
-                            : new FoldTable.Input(column, FoldTable.SAME, part.start()));
+                            : new FoldTable.Input(column, FoldLoop.SAME, part.start()));
         }
         return inputs;
     }

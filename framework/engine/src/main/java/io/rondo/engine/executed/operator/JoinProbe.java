@@ -149,7 +149,7 @@ final class JoinProbe implements BatchSink {
 
     /** The rows of a batch that have a match. */
     Batch matching(Batch batch) throws Exception {
-        Column[] keys = batch.tableKeys(layout.left().keys());
+        Column[] keys = batch.joinKeys(layout.left().keys());
         return batch.withRows(matched, table.find(keys, batch.rows(), batch.count(), matched, matchedKeys, hashes));
     }
 

@@ -56,7 +56,7 @@ final class JoinSender implements BatchSink {
 
     @Override
     public void accept(Batch batch) throws IOException {
-        Column[] keys = batch.tableKeys(layout.keys());
+        Column[] keys = batch.joinKeys(layout.keys());
         Batch some = onlyKeys ? batch.withRows(kept, withoutRuns(keys, batch.rows(), batch.count())) : batch;
         if (filter.isPresent()) {
             some = some.withRows(kept, filter.get().passing(keys, some.rows(), some.count(), kept, hashes));

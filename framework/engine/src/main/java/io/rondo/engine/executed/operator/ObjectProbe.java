@@ -42,7 +42,7 @@ final class ObjectProbe implements BatchSink {
 
     @Override
     public void accept(Batch batch) throws Exception {
-        Column[] wanted = batch.tableKeys(layout.keys());
+        Column[] wanted = batch.joinKeys(layout.keys());
         int matches = table.find(wanted, batch.rows(), batch.count(), matchedRows, matchedKeys, hashes);
         keys.bind(wanted);
         probe.bind(batch.values(layout.values()));

@@ -18,7 +18,6 @@ import java.util.List;
  * Has a state for each group and each part of a fold. Each part merges a batch in a loop of its own.
  */
 public final class FoldTable extends GroupTable {
-    public static final Function1<Object, Object> SAME = state -> state;
 
     /** With more groups, the columns of a usual table no longer fit into a core's own cache. */
     static final int CACHED_GROUPS = 1 << 14;
@@ -60,8 +59,9 @@ public final class FoldTable extends GroupTable {
             StateRows.State state = primitives.add(part.state());
             RowGetter getter = part.state().type() == Long.class ? new LongStates() : state.getter();
             boolean addsDecimals = part.state().type() == DecimalTotal.class
+                    && part.state().isRecord()
                     && input.values.type() == BigDecimal.class
-                    && input.of == SAME;
+                    && input.of == FoldLoop.SAME;
             parts.add(new Part(
                     part.state(),
                     state,

@@ -2,6 +2,7 @@ package io.rondo.engine.executed.table;
 
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.data.loop.FoldLoop;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
                         keys,
                         fold,
                         fold.parts().stream()
-                                .map(part -> new FoldTable.Input(part.state(), FoldTable.SAME, FoldTable.SAME))
+                                .map(part -> new FoldTable.Input(part.state(), FoldLoop.SAME, FoldLoop.SAME))
                                 .toList());
     }
 

@@ -13,9 +13,10 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * Hashes keys that lie in columns, of which only texts may be compact. A <em>quick</em> hash takes a string by its {@code hashCode}, which the string
- * remembers, and adds up the parts of a time or a UUID, so anybody can make keys that collide. A <em>thorough</em> one
- * takes each character and part, and keys that collide under one seed do not under another.
+ * Hashes keys that lie in columns, of which only texts may be compact. A <em>quick</em> hash takes a string by its
+ * {@code hashCode}, which the string remembers, and adds up the parts of a time or a UUID, so anybody can make keys that
+ * collide. A <em>thorough</em> one takes each character and part, and keys that collide under one seed do not under
+ * another.
  */
 public final class KeyHashes {
     /** Chooses partitions, so it is the same in every JVM and in every release. */

@@ -1,9 +1,5 @@
 package io.rondo.engine.executed.table;
 
-import org.junit.jupiter.api.Test;
-import io.rondo.engine.data.loop.StateRows;
-import io.rondo.engine.data.loop.RowSetter;
-import io.rondo.engine.recorded.aggregate.DecimalTotal;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,7 +8,10 @@ import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.loop.RowGetter;
+import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.data.loop.StateRows;
+import io.rondo.engine.recorded.aggregate.DecimalTotal;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
