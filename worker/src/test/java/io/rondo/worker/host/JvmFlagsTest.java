@@ -29,10 +29,9 @@ class JvmFlagsTest {
     @Test
     void theMethodsThatAreNotInlinedExist() throws IOException {
         List<Path> sources;
-        try (Stream<Path> files = Stream.concat(
-                Files.walk(Path.of("../framework/engine/src/main/java/io/rondo")),
-                Files.walk(Path.of("../framework/formats/rows/src/main/java/io/rondo")))) {
-            sources = files.toList();
+        try (Stream<Path> engine = Files.walk(Path.of("../framework/engine/src/main/java/io/rondo"));
+                Stream<Path> formats = Files.walk(Path.of("../framework/formats/rows/src/main/java/io/rondo"))) {
+            sources = Stream.concat(engine, formats).toList();
         }
         for (String pattern : JvmFlags.PER_BATCH) {
             String[] parts = pattern.replace('.', '/').replace("*", "\\w*").split("::", -1);
