@@ -30,7 +30,7 @@ final class EmbeddedStore implements FileStore {
 
     /** The master looks for its history and for leftovers, which is no reason to start the store. */
     private boolean isKnownMissing(String path) {
-        return (path + "/").startsWith(StorePath.ENGINE_DIRECTORY + "/") && !store.wasDemanded();
+        return (path + "/").startsWith(StorePath.ENGINE_DIRECTORY + "/") && !store.hasStarted();
     }
 
     private FileStore holderOf(String path) {

@@ -1,7 +1,7 @@
 package io.rondo.minicluster;
 
-import io.rondo.base.leader.Guard;
 import io.rondo.commit.run.Reservation;
+import io.rondo.base.leader.Guard;
 import io.rondo.dfs.client.OutputTransactions;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
@@ -82,7 +82,7 @@ final class EmbeddedTransactions implements OutputTransactions {
                 }
             }
         }
-        if (store.wasDemanded()) {
+        if (store.hasStarted()) {
             store.get().transactions().finish(transaction);
         }
     }

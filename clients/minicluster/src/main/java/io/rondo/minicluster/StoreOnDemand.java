@@ -44,7 +44,12 @@ final class StoreOnDemand implements AutoCloseable {
         }
     }
 
-    /** If not, it is empty. */
+    /** If not, it is empty. Waits for a start that has begun. */
+    boolean hasStarted() {
+        return wasDemanded()
+                && store.handle((started, failure) -> failure == null).join();
+    }
+
     synchronized boolean wasDemanded() {
         return demanded;
     }

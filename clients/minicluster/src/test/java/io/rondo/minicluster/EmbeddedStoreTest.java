@@ -142,6 +142,23 @@ class EmbeddedStoreTest {
     }
 
     @Test
+    void aFailedStartHoldsUpNoJobOnOtherStorages() throws IOException {
+        StoreOnDemand late = new StoreOnDemand(() -> {
+            throw RondoException.user("no-space", "The disk is full.");
+        });
+        try (FileStore store = new EmbeddedStore(late)) {
+            assertThrows(RondoException.class, () -> store.list("/"));
+
+            write(store, "local", bytes(0));
+            store.transactions().reserve("j1-1", "ann", List.of());
+            assertArrayEquals(bytes(1), store.readChunk(store.transactions().writeObject("j1-1", bytes(1))));
+            store.transactions().finish("j1-1");
+            assertTrue(store.delete(JobSubmission.fileOf("local"), false));
+            assertFalse(store.delete(JobSubmission.fileOf("local"), false));
+        }
+    }
+
+    @Test
     void eachUserLearnsOfAFailedStart() {
         RondoException full = RondoException.user("no-space", "The disk is full.");
         try (StoreOnDemand late = new StoreOnDemand(() -> {

@@ -11,7 +11,7 @@ public sealed interface JobEffect {
 
     /**
      * Work on Rondo's store or on the decision's cell. The effects of one job run in the order in which they are
-     * requested.
+     * requested. Each has only its job, since two are compared by that and by their class.
      */
     sealed interface OnStore extends JobEffect {
         String job();
