@@ -1,6 +1,5 @@
 package io.rondo.minicluster;
 
-import io.rondo.commit.run.Reservation;
 import io.rondo.base.leader.Guard;
 import io.rondo.dfs.client.OutputTransactions;
 import io.rondo.dfs.model.ChunkId;
