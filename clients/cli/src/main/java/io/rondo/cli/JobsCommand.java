@@ -51,7 +51,7 @@ final class JobsCommand extends ClusterCommand {
             .plus("queue list", "lists the queues", queue(arguments -> QueueAction.list()))
             .plus(
                     "queue set NAME [KEY=VALUE…]",
-                    "sets share=N, limit=N, priority=N and submitters=NAME,@GROUP",
+                    "sets share=N, limit=N, priority=N, memory=SIZE and submitters=NAME,@GROUP",
                     queue(QueueAction::set))
             .plus(
                     "queue remove NAME",

@@ -3,6 +3,7 @@ package io.rondo.cli;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.JsonObject;
+import io.rondo.base.text.Quantities;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.QueueProtocol.ChangeQueues;
 import io.rondo.jobmaster.client.protocol.QueueProtocol.QueueInfo;
@@ -115,7 +116,7 @@ final class QueueAction {
             return "No queue has a rule or a job.\n" + slots;
         }
         StringBuilder text = new StringBuilder(
-                row("QUEUE", "SHARE", "LIMIT", "PRIORITY", "JOBS", "RUNNING", "WAITING", "SUBMITTERS"));
+                row("QUEUE", "SHARE", "LIMIT", "PRIORITY", "JOBS", "RUNNING", "WAITING", "MEMORY", "SUBMITTERS"));
         for (QueueInfo queue : list.queues()) {
             QueueRule rule = queue.rule();
             text.append(row(
@@ -126,13 +127,16 @@ final class QueueAction {
                     queue.jobs(),
                     queue.running(),
                     queue.waiting(),
+                    rule.memoryLimit().isEmpty()
+                            ? "none"
+                            : Quantities.bytes(rule.memory().bytes()),
                     String.join(",", rule.submitterList())));
         }
         return text + slots;
     }
 
     private static String row(Object... cells) {
-        return String.format(Locale.ROOT, "%-24s %5s %5s %8s %5s %7s %7s  %s", cells)
+        return String.format(Locale.ROOT, "%-24s %5s %5s %8s %5s %7s %7s %8s  %s", cells)
                         .stripTrailing() + "\n";
     }
 
@@ -146,6 +150,9 @@ final class QueueAction {
                 .with("submitters", rule.submitterList())
                 .with("jobs", queue.jobs())
                 .with("running", queue.running())
-                .with("waiting", queue.waiting());
+                .with("waiting", queue.waiting())
+                .with(
+                        "memory",
+                        rule.memoryLimit().isEmpty() ? null : rule.memory().bytes());
     }
 }

@@ -92,7 +92,7 @@ public final class EmbeddedEngine implements Engine {
 
     /** Ports are opened only for tasks in other processes: on loopback, and with secrets. */
     private Networks networks(Path data) {
-        if (!settings.flag(SettingKey.JVM_PER_TASK)) {
+        if (!settings.flag(SettingKey.JVM_PER_TASK) && !settings.has(SettingKey.TASK_JAVA_OPTIONS)) {
             return Networks.inProcess();
         }
         Path directory = data.resolve("secrets/all");

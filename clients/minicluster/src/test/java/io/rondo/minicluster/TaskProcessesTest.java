@@ -29,7 +29,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringTokenizer;
@@ -61,6 +63,7 @@ class TaskProcessesTest {
     private static JobClient jobs;
 
     private String output;
+    private final Map<String, String> asked = new HashMap<>();
 
     @BeforeAll
     static void start() throws IOException {
@@ -236,7 +239,7 @@ class TaskProcessesTest {
                     List.of("rondo:/in", "rondo:" + output),
                     List.of(),
                     List.of(sideFiles),
-                    type == Hangs.class ? Map.of("rondo.task-timeout", "3s") : Map.of(), // load could end others
+                    type == Hangs.class ? Map.of("rondo.task-timeout", "3s") : asked, // load could end others
                     SaveMode.ERROR_IF_EXISTS,
                     2 << 20,
                     new ReducerCount(1, 1),
@@ -289,7 +292,42 @@ class TaskProcessesTest {
     void anExhaustedHeapIsReportedWithTheSettingToRaise() {
         Failure failure = failureOf(Hoards.class);
         assertEquals("RESOURCE", failure.kind());
-        assertFailure(failure, AT_LINE_2, "out of memory", "MiB", "rondo.task-heap");
+        assertFailure(failure, AT_LINE_2, "out of memory", "MiB", "rondo.task-memory");
+    }
+
+    static final class TellsItsJvm extends Counting {
+        @Override
+        Words mapper() {
+            return new Words() {
+                @Override
+                void atThree() throws IOException {
+                    boolean large = Runtime.getRuntime().maxMemory() >= 300 << 20;
+                    throw new IOException(
+                            ZoneId.systemDefault() + ", " + System.getProperty("words") + ", large " + large);
+                }
+            };
+        }
+    }
+
+    @Test
+    void aJobGetsTheMemoryAndTheOptionsThatItAsksFor() {
+        asked.put("rondo.task-memory", "320m");
+        asked.put("rondo.task-java-options", "-Duser.timezone=Asia/Tokyo -XX:+UseG1GC '-Dwords=a b'");
+        assertFailure(failureOf(TellsItsJvm.class), AT_LINE_2, "Asia/Tokyo, a b, large true");
+    }
+
+    @Test
+    void optionsThatTheJvmRefusesAreNamedAsTheCause() {
+        asked.put("rondo.task-java-options", "-XX:+NoSuchThing");
+        Failure failure = failureOf(Plain.class);
+        assertFailure(failure, "", "did not start", "rondo.task-java-options");
+        assertTrue(failure.log().contains("NoSuchThing"), failure::toString);
+    }
+
+    @Test
+    void moreMemoryThanTheMachineHasIsRefused() {
+        asked.put("rondo.task-memory", "900t");
+        assertFailure(failureOf(Plain.class), "", "asks for 900 TiB", "Lower rondo.task-memory");
     }
 
     @Test

@@ -95,7 +95,7 @@ final class JobProcess {
                 outputs,
                 scratch,
                 new WorkerMemory(begin.memoryBytes(), begin.slots()),
-                "give more with rondo.task-heap"));
+                "give each task more with rondo.task-memory"));
         Runtime.getRuntime().addShutdownHook(new Thread(this::exiting, "rondo-exit"));
     }
 

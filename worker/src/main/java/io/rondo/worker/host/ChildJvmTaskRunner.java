@@ -35,9 +35,6 @@ import org.slf4j.LoggerFactory;
  * exhausts its heap or cannot be stopped ends only its own job's attempts on this worker.
  */
 public final class ChildJvmTaskRunner implements TaskRunner {
-    /** The part of a task's heap for the engine's tables, segments and buffers. */
-    private static final double ENGINE_SHARE = 0.4;
-
     private static final long RENEWAL_CHECK_SECONDS = 2;
     private static final Logger LOG = LoggerFactory.getLogger(ChildJvmTaskRunner.class);
 
@@ -76,7 +73,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         this.processes = processes;
         this.worker = worker;
         this.scratch = scratch;
-        this.memoryBytes = Math.min(memoryBytes, (long) (processes.heapBytes() * ENGINE_SHARE));
+        this.memoryBytes = memoryBytes;
         this.slots = slots;
         this.idle = new IdleJobs(slots);
         this.outputs = outputs;
@@ -190,6 +187,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     private ChildProcess start(
             String job, JobSubmission submission, Optional<AttemptId> alone, Optional<Bundle.Text> bundle, LogSink log)
             throws IOException {
+        TaskJvm jvm = TaskJvm.of(submission.requests(), processes.heapBytes(), memoryBytes, slots, alone);
         Optional<TaskUser> user = Optional.empty();
         if (processes.users().isPresent()) {
             user = Optional.of(processes.users().get().take(scratch.resolve(job)));
@@ -203,7 +201,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                 (user.isPresent() ? scratch.resolve(job) : scratch)
                         .toAbsolutePath()
                         .toString(),
-                alone.isPresent() ? memoryBytes / slots : memoryBytes,
+                jvm.engineBytes(),
                 alone.isPresent() ? 1 : slots,
                 new ToChild.Store(
                         processes.store().replication(),
@@ -212,7 +210,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                         processes.store().timeout().toMillis()),
                 bundle,
                 processes.buckets().isPresent());
-        return ChildProcess.start(processes, user, begin, alone, outputs, timer, log);
+        return ChildProcess.start(processes, jvm, user, begin, alone, outputs, timer, log);
     }
 
     @Override

@@ -50,7 +50,7 @@ final class ChildProcess {
     /** Whether the job may have other processes on this worker. */
     private final boolean hasSiblings;
 
-    private final long heapBytes;
+    private final TaskJvm jvm;
     private final ProcessGroup group;
     private final Process process;
     private final MessagePipe<FromChild, ToChild> pipe;
@@ -81,7 +81,7 @@ final class ChildProcess {
     private ChildProcess(
             String job,
             boolean hasSiblings,
-            long heapBytes,
+            TaskJvm jvm,
             ProcessGroup group,
             MapOutputRegistry outputs,
             Optional<BucketGrant.Source> grants,
@@ -89,7 +89,7 @@ final class ChildProcess {
         this.grants = grants;
         this.job = job;
         this.hasSiblings = hasSiblings;
-        this.heapBytes = heapBytes;
+        this.jvm = jvm;
         this.group = group;
         this.process = group.leader();
         this.pipe = MessagePipe.ofParent(process.getInputStream(), process.getOutputStream());
@@ -104,6 +104,7 @@ final class ChildProcess {
      */
     static ChildProcess start(
             TaskProcesses how,
+            TaskJvm jvm,
             Optional<TaskUser> user,
             ToChild.Begin begin,
             Optional<AttemptId> alone,
@@ -119,8 +120,7 @@ final class ChildProcess {
                 List.of("/bin/sh", "-c", "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\"", "./.work-" + id.name())));
         command.addAll(TaskProcessMain.LAUNCHER);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.add("-Xmx" + (how.heapBytes() >> 20) + "m");
-        command.addAll(how.flags());
+        command.addAll(jvm.flags());
         if (user.isPresent()) { // it has no account, and HDFS must see the same name as from the worker
             command.addAll(List.of(
                     "-Duser.name=" + System.getProperty("user.name"),
@@ -145,7 +145,7 @@ final class ChildProcess {
         ChildProcess child = new ChildProcess(
                 begin.job(),
                 begin.submission().jvmPerTask(),
-                how.heapBytes(),
+                jvm,
                 group,
                 new JobMapOutputs(begin.job(), directory, outputs),
                 how.buckets().map(file -> file.grantsOf(begin.submission().user())),
@@ -341,7 +341,7 @@ final class ChildProcess {
             kill();
             code = -1;
         }
-        exit = new ExitReport(code, stopping, cause, heapBytes, log.tail(LOG_TIMEOUT));
+        exit = new ExitReport(code, stopping, cause, jvm, log.tail(LOG_TIMEOUT));
         ExitReport known = exit;
         pending.values()
                 .forEach(one -> one.end().complete(known.of(one.attempt().id())));

@@ -6,6 +6,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.child.TaskProcessMain;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Turns the end of a job's process into reports for the attempts that ran in it.
@@ -14,13 +15,16 @@ import java.util.Set;
  * @param cause the failure that made the process end, or null if unknown
  * @param log the last lines that the process printed
  */
-record ExitReport(int code, boolean stopped, Report.Failed cause, long heapBytes, String log) {
+record ExitReport(int code, boolean stopped, Report.Failed cause, TaskJvm jvm, String log) {
     /** A process that is ended by signal n exits with this number plus n. */
     private static final int SIGNAL = 128;
 
     private static final int KILLED = SIGNAL + 9;
     private static final Set<String> FATAL_CODES =
             Set.of(ErrorCode.OUT_OF_MEMORY.text(), ErrorCode.TASK_PROCESS_EXITED.text());
+
+    private static final Pattern NOT_STARTED =
+            Pattern.compile("Could not create the Java Virtual Machine|Error occurred during initialization of");
 
     static boolean hangs(Report.Failed failed) {
         return failed.code().equals(ErrorCode.TASK_TIMEOUT.text());
@@ -49,9 +53,9 @@ record ExitReport(int code, boolean stopped, Report.Failed cause, long heapBytes
                     id,
                     ErrorKind.RESOURCE,
                     ErrorCode.OUT_OF_MEMORY.text(),
-                    "The task's process ran out of memory: its heap of " + (heapBytes >> 20)
-                            + " MiB is full. If the job's code keeps records, let it keep fewer; else give more with"
-                            + " rondo.task-heap.");
+                    "The task's process ran out of memory: its heap of " + (jvm.heapBytes() >> 20)
+                            + " MiB is full. If the job's code keeps records, let it keep fewer; else give each task more with"
+                            + " rondo.task-memory.");
         }
         if (stopped) {
             return failed(
@@ -62,6 +66,13 @@ record ExitReport(int code, boolean stopped, Report.Failed cause, long heapBytes
         }
         if (code > SIGNAL) {
             return failed(id, ErrorKind.RESOURCE, "task-process-killed", killed());
+        }
+        if (jvm.hasOwnOptions() && NOT_STARTED.matcher(log).find()) {
+            return failed(
+                    id,
+                    ErrorKind.USER,
+                    "bad-setting",
+                    "The task's JVM did not start with the job's options. Correct rondo.task-java-options; the log has the JVM's reason.");
         }
         return failed(
                 id,
@@ -75,7 +86,7 @@ record ExitReport(int code, boolean stopped, Report.Failed cause, long heapBytes
         String what = "The task's process was ended by signal " + (code - SIGNAL);
         return code == KILLED
                 ? what + ", perhaps by the operating system for want of memory: see its log, or give a smaller"
-                        + " rondo.task-heap."
+                        + " rondo.task-memory or rondo.task-heap."
                 : what + "; native code the job uses may have crashed. The end of its log may say more.";
     }
 

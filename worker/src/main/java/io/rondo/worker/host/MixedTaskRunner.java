@@ -2,6 +2,7 @@ package io.rondo.worker.host;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.attempt.RunningAttempt;
@@ -10,7 +11,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Runs attempts in this process, except those of jobs that ask for a JVM for each task.
+ * Runs attempts in this process, except those of jobs that ask for a JVM for each task, or for options of the JVM.
  *
  * @param inChildren empty if no other process can reach the cluster
  * @param keepsLogs if false, what other processes print goes to the standard error of this one
@@ -19,7 +20,9 @@ public record MixedTaskRunner(TaskRunner inProcess, Optional<TaskRunner> inChild
         implements TaskRunner {
     @Override
     public Report run(Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log) {
-        if (!ChildJvmTaskRunner.needsOwnProcess(attempt.id(), submission)) {
+        if (!ChildJvmTaskRunner.needsOwnProcess(attempt.id(), submission)
+                && (attempt.id().kind() == StageKind.OUTPUT
+                        || submission.requests().javaOptions(false).isEmpty())) {
             return inProcess.run(assignment, submission, attempt, log);
         }
         if (inChildren.isEmpty()) {
@@ -27,7 +30,7 @@ public record MixedTaskRunner(TaskRunner inProcess, Optional<TaskRunner> inChild
                     attempt.id(),
                     ErrorKind.USER,
                     "bad-setting",
-                    "The job asks for rondo.jvm-per-task, but its engine has opened no port for other processes. Give"
+                    "The job asks for rondo.jvm-per-task or rondo.task-java-options, but its engine has opened no port for other processes. Give"
                             + " the setting to the engine too, when you start it.",
                     "",
                     "");

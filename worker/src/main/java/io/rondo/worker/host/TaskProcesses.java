@@ -9,13 +9,11 @@ import io.rondo.dfs.client.StoreSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * How to start processes for users' code.
  *
- * @param heapBytes the heap of each process
- * @param flags further options for the JVM
+ * @param heapBytes the heap of each process, unless its job asks for more
  * @param cluster addresses of the masters and the store
  * @param store settings for writing to the store
  * @param secrets the worker's; a process gets only the credential of its job
@@ -24,7 +22,6 @@ import java.util.stream.Stream;
  */
 public record TaskProcesses(
         long heapBytes,
-        List<String> flags,
         List<Address> cluster,
         StoreSettings store,
         Secrets secrets,
@@ -41,7 +38,6 @@ public record TaskProcesses(
         String users = settings.text(SettingKey.TASK_USERS);
         return new TaskProcesses(
                 heap(settings),
-                flags(settings),
                 cluster,
                 new StoreSettings(
                         settings.number(SettingKey.REPLICATION),
@@ -56,8 +52,7 @@ public record TaskProcesses(
     /** For a minicluster in one process, whose jobs have the rights of that process. */
     public static TaskProcesses onOwnMachine(
             Settings settings, List<Address> cluster, StoreSettings store, Secrets secrets) {
-        return new TaskProcesses(
-                heap(settings), flags(settings), cluster, store, secrets, Optional.empty(), Optional.empty());
+        return new TaskProcesses(heap(settings), cluster, store, secrets, Optional.empty(), Optional.empty());
     }
 
     private static long heap(Settings settings) {
@@ -65,13 +60,8 @@ public record TaskProcesses(
         return heap == 0 ? Runtime.getRuntime().maxMemory() : heap;
     }
 
-    private static List<String> flags(Settings settings) {
-        return Stream.concat(JvmFlags.forHeapOf(heap(settings) >> 20).stream(), JvmFlags.ofEveryChild().stream())
-                .toList();
-    }
-
     public TaskProcesses {
-        flags = List.copyOf(flags);
+
         cluster = List.copyOf(cluster);
     }
 }

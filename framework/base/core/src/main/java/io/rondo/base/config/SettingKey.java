@@ -225,7 +225,7 @@ public enum SettingKey {
             "rondo.task-heap",
             "0",
             SettingRule.SIZE,
-            "Heap of a job's task process on a cluster; 0 means the worker's memory."),
+            "Heap of a job's task process on a cluster, unless the job asks for more; 0 means as much as the worker's own heap."),
     RUN_DIRECTORY(
             "rondo.run-directory",
             "",
@@ -252,7 +252,27 @@ public enum SettingKey {
             "720h",
             SettingRule.DURATION,
             "How long finished jobs are kept in the store for bin/jobs to show; if it is not set, an embedded engine"
-                    + " keeps the last 200.");
+                    + " keeps the last 200."),
+    TASK_MEMORY(
+            "rondo.task-memory",
+            "0",
+            SettingRule.SIZE,
+            "Heap that each task needs on a cluster, up to the limit of the job's queue; 0 means a share of rondo.task-heap."),
+    TASK_JAVA_OPTIONS(
+            "rondo.task-java-options",
+            "",
+            SettingRule.JAVA_OPTIONS,
+            "Options with which the JVMs of a job's tasks start, such as -Duser.timezone=UTC."),
+    RUNNING_MAPS(
+            "rondo.running-maps",
+            "0",
+            SettingRule.count(0),
+            "The most map tasks of a job that run at once, for example to spare a database; 0 means no limit."),
+    RUNNING_REDUCERS(
+            "rondo.running-reducers",
+            "0",
+            SettingRule.count(0),
+            "The most reduce tasks of a job that run at once; 0 means no limit.");
 
     private final String key;
     private final String defaultValue;

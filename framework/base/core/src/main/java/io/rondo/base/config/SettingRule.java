@@ -46,6 +46,10 @@ record SettingRule(Type type, String expected, Predicate<String> fits) {
             value -> Arrays.stream(value.split(",", -1))
                     .allMatch(part -> part.strip().matches("(?i)([\\w.$]+=)?(trace|debug|info|warn|error|off)")));
 
+    static final SettingRule JAVA_OPTIONS = new SettingRule(
+            "options of the JVM such as -Dname=value, -XX:… or --add-opens=…, without the heap's size, which rondo.task-memory sets",
+            value -> JavaOptions.split(value).stream().allMatch(JavaOptions::isAllowed));
+
     /** Sizes and durations have several spellings. */
     enum Type {
         PLAIN,

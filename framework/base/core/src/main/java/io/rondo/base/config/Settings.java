@@ -39,8 +39,12 @@ public final class Settings {
             SettingKey.QUEUE,
             SettingKey.REDUCERS,
             SettingKey.REJECTS,
+            SettingKey.RUNNING_MAPS,
+            SettingKey.RUNNING_REDUCERS,
             SettingKey.SPECULATION,
             SettingKey.SPLIT_SIZE,
+            SettingKey.TASK_JAVA_OPTIONS,
+            SettingKey.TASK_MEMORY,
             SettingKey.TASK_TIMEOUT);
 
     /** The other settings that the client of a cluster reads. */

@@ -229,7 +229,7 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
                 "Stage " + stage.name() + " had too little memory, and wrote " + bytes(spilled) + " to disk in "
                         + count(stage.counter(AttemptRun.SPILLS), "spill") + ". Spilling and merging took "
                         + percent(share) + " of its tasks' time.",
-                "Give tasks more memory with the workers' rondo.worker-memory and rondo.task-heap, or less data with "
+                "Give tasks more memory with rondo.task-memory, or less data with "
                         + (readsPartitions() ? "more partitions" : "a smaller rondo.split-size")
                         + ". Filter or fold records before the shuffle; a fold spills less often with a larger rondo.fold-buffer.");
     }

@@ -23,5 +23,9 @@ public enum JobFeature {
     HADOOP_JOBS,
     /** Each attempt needs a process of its own. */
     @Since(4)
-    JVM_PER_TASK
+    JVM_PER_TASK,
+
+    /** The job has {@link TaskRequests}, which an earlier master or worker would ignore. */
+    @Since(5)
+    TASK_REQUESTS
 }

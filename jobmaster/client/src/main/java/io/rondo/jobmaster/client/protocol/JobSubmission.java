@@ -209,6 +209,10 @@ public record JobSubmission(
         return Boolean.parseBoolean(settings.get(SettingKey.JVM_PER_TASK.key()));
     }
 
+    public TaskRequests requests() {
+        return new TaskRequests(settings);
+    }
+
     /** The settings for people to read: without passwords, and without values whose key suggests a secret. */
     public Map<String, String> shownSettings() {
         Map<String, String> shown = new TreeMap<>();

@@ -1,10 +1,14 @@
 package io.rondo.jobmaster.client.protocol;
 
+import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.wire.Since;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -15,8 +19,20 @@ import java.util.Set;
  * @param limit the most slots that the queue's jobs get together, or {@link #NO_LIMIT}
  * @param priority a queue gets a slot only if none with a higher priority can use it
  * @param submitters people and {@code @groups} with commas between them, or {@link #EVERYBODY}
+ * @param memory the most that a job may ask for each of its tasks; in force, null means no limit
  */
-public record QueueRule(String name, Integer share, Integer limit, Integer priority, String submitters) {
+public record QueueRule(String name, Integer share, Integer limit, Integer priority, String submitters, Memory memory) {
+    /** A record of its own, since a master without its level would drop the limit. */
+    @Since(5)
+    public record Memory(long bytes) {
+        public static final Memory NO_LIMIT = new Memory(Long.MAX_VALUE);
+    }
+
+    /** A rule that says nothing of memory. */
+    public QueueRule(String name, Integer share, Integer limit, Integer priority, String submitters) {
+        this(name, share, limit, priority, submitters, null);
+    }
+
     public static final int NO_LIMIT = Integer.MAX_VALUE;
     public static final String EVERYBODY = "*";
 
@@ -63,17 +79,41 @@ public record QueueRule(String name, Integer share, Integer limit, Integer prior
 
     private QueueRule with(String key, String value) {
         return switch (key) {
-            case "share=" -> new QueueRule(name, number(key, value), limit, priority, submitters);
+            case "share=" -> new QueueRule(name, number(key, value), limit, priority, submitters, memory);
             case "limit=" ->
-                new QueueRule(name, share, value.equals("none") ? NO_LIMIT : number(key, value), priority, submitters);
-            case "priority=" -> new QueueRule(name, share, limit, number(key, value), submitters);
-            case "submitters=" -> new QueueRule(name, share, limit, priority, value);
+                new QueueRule(
+                        name,
+                        share,
+                        value.equals("none") ? NO_LIMIT : number(key, value),
+                        priority,
+                        submitters,
+                        memory);
+            case "priority=" -> new QueueRule(name, share, limit, number(key, value), submitters, memory);
+            case "submitters=" -> new QueueRule(name, share, limit, priority, value, memory);
+            case "memory=" -> new QueueRule(name, share, limit, priority, submitters, parseMemory(value));
             default ->
                 throw RondoException.user(
                         "bad-queue",
-                        "A queue has share=N, limit=N or none, priority=N and submitters=NAMES, not " + key + value
-                                + ".");
+                        "A queue has share=N, limit=N or none, priority=N, submitters=NAMES and memory=SIZE or none, not "
+                                + key + value + ".");
         };
+    }
+
+    private static Memory parseMemory(String value) {
+        if (value.equals("none")) {
+            return Memory.NO_LIMIT;
+        }
+        require(
+                value.matches("(?i)\\d{1,6}[mgt]|0"),
+                "memory= takes a size such as 512m or 4g, or none, not '" + value + "'.");
+        return new Memory(new TaskRequests(Map.of(SettingKey.TASK_MEMORY.key(), value)).memory());
+    }
+
+    /** The most bytes that a job may ask for each of its tasks; empty if there is no limit. */
+    public OptionalLong memoryLimit() {
+        return memory == null || memory.equals(Memory.NO_LIMIT)
+                ? OptionalLong.empty()
+                : OptionalLong.of(memory.bytes());
     }
 
     private static int number(String key, String value) {
@@ -95,6 +135,7 @@ public record QueueRule(String name, Integer share, Integer limit, Integer prior
         require(
                 priority == null || priority >= -MAX_PRIORITY && priority <= MAX_PRIORITY,
                 "A priority is from -" + MAX_PRIORITY + " to " + MAX_PRIORITY + ", not " + priority + ".");
+        require(memory == null || memory.bytes() >= 0, "A limit of memory cannot be negative.");
         if (submitters != null) {
             require(
                     !isPersonal(name),
@@ -118,7 +159,8 @@ public record QueueRule(String name, Integer share, Integer limit, Integer prior
                 share != null ? share : base.share,
                 limit != null ? limit : base.limit,
                 priority != null ? priority : base.priority,
-                submitters != null ? submitters : base.submitters);
+                submitters != null ? submitters : base.submitters,
+                memory != null ? memory : base.memory);
     }
 
     /** Whether a person who is in these groups may submit jobs to the queue. */

@@ -8,6 +8,7 @@ import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.PlannedOutput;
 import io.rondo.jobmaster.client.protocol.JobFeature;
+import io.rondo.jobmaster.client.protocol.TaskRequests;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,6 +28,8 @@ final class JobFeatures {
         return switch (feature) {
             case BUCKETS -> uris(job).anyMatch(BucketStorage::isInBucket);
             case JVM_PER_TASK -> Boolean.parseBoolean(job.settings().get(SettingKey.JVM_PER_TASK.key()));
+            // Hadoop's jobs that state these things are taken below the level too, as by earlier releases.
+            case TASK_REQUESTS -> new TaskRequests(job.settings()).any() && !uses(job, JobFeature.HADOOP_JOBS);
             case POSITIONS -> !job.positions().isEmpty();
             case REPLACED_INPUTS -> !job.replacedInputs().isEmpty();
             case HADOOP_JOBS -> connectors(job).anyMatch(HadoopConnector.class::isInstance);

@@ -1,9 +1,12 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
+import java.util.EnumMap;
+import java.util.Map;
 
 /**
  * The slots that a job has and wants, or the sums for several jobs.
@@ -12,7 +15,7 @@ import io.rondo.jobmaster.server.core.StageTasks.Condition;
  * @param early attempts of stages whose inputs are not complete
  * @param slots for each job the larger of the two, since an early attempt shares its slot with a task that it reads
  * @param speculative the second attempts among them
- * @param waiting tasks that have their inputs and no attempt
+ * @param waiting tasks that have their inputs and no attempt, as far as the job's {@link RunningLimit} lets them start
  * @param retrying those of them that have failed, and may have to pause or to avoid workers
  * @param waitingJobs jobs with waiting tasks
  * @param slotBoundJobs those of them whose next task is not prefetched, and so needs a free slot
@@ -48,12 +51,15 @@ record Demand(
         int waiting = 0;
         int retrying = 0;
         boolean slotBound = false;
+        Map<StageKind, Integer> room = new EnumMap<>(StageKind.class);
         for (Stage stage : job.schedule().all(Readiness.READY)) {
             StageTasks tasks = job.tasks(stage);
             int unneeded =
                     job.needs(stage.number()) ? 0 : tasks.count(Condition.FINISHED) - tasks.count(Condition.DONE);
-            int idle = tasks.count(Condition.IDLE) - unneeded;
+            int allowed = room.computeIfAbsent(stage.kind(), kind -> RunningLimit.room(job, kind));
+            int idle = Math.min(allowed, tasks.count(Condition.IDLE) - unneeded);
             if (idle > 0) {
+                room.put(stage.kind(), allowed - idle);
                 slotBound |= waiting == 0 && !MapPrefetch.suits(stage.kind(), tasks.durations());
                 waiting += idle;
                 retrying += Math.min(idle, tasks.count(Condition.IDLE_AFTER_FAILURE));

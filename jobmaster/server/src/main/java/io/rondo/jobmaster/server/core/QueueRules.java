@@ -2,6 +2,7 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.text.Quantities;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.QueueProtocol.ChangeQueues;
 import io.rondo.jobmaster.client.protocol.QueueRule;
@@ -42,7 +43,7 @@ final class QueueRules {
         return QueueRule.isPersonal(queue) || byName.containsKey(queue);
     }
 
-    /** Throws a USER error unless the job's queue exists and is open to its user, who is in these groups. */
+    /** Throws a USER error unless the job's queue exists, is open to its user, who is in these groups, and allows its memory. */
     void admit(JobSubmission job, List<String> groups) {
         String queue = job.queue();
         if (!exists(queue)) {
@@ -56,6 +57,15 @@ final class QueueRules {
                     ErrorCode.ACCESS_DENIED,
                     "Permission denied: user=" + job.user() + " may not submit to the queue "
                             + TextLimits.shortened(queue) + ". bin/jobs queue shows who may.");
+        }
+        long asked = job.requests().memory();
+        long most = inForce(queue).memoryLimit().orElse(asked);
+        if (asked > most) {
+            throw RondoException.user(
+                    "too-much-memory",
+                    "The job asks for " + Quantities.bytes(asked) + " for each task, and the queue "
+                            + TextLimits.shortened(queue) + " allows " + Quantities.bytes(most)
+                            + ". Lower rondo.task-memory, or choose another queue: bin/jobs queue lists their limits.");
         }
     }
 

@@ -68,7 +68,9 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
         if (UNCOUNTED_CODES.contains(code)) {
             return Verdict.RETRY_UNCOUNTED;
         }
-        return REFUSAL_CODES.contains(code) || isPermanent(kind, failuresBefore, sameBefore)
+        // A heap that was full twice is too small, as surely as code that has failed twice is wrong.
+        ErrorKind counted = code.equals(ErrorCode.OUT_OF_MEMORY.text()) ? ErrorKind.USER : kind;
+        return REFUSAL_CODES.contains(code) || isPermanent(counted, failuresBefore, sameBefore)
                 ? Verdict.FAIL_JOB
                 : Verdict.RETRY;
     }

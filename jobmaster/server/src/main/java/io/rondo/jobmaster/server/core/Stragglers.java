@@ -56,6 +56,7 @@ final class Stragglers {
             return Optional.empty();
         }
         return job.schedule().all(Readiness.READY).stream()
+                .filter(stage -> RunningLimit.room(job, stage.kind()) > 0)
                 .flatMap(stage -> find(job, stage.number(), eligible, now).stream())
                 .findFirst();
     }

@@ -63,6 +63,7 @@ final class SubmissionRules {
         }
         checkStages(submission);
         checkSize(submission);
+        submission.requests().check();
     }
 
     private static void checkStages(JobSubmission submission) {

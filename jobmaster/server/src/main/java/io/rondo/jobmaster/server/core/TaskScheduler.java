@@ -2,6 +2,7 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskRequests;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.StageSchedule.Readiness;
@@ -136,8 +137,9 @@ final class TaskScheduler {
         }
         int taken = 0;
         for (Stage stage : job.schedule().all(Readiness.READY)) {
-            if (job.tasks(stage).count(Condition.IDLE) > 0) {
-                int room = Math.min(most - taken, room(job, stage, prefetch));
+            int allowed = job.tasks(stage).count(Condition.IDLE) == 0 ? 0 : allowed(job, stage.kind());
+            if (allowed > 0) {
+                int room = Math.min(Math.min(most - taken, allowed), room(job, stage, prefetch));
                 taken += room > 0 ? chooseTasks(job, stage, room) : displace(job, stage);
                 if (taken == most || room <= 0 && !load.waits(job) && yielding.isEmpty()) {
                     break; // hundreds of further stages may be ready
@@ -148,6 +150,17 @@ final class TaskScheduler {
             shares.started(queued, taken);
         }
         return taken > 0;
+    }
+
+    /** What the job's {@link RunningLimit} leaves after the choices of this poll. */
+    private int allowed(Job job, StageKind kind) {
+        int room = RunningLimit.room(job, kind);
+        return room == TaskRequests.NO_LIMIT
+                ? room
+                : room
+                        - (int) chosen.stream()
+                                .filter(id -> id.job().equals(job.id()) && id.kind() == kind)
+                                .count();
     }
 
     /**
@@ -196,7 +209,9 @@ final class TaskScheduler {
                     && !job.failsOn(worker.id())) {
                 int started = 0;
                 for (Stage stage : job.schedule().all(Readiness.EARLY)) {
-                    int room = job.tasks(stage).count(Condition.IDLE) == 0 ? 0 : earlyRoom(job, stage);
+                    boolean none =
+                            job.tasks(stage).count(Condition.IDLE) == 0 || RunningLimit.applies(job, stage.kind());
+                    int room = none ? 0 : earlyRoom(job, stage);
                     started += room > 0 ? chooseTasks(job, stage, room) : 0;
                 }
                 if (started > 0) {

@@ -33,6 +33,11 @@ final class Graphs {
 
     /** The same job of another person. An empty {@code queue} is the person's own. */
     static JobSubmission of(String person, String queue, JobSubmission job) {
+        return of(person, Map.of("rondo.queue", queue), job);
+    }
+
+    /** The same job of another person, with these settings. */
+    static JobSubmission of(String person, Map<String, String> settings, JobSubmission job) {
         return new JobSubmission(
                 job.submission(),
                 job.name(),
@@ -43,7 +48,7 @@ final class Graphs {
                 job.mapTasks(),
                 job.reduceTasks(),
                 job.outputs(),
-                Map.of("rondo.queue", queue),
+                settings,
                 job.stages());
     }
 

@@ -1,0 +1,78 @@
+package io.rondo.worker.host;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.text.Quantities;
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskRequests;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The heap and the options of one process for a job's tasks: what the worker offers, raised to what the job asks for.
+ *
+ * @param engineBytes the part of the heap for the engine's tables, segments and buffers
+ * @param own the job's options
+ */
+record TaskJvm(long heapBytes, long engineBytes, List<String> own) {
+    private static final double ENGINE_SHARE = 0.4;
+
+    /** A heap that took more of the machine would be ended by the kernel before its collector felt any need. */
+    private static final double MACHINE_SHARE = 0.75;
+
+    private static final String COLLECTOR = "-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC";
+
+    /**
+     * Throws RESOURCE {@code too-much-memory} if this machine is too small for one task.
+     *
+     * @param offeredHeap the worker's {@code rondo.task-heap}
+     * @param workerMemory the worker's {@code rondo.worker-memory}
+     * @param alone the only attempt that the process will run, if so
+     */
+    static TaskJvm of(TaskRequests asked, long offeredHeap, long workerMemory, int slots, Optional<AttemptId> alone) {
+        List<String> own = asked.javaOptions(
+                alone.filter(id -> id.kind() == StageKind.REDUCE).isPresent());
+        long engine = Math.min(workerMemory, (long) (offeredHeap * ENGINE_SHARE)) / (alone.isPresent() ? slots : 1);
+        long heap = asked.memory() == 0 ? 0 : heapFor(asked.memory(), alone.isPresent() ? 1 : slots, machineBytes());
+        return heap > offeredHeap
+                ? new TaskJvm(heap, (long) (heap * ENGINE_SHARE), own)
+                : new TaskJvm(offeredHeap, engine, own);
+    }
+
+    static long heapFor(long each, int tasks, long machineBytes) {
+        long most = (long) (machineBytes * MACHINE_SHARE);
+        if (each > most) {
+            throw new RondoException(
+                    ErrorKind.RESOURCE,
+                    "too-much-memory",
+                    "The job asks for " + Quantities.bytes(each) + " for each task, and this worker's machine can give "
+                            + Quantities.bytes(most) + ". Lower rondo.task-memory.");
+        }
+        return Math.min(most, each * tasks);
+    }
+
+    /** In a container, its limit. */
+    private static long machineBytes() {
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    }
+
+    boolean hasOwnOptions() {
+        return !own.isEmpty();
+    }
+
+    /** Of two values for a flag the JVM takes the later, but it refuses two collectors. */
+    List<String> flags() {
+        List<String> flags = new ArrayList<>(JvmFlags.forHeapOf(heapBytes >> 20));
+        flags.addAll(JvmFlags.ofEveryChild());
+        if (own.stream().anyMatch(option -> option.matches(COLLECTOR))) {
+            flags.removeIf(flag -> flag.matches(COLLECTOR));
+        }
+        flags.addAll(own);
+        flags.add("-Xmx" + (heapBytes >> 20) + "m");
+        return flags;
+    }
+}
