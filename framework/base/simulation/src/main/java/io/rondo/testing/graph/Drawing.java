@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -131,7 +132,9 @@ final class Drawing {
                         Catalogue.DIGEST,
                         kind == Kind.MAP
                                 ? apply(pick(AwkwardCode.runningCounts()), rows)
-                                : calling(AwkwardCode.runningCount(kind == Kind.MAP_GROUPS), step(kind, rows)));
+                                : calling(
+                                        AwkwardCode.runningCount(kind == Kind.MAP_GROUPS),
+                                        step(kind, unpartitioned(rows))));
             }
             case SEEN_SET ->
                 apply(pick(AwkwardCode.seenSets()), keyBy(Catalogue.DIGEST, apply(Catalogue.DIGEST, rows)));
@@ -207,6 +210,13 @@ final class Drawing {
             case FOLD -> fold(rows);
             default -> ofGroups(grouped(kind, rows));
         };
+    }
+
+    /** In the partitions that a program has chosen, a count is each task's own, for which the oracle has no meaning. */
+    private Step unpartitioned(Step rows) {
+        boolean partitioned = Stream.iterate(rows, Objects::nonNull, step -> step.input)
+                .anyMatch(step -> step.kind == Kind.PARTITIONED);
+        return partitioned ? keyBy(Catalogue.DIGEST, rows) : rows;
     }
 
     private Step apply(Code code, Step rows) {
