@@ -51,6 +51,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private final Stragglers stragglers = new Stragglers(live);
     private final ShareTree shares = new ShareTree(state, workers);
     private final SlotReclaim reclaim = new SlotReclaim(state, workers, shares, live);
+    private final OutputMigrations migrations = new OutputMigrations(state, workers, live);
     private final JobQueries queries;
     private final Handlers<JobCommand, CommandResult<JobRecord, JobEffect>> handlers;
     private final PollWakeups wakeups = new PollWakeups(state, workers);
@@ -77,7 +78,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         this.retries = new RetryPolicy(maxAttempts);
         this.retention = new JobRetention(keepJobs);
         this.expiry = new WorkerExpiry(state, workers, workerTimeoutMillis);
-        OutputMigrations migrations = new OutputMigrations(state, workers);
+
         this.polls = new PollHandler(epoch, state, workers, stragglers, migrations, shares, live);
         this.queries = new JobQueries(epoch, state, workers, live, migrations, shares);
         this.handlers = handlers();
@@ -229,6 +230,9 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         shares.tick(now);
         if (records.isEmpty()) { // otherwise an attempt might be ended twice
             records.addAll(reclaim.decide(now));
+        }
+        if (records.isEmpty()) {
+            records.addAll(migrations.cancelWaiting(now));
         }
         List<JobEffect> effects = new ArrayList<>();
         boolean ready = false;

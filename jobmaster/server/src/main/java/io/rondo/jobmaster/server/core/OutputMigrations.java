@@ -5,9 +5,12 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PrimitiveIterator;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Has the outputs of workers that are being drained copied to other workers. Only finished copies are journaled. An
@@ -22,11 +25,13 @@ final class OutputMigrations {
 
     private final JobMasterState state;
     private final Workers workers;
+    private final LiveProgress live;
     private final Map<AttemptId, Order> orders = new HashMap<>();
 
     private record Order(String target, String from, long since) {}
 
-    OutputMigrations(JobMasterState state, Workers workers) {
+    OutputMigrations(JobMasterState state, Workers workers, LiveProgress live) {
+        this.live = live;
         this.state = state;
         this.workers = workers;
     }
@@ -96,14 +101,56 @@ final class OutputMigrations {
                 && state.active().stream().noneMatch(job -> needs(job, worker));
     }
 
-    /** Whether the job needs an output there, or a running task may still know this worker as the holder of one. */
     private boolean needs(Job job, String worker) {
+        return state.atWorkers().outputs(worker, job) > 0
+                || earlierReaders(job, worker).anyMatch(reader -> isBeside(reader, worker) || fetchesNow(job, reader));
+    }
+
+    /** The running tasks that may still know this worker as the holder of an output that has moved. */
+    private static Stream<Attempt> earlierReaders(Job job, String worker) {
         Long taken = job.takenFrom().get(worker);
-        boolean toCopy = taken != null
-                && job.graph().all().stream()
-                        .filter(stage -> !stage.inputs().isEmpty())
-                        .flatMap(stage -> Job.running(job.tasks(stage)).stream())
-                        .anyMatch(reader -> reader.started() <= taken);
-        return toCopy || state.atWorkers().outputs(worker, job) > 0;
+        return taken == null ? Stream.of() : readers(job).filter(reader -> reader.started() <= taken);
+    }
+
+    private static Stream<Attempt> readers(Job job) {
+        return job.graph().all().stream()
+                .filter(stage -> !stage.inputs().isEmpty())
+                .flatMap(stage -> Job.running(job.tasks(stage)).stream());
+    }
+
+    /** A task on the same host reads the worker's files in place, until it ends. Others have copies. */
+    private boolean isBeside(Attempt reader, String worker) {
+        Workers.Worker own = workers.find(reader.worker());
+        Workers.Worker holder = workers.find(worker);
+        return own == null || holder == null || own.host().equals(holder.host());
+    }
+
+    /** A task that waits for its input has time to ask for an output's new place. */
+    private boolean fetchesNow(Job job, Attempt reader) {
+        return Preemption.fetches(reader.id(), live) && !Preemption.waitsForInput(job, reader.id(), live);
+    }
+
+    /**
+     * Cancels the reduces that only wait for their input and would hold up a drain until it is there: those on the
+     * worker, and those beside it once its outputs have moved. Called at each tick.
+     */
+    List<JobRecord> cancelWaiting(long now) {
+        Set<Attempt> inTheWay = new LinkedHashSet<>();
+        for (String worker : state.draining()) {
+            inTheWay.addAll(state.atWorkers().running(worker));
+            for (Job job : state.active()) {
+                if (state.atWorkers().outputs(worker, job) == 0) {
+                    earlierReaders(job, worker)
+                            .filter(reader -> isBeside(reader, worker))
+                            .forEach(inTheWay::add);
+                }
+            }
+        }
+        return inTheWay.stream()
+                .filter(attempt ->
+                        Preemption.waitsForInput(state.job(attempt.id().job()), attempt.id(), live))
+                .limit(Results.MAX_LOST)
+                .map(attempt -> Preemption.cancelled(attempt, "it only waited, and a worker is being drained", now))
+                .toList();
     }
 }

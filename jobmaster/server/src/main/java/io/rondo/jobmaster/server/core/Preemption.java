@@ -56,11 +56,11 @@ final class Preemption {
         return cancelled(attempt, "its slot was taken back for a task that waited", now);
     }
 
-    private static boolean fetches(AttemptId id, LiveProgress live) {
+    static boolean fetches(AttemptId id, LiveProgress live) {
         return live.fraction(id) <= (id.kind() == StageKind.MAP ? 0 : Report.Progress.FETCHING + ROUNDING);
     }
 
-    private static JobRecord cancelled(Attempt attempt, String why, long now) {
+    static JobRecord cancelled(Attempt attempt, String why, long now) {
         return new AttemptEnded(attempt.id(), AttemptEnd.CANCELLED, why, now);
     }
 }
