@@ -19,6 +19,11 @@ abstract class ClusterCommand extends Command {
         super(name, actions, purpose);
     }
 
+    /** For a command without actions. */
+    ClusterCommand(String name, String arguments, String purpose) {
+        super(name, arguments, purpose);
+    }
+
     @Override
     protected Options options() {
         Options options = new Options();
@@ -38,7 +43,7 @@ abstract class ClusterCommand extends Command {
                 .mustAnswer();
     }
 
-    private static Settings withCluster(CommandLine line) {
+    static Settings withCluster(CommandLine line) {
         Settings settings = SettingOptions.with(SettingOptions.given(line));
         if (!settings.has(SettingKey.CLUSTER)) {
             throw RondoException.retryable(

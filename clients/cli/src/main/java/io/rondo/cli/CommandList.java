@@ -38,6 +38,10 @@ final class CommandList {
             foreign("fs", "reads and writes files of the store, with Hadoop's shell", FILE_SYSTEM_FLAGS),
             parsed("ring", "shows the storage nodes and maintains the store", RingCommand::new),
             parsed("settings", "shows the settings in force, and where they come from", SettingsCommand::new),
+            parsed(
+                    "check",
+                    "tries a cluster's addresses, certificates and clocks from every daemon",
+                    CheckCommand::new),
             parsed("secrets", "makes, renews and revokes certificates", SecretsCommand::new),
             parsed("minicluster", "runs a whole cluster on this machine", MiniClusterCommand::new),
             parsed("zookeeper", "runs a ZooKeeper server", ZooKeeperCommand::new),

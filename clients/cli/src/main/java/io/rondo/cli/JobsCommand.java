@@ -168,6 +168,7 @@ final class JobsCommand extends ClusterCommand {
     }
 
     private ExitCode await(Request request) throws InterruptedException {
+        ProgressDisplay.tellOfLeaders();
         return talk(
                 request,
                 "The wait was interrupted. " + request.name() + " goes on; bin/jobs kill ends it.",

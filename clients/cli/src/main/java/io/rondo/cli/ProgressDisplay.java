@@ -1,6 +1,8 @@
 package io.rondo.cli;
 
+import io.rondo.base.rpc.LeaderWait;
 import io.rondo.base.text.ControlCharacters;
+import io.rondo.base.text.Terminal;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
@@ -41,6 +43,12 @@ final class ProgressDisplay {
         this.out = out;
         this.terminal = terminal;
         this.quiet = quiet;
+    }
+
+    /** Has this process say when it waits for a cluster's leader. On a terminal, the line replaces the bars. */
+    static void tellOfLeaders() {
+        String clear = System.getenv("RONDO_TERMINAL") == null ? "" : "\r\u001b[K";
+        LeaderWait.tell(line -> Terminal.rawErrors().println(clear + ControlCharacters.escaped(line)));
     }
 
     void show(JobStatus status) {

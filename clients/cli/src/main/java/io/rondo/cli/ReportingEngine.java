@@ -1,5 +1,6 @@
 package io.rondo.cli;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Terminal;
 import io.rondo.client.JobFailed;
@@ -28,12 +29,17 @@ final class ReportingEngine extends ForwardingEngine {
 
     private final JobShutdownHook hook;
     private final boolean quiet;
+
+    /** Without a cluster the store begins empty, and ends with this process. */
+    private final boolean onCluster;
+
     private final Map<String, Running> running = new ConcurrentHashMap<>();
     private final Set<String> temporary = ConcurrentHashMap.newKeySet();
     private final List<Ended> ended = new ArrayList<>();
 
-    ReportingEngine(Engine engine, JobShutdownHook hook, boolean quiet) {
+    ReportingEngine(Engine engine, JobShutdownHook hook, boolean quiet, boolean onCluster) {
         super(engine);
+        this.onCluster = onCluster;
         this.hook = hook;
         this.quiet = quiet;
     }
@@ -51,7 +57,7 @@ final class ReportingEngine extends ForwardingEngine {
 
     @Override
     public PreparedJob prepare(JobRequest request) {
-        PreparedJob prepared = super.prepare(request);
+        PreparedJob prepared = prepareOrExplain(request);
         List<OutputTarget> lasting = prepared.outputs().stream()
                 .filter(output -> !temporary.contains(parent(output.uri())))
                 .toList();
@@ -64,6 +70,24 @@ final class ReportingEngine extends ForwardingEngine {
                             lasting));
             return job;
         });
+    }
+
+    private PreparedJob prepareOrExplain(JobRequest request) {
+        try {
+            return super.prepare(request);
+        } catch (RondoException e) {
+            if (onCluster
+                    || !e.code().equals("input-missing")
+                    || !e.getMessage().contains("rondo:/")) {
+                throw e;
+            }
+            throw new RondoException(
+                    e.kind(),
+                    e.code(),
+                    e.getMessage()
+                            + " No cluster was named, so the job has an empty store of its own. Name the cluster with --cluster, or set rondo.cluster.",
+                    e);
+        }
     }
 
     @Override
@@ -90,6 +114,18 @@ final class ReportingEngine extends ForwardingEngine {
             if (!quiet && status.state() == JobState.SUCCEEDED) {
                 System.err.println(JobReport.ending(status, job.outputs()));
             }
+        }
+    }
+
+    void warnOfOutputsThatEndHere() {
+        if (!onCluster) {
+            ended().stream()
+                    .flatMap(job -> job.outputs().stream())
+                    .filter(OutputTarget::inStore)
+                    .forEach(
+                            output -> Warnings.give(
+                                    "The output " + output.uri()
+                                            + " ends with this process, since no cluster was named. Give --cluster, or a path on this machine."));
         }
     }
 

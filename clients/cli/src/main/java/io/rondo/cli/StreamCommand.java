@@ -94,7 +94,11 @@ public final class StreamCommand extends Command {
                     MainLauncher.Main main = loadMain()) {
                 Engine engine = onCluster ? ClusterEngine.connect(settings) : embedded;
                 interruption.connected(engine, engine::close);
-                ReportingEngine reporting = new ReportingEngine(engine, interruption, json || line.hasOption("quiet"));
+                ReportingEngine reporting =
+                        new ReportingEngine(engine, interruption, json || line.hasOption("quiet"), onCluster);
+                if (onCluster && !line.hasOption("quiet")) {
+                    ProgressDisplay.tellOfLeaders();
+                }
                 Supplier<Runnable> takeOver = () -> {
                     Runnable cleaning = interruption.handOver();
                     return () -> {

@@ -187,6 +187,9 @@ public final class SubmitCommand extends Command {
                 Settings.of(engine).givenForDaemons().forEach(SubmitCommand::warnOfNoEffect);
                 warnings.check(List.of());
             }
+            if (!line.hasOption("quiet")) {
+                ProgressDisplay.tellOfLeaders();
+            }
         } else if (line.hasOption("detach")) {
             throw new UsageException("A job in this process ends with it: --detach needs --cluster.", null);
         }
@@ -247,7 +250,8 @@ public final class SubmitCommand extends Command {
             ReportingEngine reporting = new ReportingEngine(
                     workflow ? new RejectsByJob(opened) : opened,
                     interruption,
-                    line.hasOption("quiet") || line.hasOption("json"));
+                    line.hasOption("quiet") || line.hasOption("json"),
+                    settings.has(SettingKey.CLUSTER));
             try (Rondo rondo = Rondo.on(reporting)) {
                 interruption.connected(opened, rondo::close);
                 Run run = new Run(line, words, job, reporting, interruption);
@@ -395,6 +399,7 @@ public final class SubmitCommand extends Command {
                 return exit;
             }
             JobResult result = job.await();
+            run.engine().warnOfOutputsThatEndHere();
             boolean sifted = result.nothingNew() || result.counters().containsKey(CounterNames.REJECTED_ROWS);
             if (!sifted && run.line().hasOption("rejects") && !run.line().hasOption("quiet")) {
                 Warnings.give("--rejects had no effect: the job reads no rows of CSV, JSON, Avro or Parquet.");

@@ -156,7 +156,7 @@ class JobRunner implements Jobs {
     @Override
     public void checkOutput(String path) throws JobFailed, InterruptedException {
         boolean exists = connection.call(() -> {
-            String uri = connection.engine().paths().uri(path);
+            String uri = connection.engine().paths().outputUri(path);
             return BucketLayout.isTaken(connection.engine().storage(uri), uri);
         });
         if (exists && options.mode() == SaveMode.ERROR_IF_EXISTS) {

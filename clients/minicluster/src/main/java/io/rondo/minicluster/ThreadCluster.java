@@ -10,6 +10,7 @@ import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.rpc.grpc.GrpcNetwork;
 import io.rondo.base.security.Secrets;
+import io.rondo.dfs.client.AddressProbe;
 import io.rondo.dfs.client.SettingsAnnouncer;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +43,13 @@ public final class ThreadCluster implements AutoCloseable {
         closer.add(ClusterSecrets.leaveForCommands(client, master));
         RpcNetwork rpc = closer.add(new GrpcNetwork(PeerRole.MASTER, secrets));
         for (PeerRole role : List.of(PeerRole.MASTER, PeerRole.STORAGE, PeerRole.WORKER)) {
-            closer.add(new SettingsAnnouncer(role, "minicluster", shape.settings(), rpc, () -> List.of(master)));
+            closer.add(new SettingsAnnouncer(
+                    role,
+                    SettingsAnnouncer.ALL_IN_ONE,
+                    shape.settings(),
+                    rpc,
+                    () -> List.of(master),
+                    new AddressProbe(PeerRole.MASTER, secrets, rpc, shape.settings())));
         }
     }
 

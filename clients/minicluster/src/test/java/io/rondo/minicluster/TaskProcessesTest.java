@@ -24,6 +24,7 @@ import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -230,20 +231,24 @@ class TaskProcessesTest {
     }
 
     private String submit(Class<? extends Program> type, Path... sideFiles) {
+        return jobs.submit(prepare(type, "rondo:/in", sideFiles));
+    }
+
+    private JobSubmission prepare(Class<? extends Program> type, String input, Path... sideFiles) {
         try (LoadedProgram program = LoadedProgram.load(List.of(), type.getName())) {
             JobPreparation preparation =
                     new JobPreparation(remote.store(), new Storages(remote.store())::of, new PathResolution(false));
-            return jobs.submit(preparation.prepare(new JobRequest(
+            return preparation.prepare(new JobRequest(
                     program,
                     List.of(),
-                    List.of("rondo:/in", "rondo:" + output),
+                    List.of(input, "rondo:" + output),
                     List.of(),
                     List.of(sideFiles),
                     type == Hangs.class ? Map.of("rondo.task-timeout", "3s") : asked, // load could end others
                     SaveMode.ERROR_IF_EXISTS,
                     2 << 20,
                     new ReducerCount(1, 1),
-                    "test")));
+                    "test"));
         }
     }
 
@@ -322,6 +327,16 @@ class TaskProcessesTest {
         Failure failure = failureOf(Plain.class);
         assertFailure(failure, "", "did not start", "rondo.task-java-options");
         assertTrue(failure.log().contains("NoSuchThing"), failure::toString);
+    }
+
+    @Test
+    void aFileThatOnlyTheSubmitterHasIsNoFaultOfTheWorker() throws IOException {
+        Path input = Files.writeString(directory.resolve("only-here"), INPUT);
+        JobSubmission submission = prepare(Plain.class, input.toUri().toString());
+        Files.delete(input);
+        Failure failure = jobs.await(jobs.submit(submission), status -> {}).failure();
+        assertEquals("USER", failure.kind());
+        assertTrue(failure.message().contains(input + " is missing on the host of this task"), failure::toString);
     }
 
     @Test

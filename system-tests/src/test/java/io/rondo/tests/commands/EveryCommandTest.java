@@ -117,6 +117,11 @@ class EveryCommandTest {
                 }
                 JsonFields.add(present, kindOf(step, document), document);
             });
+            // The walk also runs on a damaged cluster, where a check must fail.
+            JsonFields.add(present, "check", Commands.run(0, "check --cluster " + cluster.addresses()));
+            JsonNode failed = Commands.run(1, "check --cluster 127.0.0.1:1," + cluster.addresses());
+            assertEquals("CLOSED_PORT", failed.at("/problems/0/cause").asText(), failed::toString);
+            JsonFields.add(present, "check, failed", failed);
         }
         ReleasedList.named("json.txt", Promise.PROGRAMS).check(present);
     }
@@ -145,6 +150,18 @@ class EveryCommandTest {
                 .map(step -> new Step(3, step.command(), step.arguments(), List.of()))
                 .toList();
         CommandWalk.run(steps, "127.0.0.1:1", directory);
+        Commands.run(3, "check --cluster 127.0.0.1:1");
+    }
+
+    @Test
+    void pathsOfTheStoreWithoutAClusterAreExplained() throws Exception {
+        Path input = Files.writeString(directory.resolve("text"), "word");
+        JsonNode missing = Commands.run(2, "submit examples wordcount rondo:/in " + directory.resolve("out"));
+        assertTrue(missing.toString().contains("No cluster was named"), missing::toString);
+        JsonNode vanishing = Commands.run(0, "submit examples wordcount " + input + " rondo:/out");
+        assertTrue(
+                vanishing.path("warnings").toString().contains("rondo:/out ends with this process"),
+                vanishing::toString);
     }
 
     @Test
@@ -163,6 +180,8 @@ class EveryCommandTest {
                 ProcessCluster.start(new MiniClusterSettings(directory.resolve("cluster"), false, 3, 1, 1, settings))) {
             List<String> masters = List.of(cluster.addresses().split(","));
             Commands.run(0, "jobs list --cluster " + cluster.addresses()); // waits for a leader
+            JsonNode check = Commands.run(0, "check --cluster " + cluster.addresses());
+            assertTrue(check.path("daemons").toString().contains("worker worker-"), check::toString);
             int leader = masters.indexOf(Commands.run(0, "ring status --cluster " + cluster.addresses())
                     .path("leadingMaster")
                     .asText());

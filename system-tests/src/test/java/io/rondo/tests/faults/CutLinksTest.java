@@ -115,6 +115,20 @@ class CutLinksTest {
     private volatile Daemon deposed;
 
     @Test
+    void aMasterThatNoWorkerReachesStepsDown() throws Exception {
+        cutAt(
+                Kind.WORKER,
+                FaultPoint.ATTEMPT_BEGINS,
+                worker -> {
+                    Daemon old = cluster.leader(Kind.MASTER);
+                    cluster.fabric().cut((from, to) -> from.kind == Kind.WORKER && to == old);
+                    deposed = old;
+                },
+                worker -> FaultCluster.until("another leads", () -> cluster.leader(Kind.MASTER) != deposed),
+                true);
+    }
+
+    @Test
     void aWorkerThatIsCutOffFromTheMastersDoesNoHarm() throws Exception {
         cutAt(
                 Kind.WORKER,

@@ -19,6 +19,7 @@ import io.rondo.base.transfer.BulkNetwork;
 import io.rondo.base.transfer.BulkWriter;
 import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.base.wire.Wire;
+import io.rondo.dfs.client.CheckProtocol;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.model.ChunkId;
@@ -249,6 +250,7 @@ final class AccessTable implements AutoCloseable {
     private static List<RpcMethod<?, ?>> methods() throws IllegalAccessException {
         List<RpcMethod<?, ?>> methods = new ArrayList<>();
         for (Class<?> protocol : List.of(
+                CheckProtocol.class,
                 ClusterProtocol.class,
                 RevocationExchange.class,
                 WorkerProtocol.class,

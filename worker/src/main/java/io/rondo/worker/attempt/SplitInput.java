@@ -1,9 +1,14 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.io.SplitReader;
 import io.rondo.engine.executed.operator.BatchSource;
 import io.rondo.engine.executed.resources.AttemptTimer;
@@ -14,6 +19,9 @@ import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.util.Map;
 
 /** The input of a map task: the records of its split. */
@@ -32,13 +40,33 @@ final class SplitInput implements TaskInput {
             task.context().setPosition(slice.uri(), slice.start());
             files += slice.start() == 0 ? 1 : 0;
             AttemptTimer.Work before = attempt.timer().switchTo(AttemptTimer.Work.READING);
-            InputFile file = storages.of(slice.uri()).open(slice);
+            InputFile file = open(storages, slice);
             attempt.timer().switchTo(before);
             return new TimedInputFile(file, attempt.timer());
         });
         reader.skipOutside(FilterRanges.of(plan, split.input()));
         if (input.source().isPresent()) {
             attempt.position().ofSource(reader::readsFiles);
+        }
+    }
+
+    /** The submitter has listed the file, so a worker that lacks it is not at fault. */
+    private static InputFile open(Storages storages, FileSlice slice) throws IOException {
+        try {
+            return storages.of(slice.uri()).open(slice);
+        } catch (NoSuchFileException | AccessDeniedException e) {
+            if (!slice.uri().startsWith("file:")) {
+                throw e;
+            }
+            throw new RondoException(
+                    ErrorKind.USER,
+                    ErrorCode.FILE_NOT_ON_WORKER,
+                    "The input " + LocalStorage.path(slice.uri())
+                            + (e instanceof NoSuchFileException
+                                    ? " is missing on the host of this task. It was removed after the job was submitted, or only the submitter's host has it."
+                                    : " may not be read by the user of this task.")
+                            + " On a cluster, a file: path must be readable on every worker; else put the input into the store with bin/fs -put.",
+                    e);
         }
     }
 

@@ -18,6 +18,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -190,6 +192,7 @@ public final class Fetcher implements ShuffleReader {
         }
         List<Callable<Optional<SegmentSource>>> remote = new ArrayList<>();
         List<Integer> tasks = new ArrayList<>();
+        Map<String, String> silent = new ConcurrentHashMap<>();
         for (List<MapLocation> ofOneWorker : elsewhere.values()) {
             Map<AttemptId, MapOutput> near = hostLocal.find(ofOneWorker, wanted.segment());
             for (MapLocation location : ofOneWorker) {
@@ -199,7 +202,7 @@ public final class Fetcher implements ShuffleReader {
                     fetched.put(map, readInPlace(location, output.source(0)));
                 } else {
                     tasks.add(map);
-                    remote.add(() -> fetch(location, wanted, reports));
+                    remote.add(() -> fetch(location, wanted, reports, silent));
                 }
             }
         }
@@ -244,11 +247,18 @@ public final class Fetcher implements ShuffleReader {
     /**
      * Fetches one segment. Returns empty if all tries failed, which was reported to the master. Throws only if this
      * worker cannot store the segment.
+     *
+     * @param silent the workers whose last try in this round has timed out, with the reason. Their other outputs are not tried, since each would take as long
      */
-    private Optional<SegmentSource> fetch(MapLocation location, Wanted wanted, Consumer<Report> reports)
+    private Optional<SegmentSource> fetch(
+            MapLocation location, Wanted wanted, Consumer<Report> reports, Map<String, String> silent)
             throws IOException {
-        String failure = "";
-        for (int i = 0; i < MAX_TRIES && !Thread.currentThread().isInterrupted(); i++) {
+        String failure = silent.getOrDefault(location.worker(), "");
+        for (int i = 0;
+                i < MAX_TRIES
+                        && !silent.containsKey(location.worker())
+                        && !Thread.currentThread().isInterrupted();
+                i++) {
             LockSupport.parkNanos(i * PAUSE);
             SegmentBuffer buffer = new SegmentBuffer(memory, scratch.resolve("fetched-" + UUID.randomUUID()));
             try {
@@ -259,8 +269,12 @@ public final class Fetcher implements ShuffleReader {
             } catch (IOException | RondoException e) {
                 buffer.discard();
                 failure = e.getMessage() == null ? e.toString() : e.getMessage();
+                if (e instanceof SocketTimeoutException && i == MAX_TRIES - 1) {
+                    silent.put(location.worker(), failure);
+                }
             }
         }
+        LOG.warn("A map output could not be fetched from {}: {}", location.bulk(), failure);
         reports.accept(new Report.FetchFailed(wanted.reader(), location.attempt(), failure, false, location.worker()));
         return Optional.empty();
     }

@@ -50,7 +50,12 @@ public final class ClusterProtocol {
      */
     public record DaemonSettings(PeerRole role, String name, List<SettingInForce> values) {}
 
-    public record Noted() {}
+    /** @param checks that the daemon should run, unless it has; the master holds its reply for a while to have one */
+    public record Noted(List<CheckProtocol.Order> checks) {
+        public Noted() {
+            this(List.of());
+        }
+    }
 
     public record AnnouncedSettings(List<DaemonSettings> daemons) {}
 

@@ -9,8 +9,11 @@ import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.dfs.client.ClusterProtocol.DaemonSettings;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -19,22 +22,44 @@ import java.util.stream.Stream;
 
 /**
  * Tells all masters again and again which settings a daemon runs with, for {@code bin/settings}. Daemons are not asked
- * instead, since workers and web servers take no calls. Failures are ignored, since the next round follows.
+ * instead, since workers and web servers take no calls. Failures are ignored, since the next round follows. The replies bring the orders of {@code bin/check}: see {@link CheckProtocol}.
  */
 public final class SettingsAnnouncer implements AutoCloseable {
     public static final Duration INTERVAL = Duration.ofSeconds(10);
 
+    /** The name under which a minicluster in one process speaks for all its daemons of a role. */
+    public static final String ALL_IN_ONE = "minicluster";
+
+    private static final int REMEMBERED_CHECKS = 16;
     private static final Duration LEAVE_TIMEOUT = Duration.ofMillis(500);
 
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("settings"));
     private final DaemonSettings own;
     private final RpcNetwork network;
+    private final AddressProbe probe;
+    private final Executor checking = new DaemonThreads("check-order").atMost(1);
+
+    /** Each master passes an order on. For the thread that checks. */
+    private final Deque<String> lastChecks = new ArrayDeque<>();
+
     private volatile List<Address> told = List.of();
 
     /** @param masters read in each round; may block */
     public SettingsAnnouncer(
             PeerRole role, String name, Settings settings, RpcNetwork network, Supplier<List<Address>> masters) {
+        this(role, name, settings, network, masters, AddressProbe.of(role, settings, network));
+    }
+
+    /** The same for a daemon whose credentials are not those that its settings name. */
+    public SettingsAnnouncer(
+            PeerRole role,
+            String name,
+            Settings settings,
+            RpcNetwork network,
+            Supplier<List<Address>> masters,
+            AddressProbe probe) {
+        this.probe = probe;
         this.own = new DaemonSettings(
                 role,
                 name,
@@ -78,8 +103,25 @@ public final class SettingsAnnouncer implements AutoCloseable {
 
     private CompletableFuture<Void> tell(DaemonSettings settings, Duration deadline) {
         return CompletableFuture.allOf(told.stream()
-                .map(master -> network.client(master).call(ClusterProtocol.ANNOUNCE_SETTINGS, settings, deadline))
+                .map(master -> network.client(master)
+                        .call(ClusterProtocol.ANNOUNCE_SETTINGS, settings, deadline)
+                        .thenAccept(reply -> reply.checks()
+                                .forEach(order -> checking.execute(RepeatedTask.loggingFailures(() -> check(order))))))
                 .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private void check(CheckProtocol.Order order) {
+        if (lastChecks.contains(order.id())) {
+            return;
+        }
+        lastChecks.addFirst(order.id());
+        if (lastChecks.size() > REMEMBERED_CHECKS) {
+            lastChecks.removeLast();
+        }
+        CheckProtocol.Result result = probe.run(order, own.role(), own.name());
+        for (Address master : told) {
+            network.client(master).call(CheckProtocol.REPORT, result, INTERVAL).exceptionally(failure -> null);
+        }
     }
 
     /** Takes the daemon off the masters' lists. Call it before the network is closed. */

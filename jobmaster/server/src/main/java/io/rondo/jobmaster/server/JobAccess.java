@@ -12,6 +12,7 @@ import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.security.AccessControl;
 import io.rondo.base.security.Certificates;
 import io.rondo.base.security.CertifiedKey;
+import io.rondo.dfs.client.CheckProtocol;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.PathStatus;
@@ -67,10 +68,16 @@ final class JobAccess implements AutoCloseable {
                         WorkerProtocol.POLL,
                         WorkerProtocol.REPORT,
                         WorkerProtocol.HAS_ENDED,
+                        WorkerProtocol.CALLERS,
                         LogProtocol.APPEND,
                         QueueProtocol.LIST)
                 .forEach(method -> byRoleAlone(services, method));
         byRoleAlone(services, ClusterProtocol.ANNOUNCE_SETTINGS);
+        byRoleAlone(services, CheckProtocol.REPORT);
+        services.on(
+                CheckProtocol.CHECK,
+                (order, caller) -> control.asAdministrator(
+                        caller, "CheckCluster", List.of(), () -> call(CheckProtocol.CHECK, order, caller)));
         services.on(
                 ClusterProtocol.SETTINGS,
                 (ask, caller) -> control.asAdministrator(

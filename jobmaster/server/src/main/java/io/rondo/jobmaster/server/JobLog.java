@@ -1,12 +1,13 @@
 package io.rondo.jobmaster.server;
 
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
+import io.rondo.jobmaster.client.protocol.FailedFetch;
 import io.rondo.jobmaster.server.core.JobRecord;
 import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the starts and ends of jobs. Messages of failures stay out, since they may contain a job's data. */
+/** Logs the starts and ends of jobs, and outputs that could not be fetched. Messages of failures stay out, since they may contain a job's data. */
 final class JobLog {
     private static final Logger LOG = LoggerFactory.getLogger(JobLog.class);
 
@@ -20,6 +21,10 @@ final class JobLog {
                     job.job(),
                     job.submission().user(),
                     job.submission().name());
+        } else if (change instanceof JobRecord.MapLost lost) {
+            FailedFetch.sidesIn(lost.reason())
+                    .ifPresent(sides ->
+                            LOG.warn("A map of {} runs again, since {}. {}", lost.job(), sides, FailedFetch.ADVICE));
         } else if (change instanceof JobRecord.StateChanged job) {
             Failure failure = job.failure();
             if (job.state().isFinal()) {

@@ -65,6 +65,11 @@ public final class JobMaster implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("jobmaster-timer"));
     private final LongPolls jobPolls = new LongPolls(timer);
     private final LongPolls workerPolls = new LongPolls(timer);
+    private final PollingWorkers polling = new PollingWorkers(ReachabilityWatch::millis);
+
+    /** As last seen in ZooKeeper. */
+    private volatile List<Membership.Member> members = List.of();
+
     private final EffectRunner effects;
     private final JobLookup lookup;
     private final TaskLogs logs;
@@ -143,9 +148,19 @@ public final class JobMaster implements AutoCloseable {
                 () -> host.term().isPresent()));
         timer.scheduleWithFixedDelay(
                 RepeatedTask.loggingFailures(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        parts.add(coordination.membership().watch(all -> members = all));
+        parts.add(new ReachabilityWatch(network, this::otherMasters, host::term, polling, settings.workerTimeout()));
         if (ProcessLog.isOfDaemon()) {
             logMembers(coordination.membership());
         }
+    }
+
+    private List<Address> otherMasters() {
+        return members.stream()
+                .filter(member -> member.kind().equals(Membership.Member.MASTER)
+                        && !member.rpc().equals(address.toString()))
+                .map(member -> Address.parse(member.rpc()))
+                .toList();
     }
 
     /** Stands before the checks of a caller's rights, so that a late copy cannot pass what an earlier one failed. */
@@ -197,7 +212,10 @@ public final class JobMaster implements AutoCloseable {
 
     private RpcServices services(Coordination coordination) {
         Executor descriptions = new DaemonThreads("jobmaster-describe").atMost(MAX_DESCRIPTIONS);
-        return new SettingsBoard(System::nanoTime)
+        return new DaemonServices(
+                        () -> members,
+                        polling,
+                        () -> host != null && host.term().isPresent())
                 .addTo(new RpcServices())
                 .on(
                         ClusterProtocol.DESCRIBE,
@@ -259,13 +277,7 @@ public final class JobMaster implements AutoCloseable {
                         QueueProtocol.CHANGE,
                         (request, caller) ->
                                 change(caller, new JobCommand.ChangeQueues(request), WorkerProtocol.Acknowledged.class))
-                .on(
-                        WorkerProtocol.POLL,
-                        (request, caller) -> workerPolls.ask(
-                                request.worker(),
-                                () -> ask(caller, new JobCommand.Poll(request), Work.class),
-                                Work::worthwhile,
-                                longestPoll))
+                .on(WorkerProtocol.POLL, this::poll)
                 .on(
                         WorkerProtocol.REPORT,
                         (request, caller) ->
@@ -289,6 +301,12 @@ public final class JobMaster implements AutoCloseable {
                 .on(
                         WorkerProtocol.DESCRIBE_JOB,
                         (request, caller) -> ask(caller, new JobCommand.Describe(request.job()), JobSubmission.class));
+    }
+
+    private CompletableFuture<Work> poll(WorkerProtocol.Poll poll, Caller caller) {
+        polling.polled(poll.worker(), poll.bulk());
+        return workerPolls.ask(
+                poll.worker(), () -> ask(caller, new JobCommand.Poll(poll), Work.class), Work::worthwhile, longestPoll);
     }
 
     private CompletableFuture<ClientProtocol.Submitted> submit(JobSubmission submission, Caller caller) {

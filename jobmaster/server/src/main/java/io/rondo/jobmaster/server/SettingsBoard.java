@@ -2,7 +2,6 @@ package io.rondo.jobmaster.server;
 
 import io.rondo.base.rpc.Caller;
 import io.rondo.base.rpc.PeerRole;
-import io.rondo.base.rpc.RpcServices;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.ClusterProtocol.DaemonSettings;
 import io.rondo.dfs.client.SettingsAnnouncer;
@@ -10,7 +9,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /** The settings that daemons have announced lately. They are kept in memory alone, since they are repeated. */
@@ -43,17 +41,6 @@ final class SettingsBoard {
 
     SettingsBoard(LongSupplier nanos) {
         this.nanos = nanos;
-    }
-
-    RpcServices addTo(RpcServices services) {
-        return services.on(ClusterProtocol.ANNOUNCE_SETTINGS, (settings, caller) -> {
-                    note(settings, caller);
-                    return CompletableFuture.completedFuture(new ClusterProtocol.Noted());
-                })
-                .on(
-                        ClusterProtocol.SETTINGS,
-                        (request, caller) ->
-                                CompletableFuture.completedFuture(new ClusterProtocol.AnnouncedSettings(all())));
     }
 
     synchronized void note(DaemonSettings settings, Caller caller) {

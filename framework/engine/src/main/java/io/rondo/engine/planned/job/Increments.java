@@ -65,7 +65,7 @@ final class Increments {
         this.settings = settings;
         this.storages = storages;
         this.paths = paths;
-        positions.forEach((input, path) -> inputs.computeIfAbsent(paths.uri(path), uri -> new ArrayList<>())
+        positions.forEach((input, path) -> inputs.computeIfAbsent(paths.outputUri(path), uri -> new ArrayList<>())
                 .add(input));
     }
 

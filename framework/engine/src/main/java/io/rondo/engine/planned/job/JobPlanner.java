@@ -415,7 +415,7 @@ public final class JobPlanner {
 
     /** Checks where the outputs are, and returns what the listener says of them. */
     private boolean defined(JobPlan plan, List<String> positions, PlanningListener listener) {
-        List<String> directories = Stream.concat(plan.outputPaths().stream().map(paths::uri), positions.stream())
+        List<String> directories = Stream.concat(plan.outputPaths().stream().map(paths::outputUri), positions.stream())
                 .toList();
         OutputLocations.requireSeparate(directories);
         connectors(plan)

@@ -57,6 +57,19 @@ public record PathResolution(boolean local, List<Address> masters) {
         return stripSlash(Path.of(path).toAbsolutePath().normalize().toUri().toString());
     }
 
+    /** Like {@link #uri}, for a path that a job writes. */
+    public String outputUri(String path) {
+        if (!local && !path.isEmpty() && !URI.matcher(path).matches()) {
+            String stored = ShellWords.quoted("rondo:/" + name(path));
+            throw RondoException.user(
+                    "path-local",
+                    "The output " + path + " is on this machine, where the cluster's workers cannot write. Write to "
+                            + stored + " and fetch the result with: bin/fs -get " + stored + " " + ShellWords.path(path)
+                            + ", or write file:/… for a directory that every worker sees.");
+        }
+        return uri(path);
+    }
+
     /** Removes the host. It must be this host for files and this cluster for the store. */
     private String withoutHost(String uri) {
         Matcher parts = WITH_HOST.matcher(uri);

@@ -67,6 +67,15 @@ class PathResolutionTest {
     }
 
     @Test
+    void aLocalOutputIsToldToBeFetched() {
+        String message = assertThrows(RondoException.class, () -> CLUSTER.outputUri("a/out"))
+                .getMessage();
+        assertTrue(
+                message.contains("Write to rondo:/out and fetch the result with: bin/fs -get rondo:/out a/out"),
+                message);
+    }
+
+    @Test
     void theCommandThatPutsALocalFileIntoTheStoreCanBePasted() {
         String message = assertThrows(RondoException.class, () -> CLUSTER.uri("-my notes;.txt"))
                 .getMessage();

@@ -7,6 +7,7 @@ import static io.rondo.base.text.Quantities.percent;
 import io.rondo.base.config.Settings;
 import io.rondo.jobmaster.client.profile.Finding.Cause;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.FailedFetch;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageProfile;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
  * Why a job took as long as it did, and what to change.
  *
  * @param summary where the time went, in sentences
- * @param findings the costliest first; empty for a healthy job
+ * @param findings the costliest first, after a worker that could not be reached, which makes the other tasks look slow; empty for a healthy job
  */
 public record Diagnosis(String summary, List<Finding> findings) {
     /** Starting a process can take so long, so less is not worth a finding. */
@@ -41,6 +42,7 @@ public record Diagnosis(String summary, List<Finding> findings) {
     public static Diagnosis of(JobProfile job) {
         List<Finding> all = new ArrayList<>(List.of(waiting(job)));
         commit(job).ifPresent(all::add);
+        job.unfetched().map(Diagnosis::unreachable).ifPresent(all::add);
         for (int i = 0; i < job.stages().size(); i++) {
             all.addAll(new StageDiagnosis(
                             job.stages().get(i),
@@ -57,7 +59,9 @@ public record Diagnosis(String summary, List<Finding> findings) {
                         .map(same -> merged(same, job.millis()))
                         .map(finding -> withSettings(finding, job.submission().shownSettings()))
                         .filter(finding -> finding.millis() >= Math.max(MIN_MILLIS, MIN_SHARE * job.millis()))
-                        .sorted(Comparator.comparingLong(Finding::millis).reversed())
+                        .sorted(Comparator.comparing((Finding finding) -> finding.cause() == Cause.UNREACHABLE_WORKER)
+                                .thenComparingLong(Finding::millis)
+                                .reversed())
                         .toList());
     }
 
@@ -132,6 +136,15 @@ public record Diagnosis(String summary, List<Finding> findings) {
                 Math.round(without + lost),
                 String.join(" ", evidence),
                 "Look at what else ran then, and whether workers were there. Add workers, or give the job's queue a larger share or limit with bin/jobs queue.",
+                "");
+    }
+
+    private static Finding unreachable(JobProfile.Unfetched lost) {
+        return new Finding(
+                Cause.UNREACHABLE_WORKER,
+                lost.millis(),
+                "The job gave up " + count(lost.outputs(), "map output") + ". For one of them, " + lost.example() + ".",
+                FailedFetch.ADVICE,
                 "");
     }
 

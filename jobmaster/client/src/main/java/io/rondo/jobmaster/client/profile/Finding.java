@@ -20,7 +20,8 @@ public record Finding(Cause cause, long millis, String evidence, String advice, 
         SPILLING("Spilling to disk"),
         WAITING_FOR_SLOTS("Waiting for slots"),
         WASTED_ATTEMPTS("Failed or lost attempts"),
-        SLOW_COMMIT("A slow commit");
+        SLOW_COMMIT("A slow commit"),
+        UNREACHABLE_WORKER("A worker that tasks could not reach");
 
         private final String title;
 

@@ -4,6 +4,7 @@ import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.AttemptRun.Outcome;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.FailedFetch;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageProfile;
@@ -38,6 +39,7 @@ public final class JobProfiler {
     private StageProfiler current;
 
     private AttemptRun firstFailure;
+    private JobProfile.Unfetched unfetched;
 
     /** @param now in ms since 1970; ignored for a finished job */
     public JobProfiler(JobStatus status, JobSubmission submission, long now) {
@@ -67,7 +69,17 @@ public final class JobProfiler {
                     && (firstFailure == null || attempt.ended() < firstFailure.ended())) {
                 firstFailure = attempt;
             }
+            if (attempt.outcome() == Outcome.OUTPUT_LOST
+                    && FailedFetch.sidesIn(attempt.message()).isPresent()) {
+                addUnfetched(attempt, task.get(task.size() - 1));
+            }
         }
+    }
+
+    private void addUnfetched(AttemptRun lost, AttemptRun last) {
+        long repeated = last.outcome() == Outcome.SUCCEEDED ? last.ended() : end;
+        JobProfile.Unfetched one = new JobProfile.Unfetched(1, lost.message(), Math.max(0, repeated - lost.ended()));
+        unfetched = unfetched == null ? one : unfetched.plus(one);
     }
 
     private StageProfiler open(int position) {
@@ -105,7 +117,8 @@ public final class JobProfiler {
                 end - status.submitted(),
                 List.copyOf(stages),
                 timeline.build(slowest),
-                Optional.ofNullable(firstFailure));
+                Optional.ofNullable(firstFailure),
+                Optional.ofNullable(unfetched));
     }
 
     /** Tasks do not wait for slots while their job reserves its outputs or aborts. */

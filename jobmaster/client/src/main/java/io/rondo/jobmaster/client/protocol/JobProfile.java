@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param millis from the submission to the job's end, or until now
  * @param stages in the order of the submission
  * @param firstFailure the attempt that failed first, even if its task succeeded later
+ * @param unfetched empty if all map outputs could be fetched
  */
 public record JobProfile(
         JobStatus status,
@@ -17,7 +18,31 @@ public record JobProfile(
         long millis,
         List<StageProfile> stages,
         Timeline timeline,
-        Optional<AttemptRun> firstFailure) {
+        Optional<AttemptRun> firstFailure,
+        Optional<Unfetched> unfetched) {
+    /**
+     * The map outputs that were given up, since their worker could not be reached.
+     *
+     * @param example the message of one of them: see {@link FailedFetch}
+     * @param millis the longest time from the end of such a map to the end of its repetition
+     */
+    public record Unfetched(int outputs, String example, long millis) {
+        public Unfetched plus(Unfetched other) {
+            return new Unfetched(outputs + other.outputs, example, Math.max(millis, other.millis));
+        }
+    }
+
+    /** The profile of a job whose map outputs could all be fetched. */
+    public JobProfile(
+            JobStatus status,
+            JobSubmission submission,
+            long millis,
+            List<StageProfile> stages,
+            Timeline timeline,
+            Optional<AttemptRun> firstFailure) {
+        this(status, submission, millis, stages, timeline, firstFailure, Optional.empty());
+    }
+
     /** The submission's stage with this number; empty for commit work. */
     public Optional<StageSpec> spec(int stage) {
         return submission.stages().stream()

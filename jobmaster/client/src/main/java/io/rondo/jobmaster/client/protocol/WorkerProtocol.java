@@ -42,6 +42,10 @@ public final class WorkerProtocol {
     public static final RpcMethod<SubmittedJob, Ended> HAS_ENDED =
             new RpcMethod<>("jobmaster/has-ended", SubmittedJob.class, Ended.class, Set.of(PeerRole.WORKER));
 
+    /** Asks a master, leading or not, which workers have polled it lately. */
+    public static final RpcMethod<ListCallers, Callers> CALLERS =
+            new RpcMethod<>("jobmaster/callers", ListCallers.class, Callers.class, Set.of(PeerRole.MASTER));
+
     /** A new key and certificate for the process of a job's tasks. Served only on a cluster with certificates. */
     public static final RpcMethod<DescribeJob, TaskCertificate> CERTIFY_TASKS = new RpcMethod<>(
             "jobmaster/certify-tasks", DescribeJob.class, TaskCertificate.class, Set.of(PeerRole.WORKER));
@@ -94,6 +98,11 @@ public final class WorkerProtocol {
     public record Reports(String worker, List<Report> reports) {}
 
     public record Acknowledged() {}
+
+    public record ListCallers() {}
+
+    /** @param millisAgo the time since each worker's last poll */
+    public record Callers(Map<String, Long> millisAgo) {}
 
     /** An event of an attempt. It is repeated until it is acknowledged, so the master must accept duplicates. */
     public sealed interface Report

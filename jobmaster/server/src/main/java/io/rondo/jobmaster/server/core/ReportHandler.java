@@ -7,6 +7,7 @@ import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.FailedFetch;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.server.core.JobGraph.Stage;
@@ -250,8 +251,17 @@ final class ReportHandler {
         boolean gone = workers.gone(map.result().worker());
         boolean repeated = workers.fetchFailures(fetch.map(), fetch.attempt(), now) >= FETCH_FAILURES;
         if ((fetch.certain() || repeated || gone) && settled.add(fetch.map())) {
-            String reason = "a task could not fetch it: " + TextLimits.shortened(fetch.reason());
+            Workers.Worker reader = workers.find(worker);
+            Workers.Worker holder = workers.find(fetch.from());
+            String why = TextLimits.shortened(fetch.reason());
+            boolean unreachable = !fetch.certain() && reader != null && holder != null;
+            String reason = unreachable
+                    ? FailedFetch.message(reader.host(), holder.bulk(), why)
+                    : "a task could not fetch it from " + fetch.from() + ": " + why;
             records.add(new MapLost(job.id(), fetch.map().task(), reason, !gone, now, stage));
+            if (unreachable && job.current().note().isEmpty() && settled.add(FailedFetch.class)) {
+                records.add(new Noted(job.id(), "A map runs again, since " + reason + ". " + FailedFetch.ADVICE));
+            }
         }
     }
 

@@ -33,6 +33,13 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
             ErrorCode.LOOKUP_TOO_LARGE.text(),
             ErrorCode.WARNING.text());
 
+    /**
+     * A heap that was full twice is too small, as surely as code that has failed twice is wrong. A missing file is no
+     * fault of its worker, but another worker may have it, and a job that adds to its directory moves it for a moment.
+     */
+    private static final Map<String, ErrorKind> COUNTED_AS = Map.of(
+            ErrorCode.OUT_OF_MEMORY.text(), ErrorKind.USER, ErrorCode.FILE_NOT_ON_WORKER.text(), ErrorKind.RETRYABLE);
+
     RetryPolicy(int maxAttempts) {
         this(maxAttempts, false);
     }
@@ -68,8 +75,7 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
         if (UNCOUNTED_CODES.contains(code)) {
             return Verdict.RETRY_UNCOUNTED;
         }
-        // A heap that was full twice is too small, as surely as code that has failed twice is wrong.
-        ErrorKind counted = code.equals(ErrorCode.OUT_OF_MEMORY.text()) ? ErrorKind.USER : kind;
+        ErrorKind counted = COUNTED_AS.getOrDefault(code, kind);
         return REFUSAL_CODES.contains(code) || isPermanent(counted, failuresBefore, sameBefore)
                 ? Verdict.FAIL_JOB
                 : Verdict.RETRY;

@@ -20,6 +20,8 @@ import io.rondo.base.wire.Wire;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.engine.recorded.CounterNames;
+import io.rondo.jobmaster.client.profile.Diagnosis;
+import io.rondo.jobmaster.client.profile.Finding;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -28,6 +30,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
+import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
@@ -575,6 +578,45 @@ class JobCoreTest {
         assertEquals(WorkerState.DRAINED, worker("w").state());
         driver.send(new JobCommand.Drain("w", false));
         assertEquals(WorkerState.ACTIVE, worker("w").state());
+    }
+
+    @Test
+    void aDrainDoesNotWaitForReducesThatOnlyWait() {
+        String job = driver.submit(3, 3, "rondo:/out");
+        driver.join("v");
+        assertEquals(List.of(map(job, 2, 0)), driver.join("w"));
+        driver.report("w", done(map(job, 2, 0)));
+        AttemptId[] waiting = driver.poll("w").toArray(AttemptId[]::new);
+        assertEquals(List.of(reduce(job, 0, 0), reduce(job, 1, 0)), List.of(waiting));
+        assertEquals(List.of(reduce(job, 2, 0)), driver.join("u"));
+
+        assertFalse(driver.leaving("w", waiting).left());
+        driver.tick();
+        assertEquals(List.of(waiting), driver.leaving("w", waiting).cancel());
+        driver.report("u", new Report.MapOutputAccepted(map(job, 2, 0), "w", 1));
+        driver.tick();
+
+        assertTrue(driver.leaving("w").left());
+        assertTrue(driver.core.job(job).attempt(reduce(job, 2, 0)).running(), "the reduce on another host goes on");
+        assertEquals(1, driver.status(job).maps().done());
+    }
+
+    @Test
+    void anOutputThatCannotBeFetchedIsToldWithItsAddress() {
+        String job = driver.submit(1, 2, "rondo:/out");
+        driver.join("w");
+        driver.report("w", done(map(job, 0, 0)));
+        for (AttemptId reduce : driver.join("v")) {
+            driver.report("v", new Report.FetchFailed(reduce, map(job, 0, 0), "Connect timed out", false, "w"));
+        }
+        driver.pass(5_000);
+
+        String told = "a task on v could not fetch it from b: Connect timed out";
+        assertTrue(driver.status(job).note().contains(told), driver.status(job)::note);
+        JobProfile profile = ((JobAttempts) driver.send(new JobCommand.AskAttempts(job))).profile();
+        Finding first = Diagnosis.of(profile).findings().get(0);
+        assertEquals(Finding.Cause.UNREACHABLE_WORKER, first.cause());
+        assertTrue(first.evidence().contains(told), first::evidence);
     }
 
     private List<String> holders(String job) {

@@ -48,6 +48,7 @@ class RetryPolicyTest {
                         new Row(RESOURCE, "out-of-memory", 1, 0, RETRY),
                         new Row(RESOURCE, "out-of-memory", 1, 1, FAIL_JOB),
                         new Row(USER, "input-record-too-large", 0, 0, FAIL_JOB), // every attempt meets a limit
+                        new Row(USER, "file-not-on-worker", 2, 2, RETRY),
                         new Row(USER, "directory-refused", 0, 0, FAIL_JOB),
                         new Row(RESOURCE, "lookup-too-large", 0, 0, FAIL_JOB),
                         new Row(RESOURCE, "disk-full", 3, 3, FAIL_JOB),

@@ -1,0 +1,84 @@
+package io.rondo.base.rpc;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Tells the user of a command that it waits for a leader, and when that is over. Thread-safe. */
+public final class LeaderWait {
+    /** Finding the leader takes some refused calls. */
+    private static final long GRACE_SECONDS = 3;
+
+    private static volatile Optional<Consumer<String>> user = Optional.empty();
+
+    private final String leader;
+    private final Supplier<Optional<Consumer<String>>> listener;
+    private final Executor later;
+
+    /** Counts the waits, so that the notice of one that is over is not taken for the next one's. */
+    private long waits;
+
+    /** Null while the leader answers. */
+    private volatile String reason;
+
+    private boolean told;
+
+    /** @param leader begins the lines: "The jobmaster" */
+    LeaderWait(String leader) {
+        this(
+                leader,
+                () -> user,
+                work -> CompletableFuture.delayedExecutor(GRACE_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                        .execute(work));
+    }
+
+    LeaderWait(String leader, Supplier<Optional<Consumer<String>>> listener, Executor later) {
+        this.leader = leader;
+        this.listener = listener;
+        this.later = later;
+    }
+
+    /** From now on, the waits of this process are told as lines. */
+    public static void tell(Consumer<String> lines) {
+        user = Optional.of(lines);
+    }
+
+    synchronized void failed(String why) {
+        if (listener.get().isEmpty()) {
+            return;
+        }
+        if (reason == null) {
+            long wait = ++waits;
+            later.execute(() -> notice(wait));
+        }
+        reason = why;
+    }
+
+    private synchronized void notice(long wait) {
+        if (reason != null && wait == waits) {
+            told = true;
+            say(leader + " does not answer, so this command waits: " + reason);
+        }
+    }
+
+    void answered() {
+        if (reason != null) {
+            end();
+        }
+    }
+
+    private synchronized void end() {
+        if (told) {
+            say(leader + " answers again.");
+        }
+        reason = null;
+        told = false;
+    }
+
+    private void say(String line) {
+        listener.get().ifPresent(lines -> lines.accept(line));
+    }
+}
