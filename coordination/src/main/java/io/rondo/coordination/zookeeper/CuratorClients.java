@@ -6,10 +6,12 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.ACLProvider;
@@ -20,6 +22,7 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.ClientInfo;
@@ -31,14 +34,18 @@ final class CuratorClients {
     private static final Logger LOG = LoggerFactory.getLogger(CuratorClients.class);
     private static final int CONNECT_MILLIS = 5_000;
     private static final int TIMEOUT_SECONDS = 30;
+    private static final int FIRST_LOOK_SECONDS = 3;
     /** Connecting is tried again, as a new session that expires on a busy server looks like a refused one. */
     private static final int ATTEMPTS = 3;
 
     private final ZooKeeperSettings settings;
+    private final Optional<Consumer<String>> waiting;
     /** Null if there is no secret. */
     private final Credential credential;
 
-    CuratorClients(ZooKeeperSettings settings) {
+    /** @param waiting is told again and again why no server serves; empty to give up after 30 seconds */
+    CuratorClients(ZooKeeperSettings settings, Optional<Consumer<String>> waiting) {
+        this.waiting = waiting;
         this.settings = settings;
         if (settings.tls().isEmpty()
                 && !new ConnectStringParser(settings.connectString())
@@ -88,7 +95,7 @@ final class CuratorClients {
     }
 
     /**
-     * Connects, and waits up to 30 seconds for ZooKeeper. Throws USER {@code not-authenticated} if ZooKeeper refuses
+     * Connects, and waits for ZooKeeper. Throws USER {@code not-authenticated} if ZooKeeper refuses
      * this process.
      */
     Client connect(String address) {
@@ -135,14 +142,29 @@ final class CuratorClients {
         }
     }
 
+    /** With TLS a server grants the session first, and checks the secret before it answers a request. */
+    private static boolean isSecretRefused(CuratorFramework client) {
+        try {
+            ZooKeeper session = client.getZookeeperClient().getZooKeeper();
+            session.whoAmI();
+            return session.getState() == ZooKeeper.States.AUTH_FAILED;
+        } catch (Exception e) {
+            throw cannotAsk(e);
+        }
+    }
+
+    private static RondoException cannotAsk(Exception e) {
+        return new RondoException(
+                ErrorKind.RETRYABLE, "coordination-unreachable", "ZooKeeper cannot be asked: " + e, e);
+    }
+
     private static boolean hasAllRights(CuratorFramework client) {
         try {
             List<ClientInfo> names = client.getZookeeperClient().getZooKeeper().whoAmI();
             return names != null
                     && names.stream().anyMatch(name -> name.getAuthScheme().equals(AuthenticatedConnection.ALL_RIGHTS));
         } catch (Exception e) {
-            throw new RondoException(
-                    ErrorKind.RETRYABLE, "coordination-unreachable", "ZooKeeper cannot be asked: " + e, e);
+            throw cannotAsk(e);
         }
     }
 
@@ -179,9 +201,32 @@ final class CuratorClients {
         }
     }
 
+    /** Whether the session is granted. */
+    private boolean outcome(CompletableFuture<Boolean> served, String address) throws InterruptedException {
+        for (int seconds = waiting.isPresent() ? FIRST_LOOK_SECONDS : TIMEOUT_SECONDS; ; seconds = TIMEOUT_SECONDS) {
+            try {
+                return served.get(seconds, TimeUnit.SECONDS);
+            } catch (TimeoutException | ExecutionException e) {
+                EnsembleProbe probe = EnsembleProbe.of(address, settings.tls());
+                if (waiting.isEmpty()) {
+                    throw new RondoException(
+                            ErrorKind.RETRYABLE,
+                            "coordination-unreachable",
+                            "There is no ZooKeeper at " + address + ". " + probe.text(),
+                            e);
+                }
+                if (probe.allRefuse()) {
+                    throw RondoException.user(
+                            ErrorCode.NOT_AUTHENTICATED, "No ZooKeeper server can be used. " + probe.text());
+                }
+                waiting.get().accept(probe.text());
+            }
+        }
+    }
+
     private void await(CuratorFramework client, CompletableFuture<Boolean> served, String address) {
         try {
-            if (!served.get(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            if (!outcome(served, address) || (settings.tls().isPresent() && isSecretRefused(client))) {
                 throw RondoException.user(
                         ErrorCode.NOT_AUTHENTICATED,
                         "ZooKeeper at " + address + " requires its secret, and this process has "
@@ -189,18 +234,6 @@ final class CuratorClients {
                                 + ": all processes need the same zookeeper.secret in the directory rondo.secrets.");
             }
             client.blockUntilConnected(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException | ExecutionException e) {
-            throw new RondoException(
-                    ErrorKind.RETRYABLE,
-                    "coordination-unreachable",
-                    "There is no ZooKeeper at " + address
-                            + settings.tls()
-                                    .map(bundle -> " that accepts the certificate " + bundle.key())
-                                    .orElse("") + "."
-                            + ZooKeeperTls.whyRefused(address, settings.tls())
-                                    .map(why -> " " + why)
-                                    .orElse(" An ensemble serves only while most of its servers run."),
-                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RondoException(ErrorKind.RETRYABLE, "interrupted", "Connecting to ZooKeeper was interrupted.", e);

@@ -5,6 +5,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.SnapshotStore;
 import io.rondo.base.log.Outage;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.base.log.StartupWait;
 import io.rondo.base.metrics.Monitored;
 import io.rondo.base.time.Clock;
 import io.rondo.base.wire.FeatureLevels;
@@ -15,6 +16,7 @@ import io.rondo.coordination.StoredSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
@@ -61,10 +63,25 @@ public final class ZooKeeperCoordination implements Coordination {
         return connect(settings, FeatureLevels.SUPPORTED);
     }
 
+    /**
+     * Like {@link #connect}, for a daemon: waits as long as it takes, and logs why. Throws USER {@code
+     * not-authenticated} also if the certificates fit at none of the servers.
+     */
+    public static ZooKeeperCoordination await(ZooKeeperSettings settings) {
+        StartupWait wait = new StartupWait(LOG, "ZooKeeper");
+        return wait.retrying(() -> connect(settings, FeatureLevels.SUPPORTED, Optional.of(wait::continues)));
+    }
+
     /** Connects as a version that supports these feature levels. */
     static ZooKeeperCoordination connect(ZooKeeperSettings settings, FeatureLevels supported) {
+        return connect(settings, supported, Optional.empty());
+    }
+
+    /** @param waiting as for {@link CuratorClients} */
+    static ZooKeeperCoordination connect(
+            ZooKeeperSettings settings, FeatureLevels supported, Optional<Consumer<String>> waiting) {
         ConnectString place = ConnectString.parse(settings.connectString());
-        CuratorClients clients = new CuratorClients(settings);
+        CuratorClients clients = new CuratorClients(settings, waiting);
         if (place.path().isEmpty()) {
             CuratorClients.Client client = clients.connect(place.servers());
             try {

@@ -1,14 +1,9 @@
 package io.rondo.coordination.zookeeper;
 
-import io.rondo.base.error.RondoException;
-import io.rondo.base.net.Tls;
-import io.rondo.base.rpc.Address;
 import io.rondo.base.security.Bundle;
-import io.rondo.base.security.Certificates;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import org.apache.zookeeper.ClientCnxnSocketNetty;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.StaticHostProvider;
@@ -53,26 +48,5 @@ final class ZooKeeperTls {
         // ZooKeeper's default context is one of TLS 1.2, which cannot enable a later version.
         properties.accept(prefix + "protocol", "TLSv1.3");
         properties.accept(prefix + "enabledProtocols", "TLSv1.3");
-    }
-
-    /** Says what is wrong with the certificates, if anything. ZooKeeper's client only tries again. */
-    static Optional<String> whyRefused(String connectString, Optional<Bundle> bundle) {
-        Stream<Address> servers = new ConnectStringParser(connectString)
-                .getServerAddresses().stream().map(server -> new Address(server.getHostString(), server.getPort()));
-        if (bundle.isEmpty()) {
-            return servers.filter(Tls::isSpokenAt)
-                    .findFirst()
-                    .map(server -> "ZooKeeper at " + server
-                            + " requires a certificate, and there is no zookeeper.pem in rondo.secrets."
-                            + " bin/secrets daemon makes one.");
-        }
-        try {
-            Certificates.Version own = Certificates.load(bundle.get()).current();
-            return servers.flatMap(server -> Tls.refusalAt(server, own).stream())
-                    .findFirst()
-                    .map(RondoException::getMessage);
-        } catch (RondoException e) { // such as an expired certificate
-            return Optional.of(e.getMessage());
-        }
     }
 }

@@ -29,6 +29,8 @@ import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.base.wire.Wire;
 import io.rondo.client.Rondo;
 import io.rondo.client.Stored;
+import io.rondo.coordination.zookeeper.ZooKeeperCoordination;
+import io.rondo.coordination.zookeeper.ZooKeeperSettings;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.NamespaceClient;
@@ -457,6 +459,17 @@ class SecureClusterTest {
                 .getMessage();
 
         assertTrue(why.contains("another authority"), why);
+    }
+
+    @Test
+    void aDaemonDoesNotWaitForAZooKeeperThatRefusesItsSecret() {
+        ZooKeeperSettings right = cluster.daemons.zooKeeperSettings(Duration.ofSeconds(20));
+        ZooKeeperSettings wrongSecret =
+                new ZooKeeperSettings(right.connectString(), right.session(), new byte[] {1}, right.tls());
+
+        RondoException refusal = assertThrows(RondoException.class, () -> ZooKeeperCoordination.await(wrongSecret));
+
+        assertTrue(refusal.getMessage().contains("the same zookeeper.secret"), refusal.getMessage());
     }
 
     @Test
