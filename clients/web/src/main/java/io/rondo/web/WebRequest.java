@@ -1,6 +1,7 @@
 package io.rondo.web;
 
 import io.rondo.base.net.HttpListener;
+import io.rondo.base.rpc.Address;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -61,8 +62,9 @@ record WebRequest(HttpListener.Request sent, URI uri) {
         String host = header("Host");
         boolean usualPort = sent.port() == 80 || sent.port() == 443;
         if (names.stream()
-                .noneMatch(name -> (name + ":" + sent.port()).equalsIgnoreCase(host)
-                        || usualPort && name.equalsIgnoreCase(host))) {
+                .map(name -> new Address(name, sent.port()))
+                .noneMatch(name -> name.toString().equalsIgnoreCase(host)
+                        || (usualPort && name.bracketedHost().equalsIgnoreCase(host)))) {
             throw new HttpError(421, "SecurityException", "This server is not called by that name.");
         }
     }
