@@ -46,16 +46,16 @@ public final class WorkerCommand extends DaemonCommand {
             throw new UsageException("Say where the masters are with --cluster host:port.", null);
         }
         RemoteStore remote = closer.add(RemoteStore.open(PeerRole.WORKER, cluster, settings));
-        TcpBulkNetwork bulk = closer.add(new TcpBulkNetwork(PeerRole.WORKER, remote.secrets()));
+        TcpBulkNetwork bulk = closer.add(new TcpBulkNetwork(PeerRole.WORKER, remote.secrets(), host()));
         WorkerSettings worker = WorkerSettings.of(
-                        settings, "worker", directory(line, "scratch"), bind(line, settings), host(settings), 1)
+                        settings, "worker", directory(line, "scratch"), bind(line, settings), host(), 1)
                 .with(TaskProcesses.of(settings, remote.addresses(), remote.secrets()));
         Worker started = Worker.start(
                 worker, remote.rpc(), bulk, remote.addresses(), remote.store(), new Storages(remote.store()));
         Duration timeout = settings.duration(SettingKey.DRAIN_TIMEOUT);
         closer.add(() -> started.leave(timeout));
         closer.add(new SettingsAnnouncer(
-                PeerRole.WORKER, worker.id() + "@" + host(settings), settings, remote.rpc(), remote::addresses));
+                PeerRole.WORKER, worker.id() + "@" + host(), settings, remote.rpc(), remote::addresses));
         monitor(started.monitored());
         monitor(remote.rpc().monitored());
         return worker.id();

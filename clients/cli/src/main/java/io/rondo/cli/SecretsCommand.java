@@ -60,6 +60,11 @@ final class SecretsCommand extends ClusterCommand {
                             host(arguments.get(0), line.getOptionValue("roles", DAEMON_ROLES)),
                             lifetime(line))))
             .plus(
+                    "pool NAME",
+                    "makes one bundle for workers on any host",
+                    opened((authority, line, arguments) ->
+                            add(authority, Holder.pool(arguments.get(0)), lifetime(line))))
+            .plus(
                     "user NAME",
                     "makes the bundle for a user",
                     opened((authority, line, arguments) ->
@@ -75,8 +80,9 @@ final class SecretsCommand extends ClusterCommand {
                             renew(authority, namedOrAll(authority, arguments), lifetime(line))))
             .plus(
                     "revoke NAME",
-                    "revokes all certificates of a user or host, and tells the cluster",
-                    opened((authority, line, arguments) -> revoke(authority, arguments.get(0), cluster(line))))
+                    "revokes all certificates of a user, host or pool, and tells the cluster",
+                    opened((authority, line, arguments) ->
+                            revoke(authority, Address.canonical(arguments.get(0)), cluster(line))))
             .plus(
                     "replace cluster",
                     "takes the next of three steps that replace the cluster's authority",
@@ -165,7 +171,7 @@ final class SecretsCommand extends ClusterCommand {
 
     private static List<Holder> namedOrAll(Authority authority, List<String> name)
             throws GeneralSecurityException, IOException {
-        return name.isEmpty() ? holders(authority).toList() : List.of(authority.holder(name.get(0)));
+        return name.isEmpty() ? holders(authority).toList() : List.of(authority.holder(Address.canonical(name.get(0))));
     }
 
     private static Stream<Holder> holders(Authority authority) throws GeneralSecurityException, IOException {
@@ -221,6 +227,9 @@ final class SecretsCommand extends ClusterCommand {
             if (issued.holder().zooKeeper()) {
                 roles.add(ZOOKEEPER);
             }
+            if (issued.holder().isPool()) {
+                roles.add("pool");
+            }
             rows.add(new Row(
                     issued.holder().name(),
                     now.isAfter(issued.expiry()) ? "expired" : due ? "expires-soon" : "valid",
@@ -267,6 +276,9 @@ final class SecretsCommand extends ClusterCommand {
     private static Printout revoke(Authority authority, String name, String cluster)
             throws GeneralSecurityException, IOException {
         List<Address> masters = cluster.isEmpty() ? List.of() : RemoteStore.addresses(cluster);
+        boolean hadDaemons = holders(authority)
+                .anyMatch(
+                        holder -> holder.name().equals(name) && !holder.hosts().isEmpty());
         boolean hadZooKeeper =
                 holders(authority).anyMatch(holder -> holder.name().equals(name) && holder.zooKeeper());
         authority.revoke(name);
@@ -282,9 +294,10 @@ final class SecretsCommand extends ClusterCommand {
                             + "--cluster and the address of a running master, or copy the hosts' bundles " + "again.");
         }
         return Printout.done(
-                name + " is revoked. " + told
-                        + " know it, and the other daemons learn it from them within a minute. Jobs that "
-                        + "run go on until you kill them.",
+                name + " is revoked. " + told + " know it, and the other daemons learn it from them within a minute. "
+                        + (hadDaemons
+                                ? "Running jobs go on; kill them if this bundle is in the wrong hands, since it could obtain their certificates."
+                                : "The jobs that " + name + " has submitted are killed."),
                 new JsonObject().with("revoked", name).with("told", told).with("keepsZooKeeper", hadZooKeeper));
     }
 

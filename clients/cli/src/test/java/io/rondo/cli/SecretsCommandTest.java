@@ -3,6 +3,7 @@ package io.rondo.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.authority.Authority;
+import io.rondo.authority.Holder;
 import io.rondo.command.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,6 +50,25 @@ class SecretsCommandTest {
     }
 
     @Test
+    void aPoolHasAWorkersKeyAloneAndIsRenewedAsAPool() throws Exception {
+        assertEquals(ExitCode.SUCCEEDED, secrets("pool spot"));
+        assertEquals(ExitCode.SUCCEEDED, secrets("renew"));
+
+        assertEquals(Set.of("authority.pem", "revoked.pem", "worker.pem"), files("spot"));
+        try (Authority authority = Authority.open(directory)) {
+            assertEquals(Holder.pool("spot"), authority.holder("spot"));
+        }
+    }
+
+    @Test
+    void aHostMayBeAnIpv6Address() {
+        assertEquals(ExitCode.SUCCEEDED, secrets("daemon [2001:DB8::01],a"));
+        assertEquals(ExitCode.SUCCEEDED, secrets("renew 2001:db8:0::1"));
+
+        assertEquals(Set.of("2001:db8::1"), files(""));
+    }
+
+    @Test
     void theListFailsWhileACertificateIsAboutToExpire() {
         secrets("user ann --days 10");
         assertEquals(ExitCode.FAILED, secrets("list"));
@@ -75,6 +95,11 @@ class SecretsCommandTest {
                 "renew bob",
                 "replace all",
                 "daemon a --roles task",
+                "pool ann",
+                "pool ../a",
+                "pool a --roles master",
+                "daemon a,a.pool.invalid",
+                "daemon 2001:db8::g",
                 "user bob --days 0")) {
             assertEquals(ExitCode.BAD_USE, secrets(words), words);
         }

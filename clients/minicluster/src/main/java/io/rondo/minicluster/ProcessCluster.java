@@ -250,12 +250,13 @@ public final class ProcessCluster implements AutoCloseable {
         if (shape.zooKeepers() > 1) {
             String ensemble = IntStream.range(0, shape.zooKeepers())
                     .mapToObj(this::zooKeeper)
-                    .map(one -> machines.address(one) + ":" + port(one + FOLLOW) + ":" + port(one + ELECT))
+                    .map(one -> new Address(machines.address(one), ports.of(one + FOLLOW)) + ":" + port(one + ELECT))
                     .collect(Collectors.joining(","));
             words.addAll(List.of("--ensemble", ensemble, "--number", Integer.toString(number + 1)));
             words.addAll(List.of("-D", SettingKey.BIND.key() + "=" + machines.address(name)));
         }
         words.addAll(List.of("-D", SettingKey.SECRETS.key() + "=" + secrets.of(name)));
+        words.addAll(List.of("-D", SettingKey.HOST.key() + "="));
         for (SettingKey key : List.of(SettingKey.LOG_LEVEL, SettingKey.LOG_DIRECTORY)) {
             words.addAll(List.of("-D", key.key() + "=" + shape.settings().text(key)));
         }
@@ -307,6 +308,7 @@ public final class ProcessCluster implements AutoCloseable {
         secrets.defaults(shape.data().resolve("logs")).forEach(given::putIfAbsent);
         given.put(SettingKey.ZOOKEEPER.key(), zooKeepers());
         given.put(SettingKey.BIND.key(), machines.address(name));
+        given.put(SettingKey.HOST.key(), ""); // that of the settings file is not in these certificates
         given.putIfAbsent(
                 SettingKey.SLOTS.key(),
                 Integer.toString(WorkerSettings.slots(shape.settings(), Math.max(1, shape.workers()))));

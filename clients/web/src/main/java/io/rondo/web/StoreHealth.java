@@ -1,5 +1,7 @@
 package io.rondo.web;
 
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.metrics.LastContact;
@@ -25,8 +27,14 @@ final class StoreHealth implements Monitored, AutoCloseable {
     StoreHealth(RemoteStore remote) {
         NamespaceClient namespace = new NamespaceClient(remote.addresses(), remote.rpc(), Duration.ZERO);
         Runnable ask = RepeatedTask.loggingFailures(() -> {
-            namespace.call(new NamespaceRequest.GetTable(Long.MAX_VALUE));
-            leader.answered();
+            try {
+                namespace.call(new NamespaceRequest.GetTable(Long.MAX_VALUE));
+                leader.answered();
+            } catch (RondoException e) {
+                if (e.kind() != ErrorKind.RETRYABLE) { // the client logs an outage itself
+                    throw e;
+                }
+            }
         });
         ask.run();
         timer.scheduleWithFixedDelay(ask, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);

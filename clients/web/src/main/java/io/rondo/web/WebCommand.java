@@ -7,10 +7,14 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.log.StartupWait;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.PeerRole;
+import io.rondo.base.security.Secrets;
 import io.rondo.base.text.ShellWords;
 import io.rondo.command.DaemonCommand;
 import io.rondo.command.DaemonKind;
+import io.rondo.dfs.client.RemoteStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +23,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
+import org.slf4j.LoggerFactory;
 
 /** {@code bin/web}: serves the pages and WebHDFS. */
 public final class WebCommand extends DaemonCommand {
@@ -57,7 +62,15 @@ public final class WebCommand extends DaemonCommand {
             throw RondoException.retryable(
                     ErrorCode.NO_CLUSTER, "Name the cluster with --cluster host:port, or set rondo.cluster.");
         }
-        WebService web = new WebService(bind(line, settings), settings, closer);
+        Address bind = bind(line, settings);
+        if (!secrets(settings).hasBundle()) { // a minicluster leaves its secret when it has started
+            Secrets.requireLoopback(bind.host());
+            new StartupWait(LoggerFactory.getLogger(WebCommand.class), "a master")
+                    .retrying(() -> RemoteStore.open(PeerRole.CLIENT, settings.text(SettingKey.CLUSTER), settings)
+                            .mustAnswer())
+                    .close();
+        }
+        WebService web = new WebService(bind, settings, closer);
         if (!web.token().isEmpty()) {
             Path file = leave(web.token(), web.address());
             System.out.println("curl -H " + ShellWords.quoted("@" + file) + " "

@@ -47,7 +47,7 @@ public final class WebServer implements AutoCloseable {
     private final HttpListener listener;
     private final Address address;
 
-    /** @param host another name of this host */
+    /** @param host the announced host with certificates; else another name of this host */
     WebServer(
             Address bind,
             String host,
@@ -58,7 +58,8 @@ public final class WebServer implements AutoCloseable {
         if (certificates.isEmpty()) {
             Secrets.requireLoopback(bind.host());
         }
-        String advertised = certificates.map(own -> own.advertised(bind.host())).orElse(bind.host());
+        String advertised =
+                certificates.map(own -> own.advertised(bind.host(), host)).orElse(bind.host());
         this.visitors = visitors;
         this.scheme = certificates.isPresent() ? "https" : "http";
         this.hosts = certificates

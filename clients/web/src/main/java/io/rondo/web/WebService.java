@@ -8,6 +8,7 @@ import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.AccessControl;
 import io.rondo.base.time.Clock;
+import io.rondo.command.AnnouncedHost;
 import io.rondo.command.DaemonCommand;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.RemoteStore;
@@ -42,7 +43,7 @@ public final class WebService {
             remote.mustAnswer(); // only without certificates: an installed server may start before the masters
         }
         health = closer.add(new StoreHealth(remote));
-        String host = DaemonCommand.host(settings);
+        String host = AnnouncedHost.of(settings, remote.secrets().certificates(role));
         if (remote.secrets().hasBundle()) {
             token = "";
             AccessControl access = closer.add(AccessControl.of(PeerRole.WEB, remote.secrets(), settings));

@@ -7,6 +7,7 @@ import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.log.StateLog;
 import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.ThisHost;
 import io.rondo.base.security.Bundle;
 import io.rondo.base.security.Certificates;
 import java.io.IOException;
@@ -65,13 +66,26 @@ public final class EnsembleServer implements AutoCloseable {
                                 + number + ".");
             }
             for (String server : servers) {
-                if (!server.matches("[^:,\\s]+:\\d{1,5}:\\d{1,5}")) {
+                if (!server.matches("([^:,\\s]+|\\[[0-9a-fA-F:.]+]):\\d{1,5}:\\d{1,5}")) {
                     throw RondoException.user(
                             "bad-ensemble",
-                            "Each server of an ensemble is host:port:port (ports for followers and for elections), not "
+                            "Each server of an ensemble is host:port:port (ports for followers and for elections), with an IPv6 address in brackets, not "
                                     + server + ".");
                 }
             }
+        }
+
+        /** This server's entry in the list, as the addresses for followers and for elections. */
+        List<Address> own() {
+            String entry = servers.get(number - 1);
+            int colon = entry.lastIndexOf(':');
+            Address followers = Address.parse(entry.substring(0, colon));
+            return List.of(followers, new Address(followers.host(), Integer.parseInt(entry.substring(colon + 1))));
+        }
+
+        /** The host by which the other servers call this one. */
+        String ownHost() {
+            return own().get(0).host();
         }
     }
 
@@ -193,8 +207,7 @@ public final class EnsembleServer implements AutoCloseable {
 
     /** The same with TLS on all ports, if there is a bundle, and with another limit than {@link #SYNC_SECONDS}. */
     static EnsembleServer start(Path data, Place place, byte[] secret, Optional<Bundle> tls, int syncSeconds) {
-        tls.map(Certificates::load)
-                .ifPresent(own -> own.advertised(place.clients().host()));
+        tls.map(Certificates::load).ifPresent(own -> requireOwnEntry(place, own));
         DataDirectory directory = DataDirectory.take(data, ServerDefaults.DIRECTORY);
         try {
             ServerDefaults.change();
@@ -212,21 +225,40 @@ public final class EnsembleServer implements AutoCloseable {
     }
 
     /** Checks that the ports for other servers are free. ZooKeeper itself would find out later, on other threads. */
-    private static void requireFree(String server) throws IOException {
-        String[] parts = server.split(":");
-        for (String port : List.of(parts[1], parts[2])) {
+    private static void requireFree(Place place, boolean onAllAddresses) throws IOException {
+        for (Address own : place.own()) {
             try (ServerSocket socket = new ServerSocket()) {
                 socket.setReuseAddress(true);
-                socket.bind(new InetSocketAddress(parts[0], Integer.parseInt(port)));
+                socket.bind(
+                        onAllAddresses
+                                ? new InetSocketAddress(own.port())
+                                : new InetSocketAddress(own.host(), own.port()));
             } catch (IOException e) {
-                throw new IOException("it cannot listen on " + parts[0] + ":" + port + ": " + e.getMessage());
+                throw new IOException("it cannot listen on " + own + ": " + e.getMessage());
             }
         }
     }
 
+    /** Behind NAT, only the certificate tells this server's entry from that of another. */
+    private static void requireOwnEntry(Place place, Certificates certificates) {
+        List<String> hosts = certificates.current().own().hosts();
+        if (hosts.stream().noneMatch(place.ownHost()::equalsIgnoreCase) && !new ThisHost().is(place.ownHost())) {
+            throw RondoException.user(
+                    "bad-ensemble",
+                    "Server " + place.number() + " of the ensemble is " + place.ownHost()
+                            + ", which is not this host, and the certificate is for " + hosts
+                            + ". Correct --number or --ensemble.");
+        }
+    }
+
+    /** ZooKeeper's ports for other servers listen on the server's entry or on all addresses, and on nothing else. */
+    private static boolean listensOnAllAddresses(Place place, Optional<Bundle> tls) {
+        return tls.isPresent() && (Address.isWildcard(place.clients().host()) || !new ThisHost().is(place.ownHost()));
+    }
+
     private static ServerInstance run(Path data, Place place, byte[] secret, Optional<Bundle> tls, int syncSeconds) {
         try {
-            requireFree(place.servers().get(place.number() - 1));
+            requireFree(place, listensOnAllAddresses(place, tls));
             Peer peer = new Peer(data, secret, tls.map(Certificates::load));
             ServiceUtils.setSystemExitProcedure(peer::end);
             try {
@@ -265,6 +297,7 @@ public final class EnsembleServer implements AutoCloseable {
             settings.setProperty("server." + (i + 1), place.servers().get(i));
         }
         if (tls.isPresent()) {
+            settings.setProperty("quorumListenOnAllIPs", Boolean.toString(listensOnAllAddresses(place, tls)));
             TlsQuorumPeer.configure(tls.get(), settings);
         } else if (secret.length > 0) {
             EnsembleSecret.requireSecret(secret, settings);

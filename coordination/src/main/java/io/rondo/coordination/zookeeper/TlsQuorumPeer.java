@@ -134,7 +134,7 @@ final class TlsQuorumPeer extends QuorumPeer {
                 new NullQuorumAuthServer(),
                 new NullQuorumAuthLearner(),
                 getTickTime() * getSyncLimit(),
-                false,
+                getQuorumListenOnAllIPs(),
                 CONNECTING_THREADS,
                 false) {
             @Override

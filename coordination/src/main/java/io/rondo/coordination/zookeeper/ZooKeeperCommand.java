@@ -71,11 +71,11 @@ public final class ZooKeeperCommand extends DaemonCommand {
         int sync = number(line, "sync-seconds", EnsembleServer.SYNC_SECONDS, 1, 60);
         if (tls.isEmpty()) {
             Secrets.requireLoopback(clients.host());
-            Secrets.requireLoopback(servers.get(place.number() - 1).split(":")[0]);
+            Secrets.requireLoopback(place.ownHost());
         }
         EnsembleServer server = parts.add(EnsembleServer.start(directory(line, "data"), place, secret, tls, sync));
         monitor(server.monitored());
-        return server.connectString();
+        return tls.isPresent() ? new Address(host(), clients.port()).toString() : server.connectString();
     }
 
     /**

@@ -105,6 +105,14 @@ class EnsembleServerTest {
     }
 
     @Test
+    void aServerMayHaveAnIpv6Address() {
+        EnsembleServer.Place place =
+                new EnsembleServer.Place(2, List.of("a:1:2", "[2001:db8::2]:3:4"), new Address("::", 0));
+
+        assertEquals(List.of(new Address("2001:db8::2", 3), new Address("2001:db8::2", 4)), place.own());
+    }
+
+    @Test
     void theLimitForASlowServerIsGivenInSeconds() throws Exception {
         EnsembleServer.Place place = new EnsembleServer.Place(1, servers(), new Address("127.0.0.1", freePort()));
         QuorumPeerConfig config = EnsembleServer.config(directory, place, new byte[0], Optional.empty(), 10);

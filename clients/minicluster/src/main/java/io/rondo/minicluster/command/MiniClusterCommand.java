@@ -110,6 +110,7 @@ public final class MiniClusterCommand extends DaemonCommand {
         Address web = new Address(settings.text(SettingKey.BIND), number(line, "web-port", 0, 0, 65_535));
         Map<String, String> webSettings = new HashMap<>(settings.given());
         webSettings.remove(SettingKey.SECRETS.key()); // the cluster makes its own
+        webSettings.remove(SettingKey.HOST.key()); // not in those certificates
         String addresses;
         if (line.hasOption("processes")) {
             ProcessCluster cluster = closer.add(

@@ -79,6 +79,11 @@ final class TokenBulkNetwork implements BulkNetwork {
     }
 
     @Override
+    public BulkClient workerClient(Address peer) {
+        return network.workerClient(peer);
+    }
+
+    @Override
     public BulkServer serve(Address bind, BulkHandler handler) {
         return network.serve(bind, handler);
     }

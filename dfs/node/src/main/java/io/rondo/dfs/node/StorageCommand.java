@@ -42,23 +42,26 @@ public final class StorageCommand extends DaemonCommand {
 
     @Override
     protected String serve(CommandLine line, Settings settings, Closer closer) {
+        StorageNodeSettings ofNode = StorageNodeSettings.of(
+                settings,
+                directories(line, "data"),
+                bind(line, settings),
+                host(),
+                settings.number(SettingKey.REPLICATION));
         Secrets secrets = secrets(settings);
+        if (!secrets.hasBundle()) { // before the wait for ZooKeeper
+            Secrets.requireLoopback(settings.text(SettingKey.BIND));
+        }
         AccessControl access = closer.add(AccessControl.of(PeerRole.STORAGE, secrets, settings));
-        GrpcNetwork rpc = closer.add(new GrpcNetwork(PeerRole.STORAGE, secrets));
-        TcpBulkNetwork bulk = closer.add(new TcpBulkNetwork(PeerRole.STORAGE, secrets));
-        Coordination coordination = closer.add(ZooKeeperCoordination.connect(ZooKeeperSettings.of(settings, secrets)));
+        GrpcNetwork rpc = closer.add(new GrpcNetwork(PeerRole.STORAGE, secrets, host()));
+        TcpBulkNetwork bulk = closer.add(new TcpBulkNetwork(PeerRole.STORAGE, secrets, host()));
+        Coordination coordination = closer.add(ZooKeeperCoordination.await(ZooKeeperSettings.of(settings, secrets)));
         access.certificates()
                 .ifPresent(own ->
                         closer.add(new RevocationExchange(own, rpc, () -> ClusterDescription.servers(coordination))));
-        int replication = settings.number(SettingKey.REPLICATION);
-        StorageNode node = closer.add(StorageNode.start(
-                StorageNodeSettings.of(
-                        settings, directories(line, "data"), bind(line, settings), host(settings), replication),
-                rpc,
-                bulk,
-                coordination,
-                access,
-                settings.number(SettingKey.DATA_PORT)));
+
+        StorageNode node = closer.add(
+                StorageNode.start(ofNode, rpc, bulk, coordination, access, settings.number(SettingKey.DATA_PORT)));
         node.ended().thenRun(() -> {
             System.err.println("The node stopped: none of its directories can be used any more.");
             System.exit(ExitCode.FAILED.number());

@@ -18,12 +18,12 @@ class RpcTlsTest extends TlsContract {
     record Note(String text) {}
 
     @Override
-    Address serve(PeerRole role, Secrets secrets) {
+    Address serve(PeerRole role, Secrets secrets, String bind, String announced) {
         RpcServices services = new RpcServices().on(ECHO, (note, caller) -> {
             served.add(caller.principal().toString());
             return CompletableFuture.completedFuture(note);
         });
-        return closer.add(closer.add(new GrpcNetwork(role, secrets)).serve(new Address("127.0.0.1", 0), services))
+        return closer.add(closer.add(new GrpcNetwork(role, secrets, announced)).serve(new Address(bind, 0), services))
                 .address();
     }
 

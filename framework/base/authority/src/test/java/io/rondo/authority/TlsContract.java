@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.net.Tls;
 import io.rondo.base.rpc.Address;
@@ -16,6 +18,8 @@ import io.rondo.base.security.CertifiedKey;
 import io.rondo.base.security.PrivateFiles;
 import io.rondo.base.security.Secrets;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
@@ -43,12 +47,16 @@ abstract class TlsContract {
 
     final Closer closer = new Closer();
     final List<String> served = new CopyOnWriteArrayList<>();
-    private Authority authority;
+    Authority authority;
     private Secrets host;
-    private Address server;
+    Address server;
 
     /** Starts a server that echoes, and notes each caller in {@link #served}. */
-    abstract Address serve(PeerRole role, Secrets secrets);
+    abstract Address serve(PeerRole role, Secrets secrets, String bind, String announced);
+
+    Address serve(PeerRole role, Secrets secrets) {
+        return serve(role, secrets, "127.0.0.1", "");
+    }
 
     /** Returns a function that sends a text and returns the echo. It keeps its connections. */
     abstract Echo client(PeerRole role, Secrets secrets);
@@ -69,12 +77,12 @@ abstract class TlsContract {
         closer.close();
     }
 
-    private Authority authority(String name) throws Exception {
+    Authority authority(String name) throws Exception {
         Authority.create(directory.resolve(name));
         return closer.add(Authority.open(directory.resolve(name)));
     }
 
-    private Echo person(String name) throws Exception {
+    Echo person(String name) throws Exception {
         return client(PeerRole.CLIENT, Secrets.load(authority.renew(Holder.person(name), YEAR)));
     }
 
@@ -88,7 +96,7 @@ abstract class TlsContract {
         return Secrets.of(new Bundle.Text(key.pem(), ofHost(issuer).text().authorities(), ""));
     }
 
-    private void assertRefused(String why, Echo client, Address to) {
+    void assertRefused(String why, Echo client, Address to) {
         int before = served.size();
         Exception refusal = assertThrows(Exception.class, () -> client.send(to, MESSAGE));
         assertTrue(String.valueOf(refusal.getMessage()).contains(why), refusal::toString);
@@ -173,6 +181,42 @@ abstract class TlsContract {
         assertRefused("certificate of the web", person("ann"), serve(PeerRole.WEB, host));
         authority.revoke(HOST.name());
         assertRefused("was revoked", person("ann"), server);
+    }
+
+    @Test
+    void aServerAnnouncesItsHostWhereverItListens() throws Exception {
+        Secrets named = Secrets.load(
+                authority.renew(Holder.host(List.of("other", "localhost"), Set.of(PeerRole.STORAGE), false), YEAR));
+
+        Address announced = serve(PeerRole.STORAGE, named, "127.0.0.1", "localhost");
+
+        assertEquals("localhost", announced.host());
+        assertEquals("hello", person("ann").send(announced, "hello"));
+        String why = assertThrows(RondoException.class, () -> serve(PeerRole.STORAGE, host, "127.0.0.1", "b"))
+                .getMessage();
+        assertTrue(why.contains("rondo.host is b") && why.contains("bin/secrets daemon b"), why);
+    }
+
+    @Test
+    void anIpv6AddressFitsHoweverItIsWritten() throws Exception {
+        assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null, "no IPv6");
+        Secrets six = Secrets.load(
+                authority.renew(Holder.host(List.of("0:0:0:0:0:0:0:01"), Set.of(PeerRole.STORAGE), false), YEAR));
+
+        Address announced = serve(PeerRole.STORAGE, six, "[::1]", "0::1");
+
+        assertEquals("[::1]:" + announced.port(), announced.toString());
+        assertEquals("hello", person("ann").send(Address.parse(announced.toString()), "hello"));
+    }
+
+    @Test
+    void aPoolCannotPoseAsMasterOrStorageNode() throws Exception {
+        Path pool = authority.renew(Holder.pool("localhost"), YEAR);
+        Files.copy(pool.resolve("worker.pem"), pool.resolve("storage.pem"));
+
+        Address posing = serve(PeerRole.STORAGE, Secrets.load(pool), "127.0.0.1", "localhost");
+
+        assertRefused("not trusted", person("ann"), posing);
     }
 
     @Test

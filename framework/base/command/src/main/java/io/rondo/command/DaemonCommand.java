@@ -6,6 +6,7 @@ import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.security.Certificates;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.text.JsonObject;
 import java.nio.file.Path;
@@ -24,12 +25,15 @@ import org.slf4j.LoggerFactory;
 public abstract class DaemonCommand extends Command {
     private static final Logger LOG = LoggerFactory.getLogger(DaemonCommand.class);
 
+    private final DaemonKind kind;
     private final String daemon;
 
     private final DaemonMonitoring monitoring;
+    private String host;
 
     protected DaemonCommand(DaemonKind kind, String purpose) {
         super(kind.label(), "", purpose);
+        this.kind = kind;
         this.daemon = kind.label();
         this.monitoring = new DaemonMonitoring(kind);
     }
@@ -85,7 +89,9 @@ public abstract class DaemonCommand extends Command {
         closer.add(ProcessLog.openForDaemon(daemon, settings.text(SettingKey.LOG_LEVEL), logs));
         String address;
         try {
-            monitoring.start(line, settings, closer);
+            Optional<Certificates> certificates = kind.certificates(() -> secrets(settings));
+            host = AnnouncedHost.of(settings, certificates);
+            monitoring.start(line, settings.text(SettingKey.BIND), host, certificates, closer);
             address = serve(line, settings, closer);
             monitoring.ready(closer);
         } catch (RuntimeException e) {
@@ -123,8 +129,9 @@ public abstract class DaemonCommand extends Command {
         return new Address(settings.text(SettingKey.BIND), number(line, "port", 0, 0, 65_535));
     }
 
-    public static String host(Settings settings) {
-        return settings.has(SettingKey.HOST) ? settings.text(SettingKey.HOST) : settings.text(SettingKey.BIND);
+    /** The name or address by which other hosts reach this daemon; for {@link #serve}. */
+    protected final String host() {
+        return host;
     }
 
     public static Secrets secrets(Settings settings) {

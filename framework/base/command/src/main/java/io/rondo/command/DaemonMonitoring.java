@@ -1,7 +1,5 @@
 package io.rondo.command;
 
-import io.rondo.base.config.SettingKey;
-import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.metrics.Monitored;
 import io.rondo.base.metrics.Readings;
@@ -41,17 +39,17 @@ final class DaemonMonitoring implements Monitored {
                         + kind.metricsPorts().get(0) + " on if not given");
     }
 
-    void start(CommandLine line, Settings settings, Closer closer) {
+    void start(CommandLine line, String bind, String host, Optional<Certificates> own, Closer closer) {
         closer.add(parts);
         if ("off".equals(line.getOptionValue(OPTION))) {
             return;
         }
         List<Integer> ports =
                 line.hasOption(OPTION) ? List.of(Command.number(line, OPTION, 0, 0, 65_535)) : kind.metricsPorts();
-        certificates = kind.certificates(() -> DaemonCommand.secrets(settings));
+        certificates = own;
         add(List.of(this));
-        url = Optional.of(closer.add(new MonitoringServer(settings.text(SettingKey.BIND), ports, certificates, parts))
-                .url());
+        url = Optional.of(closer.add(new MonitoringServer(bind, ports, certificates, parts))
+                .url(host));
     }
 
     void add(List<Monitored> more) {

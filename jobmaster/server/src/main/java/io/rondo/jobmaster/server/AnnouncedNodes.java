@@ -2,12 +2,11 @@ package io.rondo.jobmaster.server;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.StartupWait;
 import io.rondo.base.rpc.Address;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.Membership;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +17,6 @@ import org.slf4j.LoggerFactory;
  */
 final class AnnouncedNodes implements Supplier<List<Address>> {
     private static final Logger LOG = LoggerFactory.getLogger(AnnouncedNodes.class);
-    private static final long PAUSE_NANOS = 100_000_000;
 
     private final Coordination coordination;
     private volatile List<Address> last = List.of();
@@ -27,22 +25,16 @@ final class AnnouncedNodes implements Supplier<List<Address>> {
         this.coordination = coordination;
     }
 
-    /**
-     * Waits for the first node, since a master cannot work without one. Throws RETRYABLE {@code no-cluster} after the
-     * timeout.
-     */
-    static AnnouncedNodes await(Coordination coordination, Duration timeout) {
+    /** Waits for the first node, since a master cannot work without one. */
+    static AnnouncedNodes await(Coordination coordination) {
         AnnouncedNodes nodes = new AnnouncedNodes(coordination);
-        long end = System.nanoTime() + timeout.toNanos();
-        while (nodes.get().isEmpty()) {
-            if (System.nanoTime() > end) {
+        return new StartupWait(LOG, "a storage node").retrying(() -> {
+            if (nodes.get().isEmpty()) {
                 throw RondoException.retryable(
-                        ErrorCode.NO_CLUSTER,
-                        "No storage node has announced itself in ZooKeeper. Start one with bin/storage.");
+                        ErrorCode.NO_CLUSTER, "None has announced itself in ZooKeeper. Start one with bin/storage.");
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
-        }
-        return nodes;
+            return nodes;
+        });
     }
 
     @Override

@@ -27,7 +27,6 @@ import org.apache.commons.cli.CommandLine;
 /** {@code bin/jobmaster}: runs a jobmaster, which leads or stands by. */
 public final class JobMasterCommand extends DaemonCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration WAIT_FOR_STORAGE = Duration.ofSeconds(60);
 
     public JobMasterCommand() {
         super(DaemonKind.JOBMASTER, "Runs a jobmaster, leading or standing by, until stopped.");
@@ -39,16 +38,22 @@ public final class JobMasterCommand extends DaemonCommand {
 
     @Override
     protected String serve(CommandLine line, Settings settings, Closer closer) {
+        String id =
+                String.format(Locale.ROOT, "m%08x", ThreadLocalRandom.current().nextInt());
+        JobMasterSettings ofMaster = JobMasterSettings.of(settings, id, bind(line, settings), host());
         Secrets secrets = secrets(settings);
+        if (!secrets.hasBundle()) { // before the wait for ZooKeeper
+            Secrets.requireLoopback(settings.text(SettingKey.BIND));
+        }
         AccessControl access = closer.add(AccessControl.of(PeerRole.MASTER, secrets, settings));
-        GrpcNetwork rpc = closer.add(new GrpcNetwork(PeerRole.MASTER, secrets));
+        GrpcNetwork rpc = closer.add(new GrpcNetwork(PeerRole.MASTER, secrets, host()));
         TcpBulkNetwork bulk = closer.add(new TcpBulkNetwork(PeerRole.MASTER, secrets));
-        Coordination coordination = closer.add(ZooKeeperCoordination.connect(ZooKeeperSettings.of(settings, secrets)));
+        Coordination coordination = closer.add(ZooKeeperCoordination.await(ZooKeeperSettings.of(settings, secrets)));
         access.certificates()
                 .ifPresent(own ->
                         closer.add(new RevocationExchange(own, rpc, () -> ClusterDescription.servers(coordination))));
         RondoFileStore store = closer.add(RondoFileStore.connect(
-                AnnouncedNodes.await(coordination, WAIT_FOR_STORAGE),
+                AnnouncedNodes.await(coordination),
                 rpc,
                 bulk,
                 new StoreSettings(
@@ -57,15 +62,7 @@ public final class JobMasterCommand extends DaemonCommand {
                         settings.bytes(SettingKey.CHUNK_SIZE),
                         TIMEOUT),
                 access.certificates().isPresent() ? UserIdentity.ENGINE : UserIdentity.ofProcess()));
-        String id =
-                String.format(Locale.ROOT, "m%08x", ThreadLocalRandom.current().nextInt());
-        JobMaster master = closer.add(JobMaster.start(
-                JobMasterSettings.of(settings, id, bind(line, settings), host(settings)),
-                rpc,
-                coordination,
-                store,
-                store.snapshots(),
-                access));
+        JobMaster master = closer.add(JobMaster.start(ofMaster, rpc, coordination, store, store.snapshots(), access));
         closer.add(new SettingsAnnouncer(
                 PeerRole.MASTER,
                 master.address().toString(),

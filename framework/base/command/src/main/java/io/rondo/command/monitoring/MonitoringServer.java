@@ -21,18 +21,15 @@ public final class MonitoringServer implements AutoCloseable {
     private final Optional<Certificates> certificates;
     private final MonitoredParts parts;
     private final HttpListener listener;
-    private final String url;
+    private final String bind;
 
     /** Listens on the first of the ports that is free; 0 means any. Throws RESOURCE {@code cannot-listen}. */
     public MonitoringServer(
             String host, List<Integer> ports, Optional<Certificates> certificates, MonitoredParts parts) {
         this.certificates = certificates;
         this.parts = parts;
-        String bind = certificates.isPresent() || Address.isLoopback(host) ? host : "127.0.0.1";
-        String name = certificates.map(own -> own.advertised(bind)).orElse(bind);
+        this.bind = certificates.isPresent() || Address.isLoopback(host) ? host : "127.0.0.1";
         this.listener = listen(bind, ports);
-        this.url = (certificates.isPresent() ? "https://" : "http://") + (name.contains(":") ? "[" + name + "]" : name)
-                + ":" + listener.port();
     }
 
     private HttpListener listen(String host, List<Integer> ports) {
@@ -48,7 +45,14 @@ public final class MonitoringServer implements AutoCloseable {
 
     /** Scheme, host and port. */
     public String url() {
-        return url;
+        return url(bind);
+    }
+
+    /** The same with the host that the daemon announces, if it has a certificate. */
+    public String url(String host) {
+        return certificates.isPresent()
+                ? "https://" + new Address(host, listener.port())
+                : "http://" + new Address(bind, listener.port());
     }
 
     private Admission admit(HttpListener.Request request) {

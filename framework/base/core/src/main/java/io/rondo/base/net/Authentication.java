@@ -18,8 +18,15 @@ import javax.net.ssl.SSLSession;
 public final class Authentication {
     private final Optional<Certificates> certificates;
     private final Authenticator passes;
+    private final String host;
 
     public Authentication(PeerRole role, Secrets secrets) {
+        this(role, secrets, "");
+    }
+
+    /** @param host what the servers of this process announce; empty for the address that they listen on */
+    public Authentication(PeerRole role, Secrets secrets, String host) {
+        this.host = host;
         this.certificates = secrets.certificates(role);
         this.passes = new Authenticator(secrets, role.name());
     }
@@ -38,7 +45,7 @@ public final class Authentication {
     /** The host at which peers reach a server. Throws a USER error if it may not listen on this address. */
     public String advertised(String bindHost) {
         if (certificates.isPresent()) {
-            return certificates.get().advertised(bindHost);
+            return certificates.get().advertised(bindHost, host);
         }
         Secrets.requireLoopback(bindHost);
         return bindHost;

@@ -6,6 +6,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.Principal;
 import io.rondo.base.security.Trust;
+import io.rondo.base.security.WorkerPool;
 import java.net.Socket;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
@@ -17,7 +18,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Checks the peer's certificate in a handshake. A server must be valid, not revoked, of the expected role and named as
- * it was called. A client must be valid; its role and revocation are checked with each request, which can be refused in
+ * it was called, unless a worker of a pool will do. A client must be valid; its role and revocation are checked with each request, which can be refused in
  * words.
  */
 final class HandshakeCheck extends X509ExtendedTrustManager {
@@ -28,8 +29,10 @@ final class HandshakeCheck extends X509ExtendedTrustManager {
 
     private final Trust trust;
     private final Set<PeerRole> servers;
+    private final boolean acceptsPools;
 
-    HandshakeCheck(Trust trust, Set<PeerRole> servers) {
+    HandshakeCheck(Trust trust, Set<PeerRole> servers, boolean acceptsPools) {
+        this.acceptsPools = acceptsPools;
         this.trust = trust;
         this.servers = servers;
     }
@@ -65,6 +68,13 @@ final class HandshakeCheck extends X509ExtendedTrustManager {
             Principal server = trust.identify(List.of(chain));
             if (!servers.contains(server.role())) {
                 throw new CertificateException("It has shown the certificate of the " + server + ".");
+            }
+            if (WorkerPool.holds(chain[0])) {
+                if (!acceptsPools) {
+                    throw new CertificateException("It has shown the certificate of the pool " + server.name()
+                            + ", which is for workers only.");
+                }
+                return;
             }
         } catch (RondoException e) {
             throw new CertificateException(e.getMessage(), e);

@@ -14,6 +14,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.Certificates;
+import io.rondo.base.security.WorkerPool;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -53,6 +54,8 @@ public final class Tls {
     public enum Use {
         RPC,
         BULK,
+        /** Bulk transfer by a caller that expects a worker, which may be one of a {@link WorkerPool}. */
+        SHUFFLE,
         /** A caller may come without a certificate, for health checks and with a delegation token. */
         HTTP
     }
@@ -79,10 +82,12 @@ public final class Tls {
     }
 
     private static SslContext build(SslContextBuilder builder, Certificates.Version version, Use use) {
-        Set<PeerRole> servers = Set.of(PeerRole.STORAGE, use == Use.RPC ? PeerRole.MASTER : PeerRole.WORKER);
+        Set<PeerRole> servers = use == Use.SHUFFLE
+                ? Set.of(PeerRole.WORKER)
+                : Set.of(PeerRole.STORAGE, use == Use.RPC ? PeerRole.MASTER : PeerRole.WORKER);
         builder.protocols(PROTOCOL)
                 .sessionCacheSize(MAX_SESSIONS)
-                .trustManager(new HandshakeCheck(version.trust(), servers));
+                .trustManager(new HandshakeCheck(version.trust(), servers, use == Use.SHUFFLE));
         if (use == Use.RPC) {
             builder.applicationProtocolConfig(new ApplicationProtocolConfig(
                     ApplicationProtocolConfig.Protocol.ALPN,

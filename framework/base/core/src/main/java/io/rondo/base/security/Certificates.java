@@ -1,6 +1,7 @@
 package io.rondo.base.security;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.Principal;
 import io.rondo.base.text.ShellWords;
 import java.io.IOException;
@@ -161,23 +162,41 @@ public final class Certificates {
         return current.text().revocations();
     }
 
+    /** The same without {@code rondo.host}. */
+    public String advertised(String bindHost) {
+        return advertised(bindHost, "");
+    }
+
     /**
      * The host at which peers reach a server that listens on an address. Throws USER {@code bad-secrets} if they would
      * refuse the certificate for it.
+     *
+     * @param host {@code rondo.host}; empty for the bind address or, if that is a wildcard, the certificate's first name
      */
-    public String advertised(String bindHost) {
-        List<String> hosts = current().own().hosts();
-        if (!hosts.isEmpty() && List.of("0.0.0.0", "::").contains(bindHost)) {
+    public String advertised(String bindHost, String host) {
+        CertifiedKey own = current().own();
+        List<String> hosts = own.hosts();
+        boolean ofPool = WorkerPool.holds(own.certificate());
+        String wanted = Address.canonical(host.isEmpty() ? bindHost : host);
+        if (Address.isWildcard(wanted)) {
+            if (ofPool || hosts.isEmpty()) {
+                throw RondoException.user(
+                        "bad-secrets",
+                        "The certificate " + own
+                                + " names no host. Set rondo.host to the name or address by which other hosts reach this one.");
+            }
             return hosts.get(0);
         }
-        if (hosts.stream().noneMatch(bindHost::equalsIgnoreCase)) {
+        if (!ofPool && hosts.stream().noneMatch(wanted::equalsIgnoreCase)) {
             throw RondoException.user(
                     "bad-secrets",
-                    "The certificate " + current.own() + " is for the hosts " + hosts + ", but rondo.bind is "
-                            + bindHost + ". Set it to one of them, or make a bundle with bin/secrets daemon "
-                            + ShellWords.quoted(bindHost)
-                            + ".");
+                    "The certificate " + own + " is for the hosts " + hosts + ", but "
+                            + (host.isEmpty()
+                                    ? "rondo.bind is " + wanted + ". Set it or rondo.host"
+                                    : "rondo.host is " + wanted + ". Set it")
+                            + " to one of them, or make a bundle with bin/secrets daemon " + ShellWords.quoted(wanted)
+                            + ". Workers on any host can share one from bin/secrets pool.");
         }
-        return bindHost;
+        return wanted;
     }
 }

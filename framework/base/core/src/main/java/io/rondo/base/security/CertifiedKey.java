@@ -1,5 +1,6 @@
 package io.rondo.base.security;
 
+import io.rondo.base.rpc.Address;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -31,11 +32,17 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
 
     /** The names and addresses for which a server may show this certificate. */
     public List<String> hosts() {
+        return hosts(certificate());
+    }
+
+    static List<String> hosts(X509Certificate certificate) {
         try {
-            Collection<List<?>> names = certificate().getSubjectAlternativeNames();
+            Collection<List<?>> names = certificate.getSubjectAlternativeNames();
             return names == null
                     ? List.of()
-                    : names.stream().map(name -> name.get(1).toString()).toList();
+                    : names.stream()
+                            .map(name -> Address.canonical(name.get(1).toString()))
+                            .toList();
         } catch (CertificateParsingException e) {
             throw new IllegalStateException("the certificate was parsed before", e);
         }

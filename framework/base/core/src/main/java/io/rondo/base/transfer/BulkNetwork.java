@@ -10,7 +10,13 @@ import io.rondo.base.rpc.Address;
 public interface BulkNetwork extends AutoCloseable {
     BulkServer serve(Address bind, BulkHandler handler);
 
+    /** A client of a server whose certificate names its host. */
     BulkClient client(Address peer);
+
+    /** A client of a worker, which may show the certificate of a pool. Never for a storage node's address. */
+    default BulkClient workerClient(Address peer) {
+        return client(peer);
+    }
 
     @Override
     void close();

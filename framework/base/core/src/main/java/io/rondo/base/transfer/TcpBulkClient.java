@@ -1,7 +1,6 @@
 package io.rondo.base.transfer;
 
 import io.rondo.base.lifecycle.Closer;
-import io.rondo.base.rpc.Address;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,9 +14,9 @@ import java.time.Duration;
  */
 final class TcpBulkClient implements BulkClient {
     private final TcpBulkNetwork network;
-    private final Address peer;
+    private final TcpBulkNetwork.Peer peer;
 
-    TcpBulkClient(TcpBulkNetwork network, Address peer) {
+    TcpBulkClient(TcpBulkNetwork network, TcpBulkNetwork.Peer peer) {
         this.network = network;
         this.peer = peer;
     }

@@ -43,25 +43,50 @@ public final class TcpBulkNetwork implements BulkNetwork {
 
     private final Authentication authentication;
     private final Optional<SslContext> tls;
+    private final Optional<SslContext> workerTls;
     /** The bundle with which the idle connections were opened. */
     private final AtomicReference<Optional<Certificates.Version>> bundle;
 
     private final long maxIdleNanos;
     private final FeatureLevels supported;
     /** Idle connections by peer, the most recently used ones first. */
-    private final Map<Address, ConcurrentLinkedDeque<IdleConnection>> idle = new ConcurrentHashMap<>();
+    private final Map<Peer, ConcurrentLinkedDeque<IdleConnection>> idle = new ConcurrentHashMap<>();
+
+    /** Part of a connection's identity is what was expected of the server, so that one to a pool never carries chunks. */
+    record Peer(Address address, boolean worker) {
+        /** Written out for the same reason as in {@link Address}. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Peer that && address.equals(that.address) && worker == that.worker;
+        }
+
+        @Override
+        public int hashCode() {
+            return address.hashCode();
+        }
+    }
 
     private record IdleConnection(FrameChannel connection, long sinceNanos) {}
 
     public TcpBulkNetwork(PeerRole role, Secrets secrets) {
-        this(role, secrets, MAX_IDLE_TIME, FeatureLevels.SUPPORTED);
+        this(role, secrets, "");
+    }
+
+    /** @param host what servers with a certificate announce; empty for the address that they listen on */
+    public TcpBulkNetwork(PeerRole role, Secrets secrets, String host) {
+        this(new Authentication(role, secrets, host), MAX_IDLE_TIME, FeatureLevels.SUPPORTED);
     }
 
     /** @param maxIdle how long an idle connection is kept */
     TcpBulkNetwork(PeerRole role, Secrets secrets, Duration maxIdle, FeatureLevels supported) {
+        this(new Authentication(role, secrets), maxIdle, supported);
+    }
+
+    private TcpBulkNetwork(Authentication authentication, Duration maxIdle, FeatureLevels supported) {
         this.supported = supported;
-        this.authentication = new Authentication(role, secrets);
+        this.authentication = authentication;
         this.tls = authentication.certificates().map(certificates -> Tls.client(certificates, Tls.Use.BULK));
+        this.workerTls = authentication.certificates().map(certificates -> Tls.client(certificates, Tls.Use.SHUFFLE));
         this.bundle = new AtomicReference<>(authentication.version());
         this.maxIdleNanos = maxIdle.toNanos();
     }
@@ -82,14 +107,19 @@ public final class TcpBulkNetwork implements BulkNetwork {
 
     @Override
     public BulkClient client(Address peer) {
-        return new TcpBulkClient(this, peer);
+        return new TcpBulkClient(this, new Peer(peer, false));
+    }
+
+    @Override
+    public BulkClient workerClient(Address peer) {
+        return new TcpBulkClient(this, new Peer(peer, true));
     }
 
     /**
      * Returns an idle connection, or a new one if there is none or {@code fresh} is set. A new connection costs a
      * round trip, but the peer may have closed an idle one.
      */
-    FrameChannel connection(Address peer, boolean fresh) throws IOException {
+    FrameChannel connection(Peer peer, boolean fresh) throws IOException {
         Optional<Certificates.Version> now = authentication.version();
         if (!bundle.getAndSet(now).equals(now)) {
             idle.keySet().forEach(this::closeIdle); // a peer may have been revoked
@@ -99,7 +129,7 @@ public final class TcpBulkNetwork implements BulkNetwork {
         return known != null ? known.connection() : connect(peer);
     }
 
-    private FrameChannel connect(Address peer) throws IOException {
+    private FrameChannel connect(Peer peer) throws IOException {
         String text = authentication.pass(BulkFrames.PURPOSE) + " " + supported.announced();
         FrameChannel connection = new FrameChannel(link(peer), Math.toIntExact(PROGRESS_TIMEOUT.toMillis()));
         try {
@@ -115,12 +145,15 @@ public final class TcpBulkNetwork implements BulkNetwork {
         }
     }
 
-    private Link link(Address peer) throws IOException {
+    private Link link(Peer called) throws IOException {
+        Address peer = called.address();
         SocketLink socket = SocketLink.connect(new InetSocketAddress(peer.host(), peer.port()), CONNECT_MILLIS);
         if (tls.isEmpty()) {
             return socket;
         }
-        SSLEngine engine = tls.get().newEngine(ByteBufAllocator.DEFAULT, peer.host(), peer.port());
+        SSLEngine engine = (called.worker() ? workerTls : tls)
+                .orElseThrow()
+                .newEngine(ByteBufAllocator.DEFAULT, peer.host(), peer.port());
         socket.allow(TcpBulkServer.HELLO_MILLIS);
         try {
             return TlsLink.open(socket, engine);
@@ -132,7 +165,7 @@ public final class TcpBulkNetwork implements BulkNetwork {
     }
 
     /** Keeps a connection whose last exchange is complete for the next request. */
-    void release(Address peer, FrameChannel connection) throws IOException {
+    void release(Peer peer, FrameChannel connection) throws IOException {
         long now = System.nanoTime();
         idle.keySet().forEach(any -> closeIdleSince(now - maxIdleNanos, any));
         connection.releaseBuffers();
@@ -148,12 +181,12 @@ public final class TcpBulkNetwork implements BulkNetwork {
     }
 
     /** Closes the idle connections of a peer that has closed one of them: it was probably restarted. */
-    void closeIdle(Address peer) {
+    void closeIdle(Peer peer) {
         closeIdleSince(System.nanoTime(), peer);
     }
 
     /** Forgets the peer if it has no connections left, as restarted peers have new addresses. */
-    private void closeIdleSince(long nanos, Address peer) {
+    private void closeIdleSince(long nanos, Peer peer) {
         idle.computeIfPresent(peer, (key, connections) -> {
             closeIdleSince(nanos, connections);
             return connections.isEmpty() ? null : connections;

@@ -71,7 +71,7 @@ class TcpBulkServerTest {
     void aNewConnectionReplacesTheOneThatIsIdleForLongest() throws IOException {
         assertEquals("hello", read(first));
         assertEquals("hello", read(second));
-        try (FrameChannel replaced = first.connection(server.address(), false)) {
+        try (FrameChannel replaced = first.connection(new TcpBulkNetwork.Peer(server.address(), false), false)) {
             assertThrows(IOException.class, () -> replaced.read(BulkFrames.MAX_DATA));
         }
     }

@@ -101,14 +101,24 @@ public final class GrpcNetwork implements RpcNetwork {
     private record Connection(ManagedChannel channel, long usedNanos, Optional<Certificates.Version> bundle) {}
 
     public GrpcNetwork(PeerRole role, Secrets secrets) {
-        this(role, secrets, SERVER_KEEP_ALIVE, FeatureLevels.SUPPORTED);
+        this(role, secrets, "");
+    }
+
+    /** @param host what servers with a certificate announce; empty for the address that they listen on */
+    public GrpcNetwork(PeerRole role, Secrets secrets, String host) {
+        this(role, new Authentication(role, secrets, host), SERVER_KEEP_ALIVE, FeatureLevels.SUPPORTED);
     }
 
     /** @param serverKeepAlive silence after which a server pings its peer */
     GrpcNetwork(PeerRole role, Secrets secrets, Duration serverKeepAlive, FeatureLevels supported) {
+        this(role, new Authentication(role, secrets), serverKeepAlive, supported);
+    }
+
+    private GrpcNetwork(
+            PeerRole role, Authentication authentication, Duration serverKeepAlive, FeatureLevels supported) {
         this.supported = supported;
         this.daemon = !role.isClientOrTask();
-        this.authentication = new Authentication(role, secrets);
+        this.authentication = authentication;
         this.tls = authentication.certificates().map(certificates -> Tls.client(certificates, Tls.Use.RPC));
         this.serverKeepAlive = serverKeepAlive;
     }
