@@ -295,7 +295,7 @@ public final class Fetcher implements ShuffleReader {
         boolean compressed = !here.test(address.host());
         byte[] request =
                 ShuffleRequest.WIRE.encode(new ShuffleRequest.ReadSegment(location.attempt(), partition, compressed));
-        InputStream in = network.client(address).read(request);
+        InputStream in = network.workerClient(address).read(request);
         try (InputStream segment = compressed ? new DecompressingStream(in) : in) {
             SegmentCheck.copy(segment, buffer);
         }

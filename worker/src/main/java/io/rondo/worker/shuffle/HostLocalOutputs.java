@@ -86,7 +86,7 @@ final class HostLocalOutputs {
     }
 
     private List<ShuffleRequest.SegmentLocation> ask(Address worker, ShuffleRequest request) throws IOException {
-        try (InputStream in = network.client(worker).read(ShuffleRequest.WIRE.encode(request))) {
+        try (InputStream in = network.workerClient(worker).read(ShuffleRequest.WIRE.encode(request))) {
             byte[] answer = in.readNBytes(MAX_ANSWER);
             if (in.read() >= 0) {
                 throw new IOException("the worker at " + worker + " sends too long an answer");

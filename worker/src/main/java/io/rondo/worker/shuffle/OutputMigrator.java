@@ -43,7 +43,7 @@ public final class OutputMigrator {
         if (outputs.find(map).isPresent()) {
             return;
         }
-        BulkClient client = network.client(Address.parse(from.bulk()));
+        BulkClient client = network.workerClient(Address.parse(from.bulk()));
         ShuffleRequest.SegmentList parts =
                 ShuffleRequest.SEGMENT_LIST.decode(ask(client, new ShuffleRequest.Describe(map)));
         Path directory = scratch.resolve(map.job());
