@@ -27,7 +27,7 @@ final class InstantWorkers {
                     new WorkerProtocol.Poll(
                             worker,
                             "host",
-                            "host:1",
+                            "host:" + (1 + poll % WORKERS),
                             poll + 1L,
                             poll < WORKERS,
                             SLOTS,

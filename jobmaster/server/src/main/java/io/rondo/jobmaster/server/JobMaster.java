@@ -70,6 +70,7 @@ public final class JobMaster implements AutoCloseable {
     private final TaskLogs logs;
     private final JobProfiles profiles;
     private final Groups groups;
+    private final WorkerAddresses workerAddresses;
     private final Address address;
     /**
      * The longest time for which a worker's poll waits. The worker sends nothing meanwhile, so this must be less than
@@ -88,6 +89,7 @@ public final class JobMaster implements AutoCloseable {
             AccessControl control) {
         longestPoll = settings.workerTimeout().toMillis() / 3;
         groups = control.groups();
+        workerAddresses = new WorkerAddresses(settings.workerTimeout(), System::nanoTime);
         parts.add(timer::shutdownNow);
         JobHistory history = new JobHistory(store, coordination::level, settings.historyJobs());
         StoreEffects onStore =
@@ -259,13 +261,7 @@ public final class JobMaster implements AutoCloseable {
                         QueueProtocol.CHANGE,
                         (request, caller) ->
                                 change(caller, new JobCommand.ChangeQueues(request), WorkerProtocol.Acknowledged.class))
-                .on(
-                        WorkerProtocol.POLL,
-                        (request, caller) -> workerPolls.ask(
-                                request.worker(),
-                                () -> ask(caller, new JobCommand.Poll(request), Work.class),
-                                Work::worthwhile,
-                                longestPoll))
+                .on(WorkerProtocol.POLL, this::poll)
                 .on(
                         WorkerProtocol.REPORT,
                         (request, caller) ->
@@ -289,6 +285,15 @@ public final class JobMaster implements AutoCloseable {
                 .on(
                         WorkerProtocol.DESCRIBE_JOB,
                         (request, caller) -> ask(caller, new JobCommand.Describe(request.job()), JobSubmission.class));
+    }
+
+    private CompletableFuture<Work> poll(WorkerProtocol.Poll request, Caller caller) {
+        workerAddresses.admit(request, caller);
+        return workerPolls.ask(
+                request.worker(),
+                () -> ask(caller, new JobCommand.Poll(request), Work.class),
+                Work::worthwhile,
+                longestPoll);
     }
 
     private CompletableFuture<ClientProtocol.Submitted> submit(JobSubmission submission, Caller caller) {
