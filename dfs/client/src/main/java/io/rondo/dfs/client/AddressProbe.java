@@ -150,7 +150,8 @@ public final class AddressProbe {
             switch (target.port()) {
                 case MASTER, STORAGE ->
                     rpc.client(address).await(ClusterProtocol.DESCRIBE, new ClusterProtocol.Describe(), TIMEOUT);
-                case STORAGE_DATA, SHUFFLE -> askForNothing(bulk.client(address));
+                case STORAGE_DATA -> askForNothing(bulk.client(address));
+                case SHUFFLE -> askForNothing(bulk.workerClient(address));
                 case ZOOKEEPER -> shakeHands(address);
                 case WEB -> {} // browsers decide whom they trust
             }

@@ -25,10 +25,10 @@ final class DaemonServices {
     private final SettingsBoard settings = new SettingsBoard(System::nanoTime);
     private final CheckBoard checks = new CheckBoard(Clock.SYSTEM);
     private final Supplier<List<Member>> members;
-    private final PollingWorkers workers;
+    private final WorkerAddresses workers;
     private final BooleanSupplier leads;
 
-    DaemonServices(Supplier<List<Member>> members, PollingWorkers workers, BooleanSupplier leads) {
+    DaemonServices(Supplier<List<Member>> members, WorkerAddresses workers, BooleanSupplier leads) {
         this.members = members;
         this.workers = workers;
         this.leads = leads;

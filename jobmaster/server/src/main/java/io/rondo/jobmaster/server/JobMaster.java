@@ -65,7 +65,6 @@ public final class JobMaster implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("jobmaster-timer"));
     private final LongPolls jobPolls = new LongPolls(timer);
     private final LongPolls workerPolls = new LongPolls(timer);
-    private final PollingWorkers polling = new PollingWorkers(ReachabilityWatch::millis);
 
     /** As last seen in ZooKeeper. */
     private volatile List<Membership.Member> members = List.of();
@@ -75,6 +74,7 @@ public final class JobMaster implements AutoCloseable {
     private final TaskLogs logs;
     private final JobProfiles profiles;
     private final Groups groups;
+    private final WorkerAddresses workerAddresses;
     private final Address address;
     /**
      * The longest time for which a worker's poll waits. The worker sends nothing meanwhile, so this must be less than
@@ -93,6 +93,7 @@ public final class JobMaster implements AutoCloseable {
             AccessControl control) {
         longestPoll = settings.workerTimeout().toMillis() / 3;
         groups = control.groups();
+        workerAddresses = new WorkerAddresses(settings.workerTimeout(), System::nanoTime);
         parts.add(timer::shutdownNow);
         JobHistory history = new JobHistory(store, coordination::level, settings.historyJobs());
         StoreEffects onStore =
@@ -149,7 +150,8 @@ public final class JobMaster implements AutoCloseable {
         timer.scheduleWithFixedDelay(
                 RepeatedTask.loggingFailures(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         parts.add(coordination.membership().watch(all -> members = all));
-        parts.add(new ReachabilityWatch(network, this::otherMasters, host::term, polling, settings.workerTimeout()));
+        parts.add(new ReachabilityWatch(
+                network, this::otherMasters, host::term, workerAddresses, settings.workerTimeout()));
         if (ProcessLog.isOfDaemon()) {
             logMembers(coordination.membership());
         }
@@ -214,7 +216,7 @@ public final class JobMaster implements AutoCloseable {
         Executor descriptions = new DaemonThreads("jobmaster-describe").atMost(MAX_DESCRIPTIONS);
         return new DaemonServices(
                         () -> members,
-                        polling,
+                        workerAddresses,
                         () -> host != null && host.term().isPresent())
                 .addTo(new RpcServices())
                 .on(
@@ -303,10 +305,13 @@ public final class JobMaster implements AutoCloseable {
                         (request, caller) -> ask(caller, new JobCommand.Describe(request.job()), JobSubmission.class));
     }
 
-    private CompletableFuture<Work> poll(WorkerProtocol.Poll poll, Caller caller) {
-        polling.polled(poll.worker(), poll.bulk());
+    private CompletableFuture<Work> poll(WorkerProtocol.Poll request, Caller caller) {
+        workerAddresses.admit(request, caller);
         return workerPolls.ask(
-                poll.worker(), () -> ask(caller, new JobCommand.Poll(poll), Work.class), Work::worthwhile, longestPoll);
+                request.worker(),
+                () -> ask(caller, new JobCommand.Poll(request), Work.class),
+                Work::worthwhile,
+                longestPoll);
     }
 
     private CompletableFuture<ClientProtocol.Submitted> submit(JobSubmission submission, Caller caller) {

@@ -26,7 +26,7 @@ final class ReachabilityWatch implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("jobmaster-reachability"));
     private final RpcNetwork network;
     private final Supplier<List<Address>> others;
-    private final PollingWorkers polling;
+    private final WorkerAddresses polling;
     private final StrandedWorkers stranded;
     private final Duration interval;
 
@@ -35,7 +35,7 @@ final class ReachabilityWatch implements AutoCloseable {
             RpcNetwork network,
             Supplier<List<Address>> others,
             Supplier<Optional<Term>> term,
-            PollingWorkers polling,
+            WorkerAddresses polling,
             Duration workerTimeout) {
         this.network = network;
         this.others = others;
@@ -50,16 +50,13 @@ final class ReachabilityWatch implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
-    static long millis() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-    }
-
     private void look(Term term) {
         List<CompletableFuture<Map<String, Long>>> calls =
                 others.get().stream().map(this::callersOf).toList();
         List<Map<String, Long>> elsewhere =
                 calls.stream().map(CompletableFuture::join).toList();
-        if (stranded.outnumberTheOthers(term.epoch(), millis(), polling.millisAgo(), elsewhere)) {
+        if (stranded.outnumberTheOthers(
+                term.epoch(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), polling.millisAgo(), elsewhere)) {
             LOG.warn(
                     "This master steps down: most workers reach another master, and not this one. bin/check names the cause.");
             term.resign("the workers cannot reach it");

@@ -45,15 +45,4 @@ class CheckBoardTest {
         board.take(result, caller(PeerRole.WORKER, "b"));
         assertEquals(List.of(new Received(result, 700)), board.order(ORDER));
     }
-
-    @Test
-    void aWorkerThatHasReplacedAnotherSharesNoAddress() {
-        PollingWorkers workers = new PollingWorkers(clock::millis);
-        workers.polled("old", "b:1");
-        clock.advance(Duration.ofSeconds(1));
-        workers.polled("new", "b:1");
-        assertEquals(List.of("b:1"), workers.addresses());
-        workers.polled("old", "b:1");
-        assertEquals(List.of("b:1", "b:1"), workers.addresses());
-    }
 }
