@@ -39,7 +39,11 @@ import java.util.stream.Stream;
  * port. Then a request in the port's own protocol shows whether both sides accept each other.
  */
 public final class AddressProbe {
-    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    private static final int CONNECT_MILLIS = 4_000;
+
+    /** The first handshakes of a process take seconds on a busy host. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(12);
+
     private static final int THREADS = 32;
 
     /** So that a result fits into a message. */
@@ -120,7 +124,7 @@ public final class AddressProbe {
         String ip = resolved.getAddress().getHostAddress();
         String place = "port " + address.port() + " of " + ip;
         try (Socket socket = new Socket()) {
-            socket.connect(resolved, (int) TIMEOUT.toMillis());
+            socket.connect(resolved, CONNECT_MILLIS);
             return Optional.empty();
         } catch (SocketTimeoutException e) {
             return failed(
