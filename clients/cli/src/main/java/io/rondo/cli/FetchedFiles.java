@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.commons.cli.CommandLine;
 
 /**
@@ -24,7 +25,17 @@ import org.apache.commons.cli.CommandLine;
 final class FetchedFiles implements AutoCloseable {
     private static final int BUFFER = 1 << 20;
 
+    private final UnaryOperator<String> located;
     private LocalDirectory directory;
+
+    FetchedFiles() {
+        this(UnaryOperator.identity());
+    }
+
+    /** @param located gives the path of a file as it is named */
+    FetchedFiles(UnaryOperator<String> located) {
+        this.located = located;
+    }
 
     /** The files of an option that separates them by commas. */
     List<Path> of(CommandLine line, String option) {
@@ -42,7 +53,7 @@ final class FetchedFiles implements AutoCloseable {
     /** A copy has the name of its original. */
     Path local(String path) {
         if (!BucketStorage.isInBucket(path)) {
-            return Path.of(path);
+            return Path.of(located.apply(path));
         }
         Storage storage = Storages.withoutStore().of(path);
         try {

@@ -41,6 +41,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -57,18 +58,35 @@ public final class SubmitCommand extends Command {
             "overwrite-partitions",
             SaveMode.OVERWRITE_PARTITIONS);
 
+    private final UnaryOperator<String> located;
+
     SubmitCommand() {
+        this(UnaryOperator.identity());
+    }
+
+    private SubmitCommand(UnaryOperator<String> located) {
         super(
                 "submit",
                 "JAR [MAIN-CLASS] [ARGS]",
                 "Runs a job program, a workflow or the main class of a Hadoop job. In place of JAR, give a .java file, a directory of sources or"
                         + " classes, or the word examples. Without --cluster, and"
                         + " without rondo.cluster in the settings, the job runs in this process.");
+        this.located = located;
     }
 
     public static void main(String[] args) {
         HeadStart.begin(args);
         new SubmitCommand().start(args);
+    }
+
+    /**
+     * Runs the command without ending the process, which is Spark's.
+     *
+     * @param located gives the path of each program, jar and side file that the arguments name
+     */
+    public static ExitCode executeWith(UnaryOperator<String> located, String[] args) {
+        HeadStart.begin(args);
+        return new SubmitCommand(located).execute(args);
     }
 
     @Override
@@ -137,7 +155,7 @@ public final class SubmitCommand extends Command {
         Queue<Runnable> lastSteps = new ConcurrentLinkedQueue<>();
         try (JobShutdownHook interruption = JobShutdownHook.guard(
                         line.hasOption("json") ? this::print : document -> {}, "The run was interrupted.");
-                FetchedFiles fetched = new FetchedFiles();
+                FetchedFiles fetched = new FetchedFiles(located);
                 ProgramPacker packer = new ProgramPacker(line.hasOption("quiet"))) {
             interruption.cleansUp(packer::close);
             interruption.cleansUp(fetched::close);
