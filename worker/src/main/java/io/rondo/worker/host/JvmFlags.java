@@ -95,14 +95,19 @@ public final class JvmFlags {
                 "-XX:Tier4MinInvocationThreshold=200",
                 "-XX:Tier4CompileThreshold=150000",
                 "-XX:Tier4BackEdgeThreshold=2000000",
-                "-XX:InlineSmallCode=1000",
                 "-Dsun.reflect.inflationThreshold=1000",
                 "-Xmn" + (megabytes < LARGE_HEAP ? megabytes : LARGE_HEAP) / 4 + "m"));
-        flags.add("-XX:CompileCommand=quiet");
-        PER_BATCH.forEach(methods -> flags.add("-XX:CompileCommand=dontinline,io.rondo." + methods));
+        flags.addAll(ofOperators());
         if (hugePagesOnRequest()) {
             flags.add("-XX:+UseTransparentHugePages");
         }
+        return List.copyOf(flags);
+    }
+
+    /** The flags that say how the operators are compiled. They suit any collector and heap, such as those of Spark's executors. */
+    public static List<String> ofOperators() {
+        List<String> flags = new ArrayList<>(List.of("-XX:InlineSmallCode=1000", "-XX:CompileCommand=quiet"));
+        PER_BATCH.forEach(methods -> flags.add("-XX:CompileCommand=dontinline,io.rondo." + methods));
         return List.copyOf(flags);
     }
 
