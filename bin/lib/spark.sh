@@ -1,9 +1,9 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # shares its variables with launch.sh and bin/submit
 # Sourced by bin/submit: hands the command to Spark. See docs/spark.md.
 
-# Sets engine, heap, master and spark_options: those that Spark must know before it starts the command.
+# Sets engine, heap, master, deploy_mode and spark_options: those that Spark must know before it starts the command.
 read_spark_options() { # arguments; what follows the program is the program's
-  engine='' heap='' master='' spark_options=(--deploy-mode client)
+  engine='' heap='' master='' deploy_mode=client spark_options=(--deploy-mode client)
   local word
   while [ $# -gt 0 ]; do
     word=$1
@@ -16,6 +16,7 @@ read_spark_options() { # arguments; what follows the program is the program's
     --engine=*) engine=${word#*=} ;;
     --master=*) master=${word#*=} spark_options+=(--master "${word#*=}") ;;
     -Dspark.driver.memory=*) heap=${word#*=} spark_options+=(--conf "${word#-D}") ;;
+    -Dspark.submit.deployMode=cluster) deploy_mode=cluster ;;
     -Dspark.*=*) spark_options+=(--conf "${word#-D}") ;;
     -*) ;;
     *) return 0 ;;
@@ -31,24 +32,45 @@ fetch_spark() { # directory
     printf 'SPARK_HOME is not set. Fetching Spark, once (some 150 MB)...\n' >&2
     rm -rf "$1"
     maven -B -q -f "$pom" dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory="$1/jars" >"$log" 2>&1 ||
-      fail "Spark cannot be fetched; see $log. Install Spark 4 and set SPARK_HOME."
+      fail "Spark cannot be fetched; see $log. Install Spark 3.5 or 4, and set SPARK_HOME."
     cp "$pom" "$1/pom.xml"
   fi
   unlock
 }
 
+has_spark() { # directory
+  compgen -G "$1/jars/spark-core_2.13-4.*" >/dev/null || compgen -G "$1/jars/spark-core_2.1[23]-3.5.*" >/dev/null
+}
+
+# Under a local master the tasks run in the driver, which gets the engine's flags. A collector that the user names, and a heap that
+# Spark sizes, are left alone: the JVM would not start with two.
+flags_for_tasks() {
+  local flag all conf=${SPARK_CONF_DIR:-${SPARK_HOME:-}/conf} collector='-XX:\+Use[A-Za-z0-9]+GC' named=''
+  if [[ "${spark_options[*]} ${RONDO_JAVA_OPTS:-} ${SPARK_SUBMIT_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" =~ $collector ]] ||
+    grep -Eqs -e "$collector" "$conf/spark-defaults.conf" "$conf/spark-env.sh" "$conf/java-opts"; then named=1; fi
+  engine_flags "${RONDO_HEAP_MB:-$(heap_megabytes)}"
+  all=("${flags[@]}") flags=()
+  for flag in "${all[@]}"; do
+    case "$flag" in
+    -Xm*) [ -z "${SPARK_HOME:-}$heap" ] || continue ;;
+    -XX:+UseParallelGC) [ -z "$named" ] || continue ;;
+    esac
+    flags+=("$flag")
+  done
+}
+
 run_on_spark() { # arguments
+  [ "$deploy_mode" = client ] || fail "bin/submit is the driver itself. For cluster mode, use spark-submit: see docs/spark.md."
   case "$master" in
   '' | local | local\[*\] | local-cluster\[*\] | spark://* | k8s://* | yarn) ;;
   *) fail "--master takes local[N], spark://HOST:PORT, yarn or k8s://URL, not $master." ;;
   esac
   if [ -n "$installed" ]; then
-    [ -f "$jars/spark/rondo-spark.jar" ] || fail "This archive has no engine for Spark. ./mvnw -Prelease,spark -DskipTests package makes one that has."
-    [ -n "${SPARK_HOME:-}" ] || fail "An installation fetches nothing. Install Spark 4 and set SPARK_HOME."
+    [ -n "${SPARK_HOME:-}" ] || fail "An installation fetches nothing. Install Spark 3.5 or 4, and set SPARK_HOME."
   fi
   if [ -n "${SPARK_HOME:-}" ]; then
-    { compgen -G "$SPARK_HOME/jars/spark-core_2.13-4.*" >/dev/null && [ -x "$SPARK_HOME/bin/spark-submit" ]; } ||
-      fail "SPARK_HOME is $SPARK_HOME, but there is no Spark 4 in it. Point it to one, or unset it."
+    { has_spark "$SPARK_HOME" && [ -x "$SPARK_HOME/bin/spark-submit" ]; } ||
+      fail "SPARK_HOME is $SPARK_HOME, but there is no Spark 3.5 or 4 in it. Point it to one, or unset it."
   elif [[ $master == yarn || $master == k8s://* ]]; then
     fail "--master $master needs the cluster's own Spark: set SPARK_HOME."
   fi
@@ -56,8 +78,10 @@ run_on_spark() { # arguments
   build spark integrations/spark spark
   same_locale
   if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
+  flags=()
   if [[ $master == local* || -z $master${SPARK_HOME:-} ]]; then export SPARK_LOCAL_IP=${SPARK_LOCAL_IP:-127.0.0.1}; fi
-  flags=("${quiet_flags[@]}" -Dlog4j2.configurationFile="$root/bin/lib/spark-logging.properties")
+  if [[ $master == local* || -z $master ]]; then flags_for_tasks; fi
+  flags+=("${quiet_flags[@]}" -Dio.rondo.spark.own-process=true -Dlog4j2.configurationFile="$root/bin/lib/spark-logging.properties")
   if has_option --json "$@"; then reserve_standard_output; fi
   set -- "${spark_options[@]}" "$jars/spark/rondo-spark.jar" "$@"
   if [ -n "${SPARK_HOME:-}" ]; then

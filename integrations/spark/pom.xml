@@ -18,6 +18,7 @@
   <properties>
     <rondo.test.left-out/>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <skipTests>true</skipTests>
   </properties>
 
   <dependencies>
@@ -159,7 +160,6 @@
                   <exclude>io.perfmark:*</exclude>
                   <exclude>io.prometheus:*</exclude>
                   <exclude>io.dropwizard.metrics:*</exclude>
-                  <exclude>com.google.guava:*</exclude>
                   <exclude>com.google.code.gson:*</exclude>
                   <exclude>org.apache.curator:*</exclude>
                   <exclude>org.apache.zookeeper:*</exclude>
@@ -215,6 +215,14 @@
                   <shadedPattern>io.rondo.shaded.io.airlift.compress</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>com.google.common</pattern>
+                  <shadedPattern>io.rondo.shaded.com.google.common</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.google.thirdparty</pattern>
+                  <shadedPattern>io.rondo.shaded.com.google.thirdparty</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>iceberg-build</pattern>
                   <shadedPattern>rondo-iceberg-build</shadedPattern>
                 </relocation>
@@ -242,4 +250,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- It fetches the Spark that the tests start. -->
+      <id>spark</id>
+      <properties>
+        <skipTests>false</skipTests>
+      </properties>
+    </profile>
+  </profiles>
 </project>

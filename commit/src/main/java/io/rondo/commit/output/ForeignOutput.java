@@ -153,7 +153,8 @@ public final class ForeignOutput implements DirectoryOutput {
         return attempts() + "/" + attempt.name() + "-" + name;
     }
 
-    private String attempts() {
+    /** The URI of the directory for the files of attempts, which the reservation makes. */
+    public String attempts() {
         return hidden + "/attempts";
     }
 

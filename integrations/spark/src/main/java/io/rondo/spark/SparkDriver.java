@@ -14,6 +14,7 @@ import io.rondo.spark.shared.SparkMain;
 import io.rondo.spark.shared.StageRdd;
 import io.rondo.spark.task.JobDescription;
 import io.rondo.spark.task.SparkStorages;
+import io.rondo.worker.host.JvmFlags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +33,10 @@ final class SparkDriver implements AutoCloseable {
     /**
      * Spark finds classes by its threads' context class loader, and must not find Rondo's versions of its libraries.
      */
-    private static final ClassLoader SPARK_LOADER = StageRdd.class.getClassLoader();
+    static final ClassLoader SPARK_LOADER = StageRdd.class.getClassLoader();
+
+    /** Spark puts these before {@code spark.executor.extraJavaOptions}. */
+    private static final String EXECUTOR_FLAGS = "spark.executor.defaultJavaOptions";
 
     /** Further jobs wait for their turn. */
     private static final int MAX_RUNNING_JOBS = 64;
@@ -62,7 +66,10 @@ final class SparkDriver implements AutoCloseable {
         }
         if (onOneMachine(master)) { // as all of Rondo, it then listens to no other machine
             conf.setIfMissing("spark.driver.host", "127.0.0.1").setIfMissing("spark.ui.enabled", "false");
+            conf.setIfMissing("spark.shuffle.compress", "false"); // no network would be spared
         }
+        // Of two values of a flag the later one counts, which is the user's.
+        conf.set(EXECUTOR_FLAGS, String.join(" ", JvmFlags.ofOperators()) + " " + conf.get(EXECUTOR_FLAGS, ""));
         if (master.matches("local(\\[.*])?")) {
             // Spark's ports deserialise what any user of this machine sends. For these masters it makes up the secret
             // itself.
@@ -73,6 +80,13 @@ final class SparkDriver implements AutoCloseable {
         thread.setContextClassLoader(SPARK_LOADER);
         try {
             return new SparkDriver(new JavaSparkContext(conf));
+        } catch (IllegalAccessError e) { // Spark 3.5 starts a driver on a standalone cluster without its own flags
+            throw new RondoException(
+                    ErrorKind.USER,
+                    "engine-unfit",
+                    "Spark's driver lacks access to Java's internals. Give spark-submit"
+                            + " --conf spark.driver.extraJavaOptions=--add-opens=java.base/sun.nio.ch=ALL-UNNAMED.",
+                    e);
         } catch (Exception e) { // Scala declares no exceptions
             throw new RondoException(
                     ErrorKind.RETRYABLE,

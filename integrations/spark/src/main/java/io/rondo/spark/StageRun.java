@@ -21,8 +21,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.broadcast.Broadcast;
-import org.apache.spark.rdd.RDD;
 import org.apache.spark.util.CollectionAccumulator;
 
 /**
@@ -68,7 +68,7 @@ final class StageRun {
             }
             StageRdd rdd = rdd(stage, spec);
             if (stage.kind() == Stage.Kind.PLAN) {
-                compute(rdd);
+                compute(rdd.toJavaRDD());
             } else {
                 unread.put(spec.number(), rdd);
             }
@@ -82,7 +82,10 @@ final class StageRun {
                                         .sum()));
             }
         }
-        compute(StageRdd.unionOf(driver.spark().sc(), unread.values()));
+        // In a union, Spark runs the tasks of all these stages side by side.
+        compute(unread.values().stream()
+                .map(StageRdd::toJavaRDD)
+                .reduce(driver.spark().emptyRDD(), JavaRDD::union));
         for (StageSpec spec : specs) {
             if (attempts.done(spec.number()) != attempts.tasks(spec)) {
                 throw new IllegalStateException(
@@ -118,8 +121,8 @@ final class StageRun {
         return planned.splits().get(planned.graph().split(stage, task)).hosts();
     }
 
-    private void compute(RDD<?> rdd) throws ExecutionException, InterruptedException {
-        Future<?> computing = rdd.toJavaRDD().countAsync();
+    private void compute(JavaRDD<?> rdd) throws ExecutionException, InterruptedException {
+        Future<?> computing = rdd.countAsync();
         try {
             for (boolean ended = false; !ended; ) {
                 watch.checkKilled();

@@ -1,6 +1,5 @@
 package io.rondo.spark.shared;
 
-import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +15,10 @@ import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaPairRDD;
 import org.apache.spark.rdd.RDD;
 import scala.Tuple2;
-import scala.collection.immutable.Seq;
-import scala.jdk.javaapi.CollectionConverters;
-import scala.reflect.ClassTag;
+import scala.reflect.ClassTag$;
 
 /** A stage as an RDD: a partition is a task, and its elements are the blocks of the task's map output. */
-public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> {
+public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> implements Scala212.Rdd {
     private static final long serialVersionUID = 1L;
 
     private final StageWork work;
@@ -33,7 +30,8 @@ public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> {
      * @param inputs by the numbers of the stages
      */
     public StageRdd(SparkContext spark, StageWork work, List<List<String>> hosts, Map<Integer, Exchange> inputs) {
-        super(spark, seq(List.<Dependency<?>>copyOf(inputs.values())), ClassTag.apply(Tuple2.class));
+        // Both versions of Scala have only this constructor. getDependencies replaces the parent.
+        super(spark.emptyRDD(ClassTag$.MODULE$.Any()), ClassTag$.MODULE$.apply(Tuple2.class));
         this.work = work;
         this.hosts = hosts;
         this.inputs = inputs;
@@ -43,7 +41,7 @@ public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> {
      * The map outputs of a stage behind one shuffle of Spark, with a partition for each segment. It holds all shuffles
      * that the stage sends, so the stage runs once however many stages read it.
      */
-    public static final class Exchange extends NarrowDependency<Tuple2<Integer, byte[]>> {
+    public static final class Exchange extends NarrowDependency<Tuple2<Integer, byte[]>> implements Scala212.Narrow {
         private static final long serialVersionUID = 1L;
 
         private final Partition[] segments;
@@ -57,18 +55,13 @@ public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> {
 
         /** A task asks for its segments as it runs. Spark would use the answer only to place it. */
         @Override
-        public Seq<Object> getParents(int task) {
-            return seq(List.of());
+        public scala.collection.immutable.List<Object> getParents(int task) {
+            return ScalaViews.list(List.of());
         }
 
         private Iterator<Tuple2<Integer, byte[]>> read(int segment, TaskContext context) {
-            return CollectionConverters.asJava(rdd().iterator(segments[segment], context));
+            return ScalaViews.forJava(rdd().iterator(segments[segment], context));
         }
-    }
-
-    /** An RDD with the tasks of all these stages, so that Spark runs them side by side. */
-    public static RDD<?> unionOf(SparkContext spark, Collection<StageRdd> stages) {
-        return spark.union(seq(List.<RDD<Tuple2<Integer, byte[]>>>copyOf(stages)), ClassTag.apply(Tuple2.class));
     }
 
     private record Task(int index) implements Partition {}
@@ -86,18 +79,19 @@ public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> {
     }
 
     @Override
-    public Seq<String> getPreferredLocations(Partition task) {
-        return seq(hosts.get(task.index()));
+    public scala.collection.immutable.List<Dependency<?>> getDependencies() {
+        return ScalaViews.list(List.copyOf(inputs.values()));
+    }
+
+    @Override
+    public scala.collection.immutable.List<String> getPreferredLocations(Partition task) {
+        return ScalaViews.list(hosts.get(task.index()));
     }
 
     @Override
     public scala.collection.Iterator<Tuple2<Integer, byte[]>> compute(Partition task, TaskContext context) {
         StageRunner.Inputs earlier =
                 (stage, segment) -> Optional.ofNullable(inputs.get(stage)).map(input -> input.read(segment, context));
-        return CollectionConverters.asScala(Loaded.RUNNER.run(work, task.index(), earlier, context));
-    }
-
-    private static <T> Seq<T> seq(List<T> list) {
-        return CollectionConverters.asScala(list).toList();
+        return ScalaViews.forScala(Loaded.RUNNER.run(work, task.index(), earlier, context));
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.spark.task;
 
 import io.rondo.base.disk.Disk;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.wire.Wire;
 import io.rondo.engine.data.disk.LocalStorage;
@@ -54,7 +55,14 @@ public final class ExecutorRunner implements StageRunner {
             SparkAttempt attempt = new SparkAttempt(id, work, inputs, context, scratch, memory);
             TaskResult result = attempt.run(code);
             if (result.report() instanceof Report.Failed failed) {
-                throw failure(failed);
+                throw failure(new Failure(
+                        failed.kind().name(),
+                        failed.code(),
+                        failed.message(),
+                        failed.where(),
+                        failed.attempt().toString(),
+                        executor(),
+                        ""));
             }
             work.results().add(TaskResult.WIRE.encode(result));
             Optional<MapOutput> output = attempt.find(id);
@@ -66,6 +74,14 @@ public final class ExecutorRunner implements StageRunner {
 
     private JobCode load(StageWork work) throws IOException {
         JobDescription job = JobDescription.WIRE.decode(work.description().value());
+        try {
+            SharedOutputs.require(
+                    job.submission(),
+                    SparkStorages.of(() -> work.hadoop().value().value()),
+                    executor());
+        } catch (RondoException e) {
+            throw failure(new Failure(e.kind().name(), e.code(), e.getMessage(), "", "", "", ""));
+        }
         return JobCode.of(
                 job.submission(),
                 job.file(),
@@ -75,17 +91,12 @@ public final class ExecutorRunner implements StageRunner {
                 loaders);
     }
 
-    private TaskFailed failure(Report.Failed failed) {
-        String executor = "Spark's executor " + spark.executorId() + " on "
+    private String executor() {
+        return "Spark's executor " + spark.executorId() + " on "
                 + spark.blockManager().blockManagerId().host();
-        Failure failure = new Failure(
-                failed.kind().name(),
-                failed.code(),
-                failed.message(),
-                failed.where(),
-                failed.attempt().toString(),
-                executor,
-                "");
-        return new TaskFailed(failed.message(), Wire.of(Failure.class).encode(failure));
+    }
+
+    private static TaskFailed failure(Failure failure) {
+        return new TaskFailed(failure.message(), Wire.of(Failure.class).encode(failure));
     }
 }

@@ -16,11 +16,19 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The finished jar on Spark. {@code -Drondo.programs=200} runs more random graphs. */
+/**
+ * The finished jar on Spark. {@code -Drondo.programs=200} runs more random graphs, and {@code -Drondo.spark=3.5} runs
+ * them and TPC-H on that version.
+ */
 @Tag("process")
 class OnSparkTest {
+    private static final Launcher LAUNCHER =
+            "3.5".equals(System.getProperty("rondo.spark")) ? Launcher.SPARK_SUBMIT_3_5 : Launcher.SPARK_SUBMIT;
+
     @TempDir
     Path directory;
 
@@ -28,7 +36,7 @@ class OnSparkTest {
     void programsGiveTheSameResultsAsElsewhere() throws Exception {
         String seed = String.valueOf(Long.getLong("rondo.seed", System.nanoTime()));
         try (SparkProcess spark = new SparkProcess(
-                Launcher.SPARK_SUBMIT,
+                LAUNCHER,
                 directory,
                 "local[2]",
                 List.of(),
@@ -47,8 +55,7 @@ class OnSparkTest {
         try (Rondo rondo = Rondo.embedded()) { // the generator needs more heap than Spark has here
             rondo.run(Tpch.class, "generate", TpchAnswers.SCALE, directory + "/tables", "--decimals");
         }
-        try (SparkProcess spark =
-                new SparkProcess(Launcher.SPARK_SUBMIT, directory, "local[2]", List.of(), AllQueries.class)) {
+        try (SparkProcess spark = new SparkProcess(LAUNCHER, directory, "local[2]", List.of(), AllQueries.class)) {
             spark.ends(0);
         }
         for (int query = 1; query <= TpchAnswers.QUERIES; query++) {
@@ -81,6 +88,41 @@ class OnSparkTest {
     }
 
     @Test
+    void onSpark35ADriverFindsItsGivenFilesAndLeavesTheProcessToSpark() throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("elsewhere")).resolve("label"), "total");
+        try (SparkProcess spark = new SparkProcess(
+                Launcher.SPARK_SUBMIT_3_5,
+                directory,
+                "local-cluster[1,1,1024]",
+                List.of("-Dspark.files=viewfs:/data/elsewhere/label"),
+                List.of("--files", "label"),
+                Guest.class,
+                directory.toString())) {
+            spark.ends(0, "SUCCEEDED");
+        }
+        assertEquals("total\t100\n", Files.readString(directory.resolve("out/part-r-00000")));
+        assertTrue(Files.exists(directory.resolve("returned")), "main has returned");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void anOutputThatExecutorsDoNotShareIsRefusedBeforeTheMaps() throws Exception {
+        // Each process finds its own working directory there.
+        try (SparkProcess spark = new SparkProcess(
+                Launcher.SPARK_SUBMIT,
+                directory,
+                "local-cluster[1,1,1024]",
+                List.of(),
+                Troubled.class,
+                directory.toString(),
+                "file:/proc/self/cwd")) {
+            spark.ends(2, "output-unusable", "is not shared: Spark's executor 0");
+        }
+        assertFalse(Files.exists(directory.resolve("runs")));
+        assertEquals(List.of(), names("out"));
+    }
+
+    @Test
     void aSignalKillsTheJobAndLeavesNothing() throws Exception {
         try (SparkProcess spark = troubled("local[2]", "wait")) {
             spark.interruptAt(directory.resolve("attempts"));
@@ -96,6 +138,7 @@ class OnSparkTest {
     @Test
     void optionsThatSparkCannotFollowAreRefusedBeforeATaskRuns() throws Exception {
         assertRefused("--master takes local[N]", "localhost:7077");
+        assertRefused("For cluster mode, use spark-submit", "local", "-Dspark.submit.deployMode=cluster");
         assertRefused("neither --cluster nor --detach", "local", "--detach");
         assertRefused("forbids speculative attempts", "local", "-Dspark.speculation=true", "-Drondo.speculation=false");
         assertFalse(Files.exists(directory.resolve("runs")));

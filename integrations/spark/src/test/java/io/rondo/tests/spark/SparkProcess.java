@@ -20,14 +20,16 @@ final class SparkProcess implements AutoCloseable {
     static final Map<String, String> ENVIRONMENT =
             Map.of("SPARK_HOME", HOME.toString(), "SPARK_SCALA_VERSION", "2.13", "SPARK_LOCAL_IP", "127.0.0.1");
 
+    private static final Path HOME_3_5 = Path.of("runtime-3.5/target").toAbsolutePath();
     private static final Path JAR = Path.of("target/rondo-spark.jar").toAbsolutePath();
 
     private final Path directory;
     private final Process process;
 
-    /** The two ways by which people start a program on Spark. */
+    /** The ways by which people start a program on Spark. */
     enum Launcher {
         SPARK_SUBMIT,
+        SPARK_SUBMIT_3_5,
         BIN_SUBMIT
     }
 
@@ -63,7 +65,11 @@ final class SparkProcess implements AutoCloseable {
                 "-Dspark.hadoop.fs.viewfs.mounttable.default.link./data=" + directory.toUri()));
         flags.addAll(javaOptions);
         ProcessBuilder builder =
-                launcher == Launcher.SPARK_SUBMIT ? sparkSubmit(master, flags) : binSubmit(master, flags);
+                switch (launcher) {
+                    case SPARK_SUBMIT -> sparkSubmit(HOME, "2.13", master, flags);
+                    case SPARK_SUBMIT_3_5 -> sparkSubmit(HOME_3_5, "2.12", master, flags);
+                    case BIN_SUBMIT -> binSubmit(master, flags);
+                };
         List<String> command = builder.command();
         command.addAll(options);
         command.addAll(
@@ -75,7 +81,7 @@ final class SparkProcess implements AutoCloseable {
                 .start();
     }
 
-    private static ProcessBuilder sparkSubmit(String master, List<String> flags) {
+    private static ProcessBuilder sparkSubmit(Path home, String scala, String master, List<String> flags) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + HOME.resolveSibling("java-options"));
@@ -83,9 +89,10 @@ final class SparkProcess implements AutoCloseable {
         command.add("-Dlog4j2.configurationFile="
                 + Path.of("../../bin/lib/spark-logging.properties").toAbsolutePath());
         command.addAll(List.of(
-                "-cp", HOME + "/jars/*", "org.apache.spark.deploy.SparkSubmit", "--master", master, JAR.toString()));
+                "-cp", home + "/jars/*", "org.apache.spark.deploy.SparkSubmit", "--master", master, JAR.toString()));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(ENVIRONMENT);
+        builder.environment().putAll(Map.of("SPARK_HOME", home.toString(), "SPARK_SCALA_VERSION", scala));
         return builder;
     }
 

@@ -19,12 +19,14 @@ import java.util.concurrent.CountDownLatch;
 
 /**
  * Two map tasks write an output and feed two shuffles. The first argument is a directory, in which each run of a map
- * task leaves a byte in {@code runs}. The setting {@code trouble} says what one of the reducers does.
+ * task leaves a byte in {@code runs}. The outputs lie in the last argument. The
+ * setting {@code trouble} says what one of the reducers does.
  */
 final class Troubled implements Program {
     @Override
     public void define(Plan plan, Args args) {
         Path directory = Path.of(args.get(0));
+        String outputs = args.get(args.size() - 1) + "/out";
         Counter seen = plan.counter("test", "seen");
         Dataset<Long, Long> numbers = plan.read(Range.of(100, 2)).mapWithKey((number, nothing) -> {
             seen.add(1);
@@ -33,9 +35,9 @@ final class Troubled implements Program {
             }
             return number;
         });
-        numbers.write(Text.table(directory + "/out/numbers"));
-        numbers.groupBy(number -> number % 2).count().write(Text.table(directory + "/out/counts"));
-        numbers.groupBy(number -> "sum").reduce(new Sum(directory)).write(Text.table(directory + "/out/sum"));
+        numbers.write(Text.table(outputs + "/numbers"));
+        numbers.groupBy(number -> number % 2).count().write(Text.table(outputs + "/counts"));
+        numbers.groupBy(number -> "sum").reduce(new Sum(directory)).write(Text.table(outputs + "/sum"));
     }
 
     private static long count(Path file) throws IOException {
