@@ -949,6 +949,15 @@
       </properties>
     </profile>
     <profile>
+      <!-- The engine for Spark with its tests, which fetch Spark. It stands before release, so that fetching comes first. -->
+      <id>spark</id>
+      <modules>
+        <module>integrations/spark/runtime</module>
+        <module>integrations/spark/runtime-3.5</module>
+        <module>integrations/spark</module>
+      </modules>
+    </profile>
+    <profile>
       <!--
         The archive and the shaded jars for Hadoop with their tests. Also the Maven repository of
         the archive and of bin/new-job: sources, and poms that name all dependencies with the versions chosen here. Maven would else choose
@@ -958,6 +967,7 @@
       <modules>
         <module>dfs/client-jar</module>
         <module>integrations/mapreduce/client-jar</module>
+        <module>integrations/spark</module>
         <module>distribution</module>
       </modules>
       <properties>
@@ -1054,14 +1064,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- The engine for Spark. It is built on request, since it fetches Spark. -->
-      <id>spark</id>
-      <modules>
-        <module>integrations/spark/runtime</module>
-        <module>integrations/spark</module>
-      </modules>
     </profile>
     <profile>
       <!-- Runs the tests tagged "process" (they start and kill JVMs), and only those. -->

@@ -16,7 +16,6 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <rondo.staged>${project.build.directory}/staged</rondo.staged>
-    <rondo.spark-jar>none</rondo.spark-jar>
     <!-- The integrations share the scope provided, and these prefixes of groups tell them apart. -->
     <rondo.groups-of-s3>software.amazon,org.apache.httpcomponents.client5,org.apache.httpcomponents.core5,org.reactivestreams</rondo.groups-of-s3>
     <rondo.groups-of-iceberg>org.apache.iceberg,com.github.ben-manes.caffeine,io.airlift,org.roaringbitmap</rondo.groups-of-iceberg>
@@ -90,6 +89,20 @@
       <groupId>io.rondo</groupId>
       <artifactId>rondo-mapreduce-client</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- For the order of the build: lib/spark has it. -->
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-spark</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -407,27 +420,11 @@
   <profiles>
     <profile>
       <id>spark</id>
-      <properties>
-        <rondo.spark-jar>rondo-spark.jar</rondo.spark-jar>
-      </properties>
       <dependencies>
-        <!-- For the order of the build. Spark is fetched first, since the tests of rondo-spark start it. -->
+        <!-- For the order of the build: a test starts this Spark. -->
         <dependency>
           <groupId>io.rondo</groupId>
           <artifactId>rondo-spark-runtime</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>io.rondo</groupId>
-          <artifactId>rondo-spark</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>

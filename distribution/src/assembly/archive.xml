@@ -88,7 +88,7 @@
       <directory>${project.basedir}/../integrations/spark/target</directory>
       <outputDirectory>lib/spark</outputDirectory>
       <includes>
-        <include>${rondo.spark-jar}</include>
+        <include>rondo-spark.jar</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

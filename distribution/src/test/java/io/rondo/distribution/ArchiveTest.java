@@ -137,6 +137,12 @@ class ArchiveTest {
     }
 
     @Test
+    void theEngineForSparkNeedsNoBuild() throws Exception {
+        assertTrue(output(person("\"$JAVA_HOME/bin/jar\" tf '../my rondo'/lib/spark/rondo-spark.jar | grep SparkMain"))
+                .contains("io/rondo/spark/shared/SparkMain.class"));
+    }
+
+    @Test
     void aJobReadsABucket() throws Exception {
         try (ObjectServer server = new ObjectServer(ObjectServer.Kind.MINIO)) {
             String bucket = server.newBucket();

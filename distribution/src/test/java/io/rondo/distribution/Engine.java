@@ -119,7 +119,7 @@ abstract class Engine implements AutoCloseable {
         Spark(Path installation, Path work, Path jar) {
             super(installation, work);
             this.jar = jar;
-            assumeTrue(Files.exists(jar), "the archive was built without the profile spark");
+            assumeTrue(Files.exists(RUNTIME.resolve("target/jars")), "only the profile spark fetches Spark");
         }
 
         @Override
