@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** All rows of the benchmark but the suites of {@link TpchTable} and {@link ShapeTable}. Inputs are generated when their row is requested. */
 final class BenchmarkTable {
-    /** In the order of execution. The last one runs only on request, since it needs 40 GB of disk. */
+    /** In the order of execution. Two run only on request: tpch-spark needs another build, and sort-100m 40 GB of disk. */
     static final List<String> NAMES = List.of(
             "tpch",
             "tpch-decimals",
@@ -20,6 +20,7 @@ final class BenchmarkTable {
             "tpch-heap",
             "tpch-workers",
             "tpch-bucket",
+            "tpch-spark",
             "groupings",
             "joins",
             "chores",
@@ -54,8 +55,9 @@ final class BenchmarkTable {
             "sort-100m");
 
     /** The rows that run by default. */
-    static final List<String> DEFAULTS =
-            NAMES.stream().filter(name -> !name.equals("sort-100m")).toList();
+    static final List<String> DEFAULTS = NAMES.stream()
+            .filter(name -> !name.equals("sort-100m") && !name.equals("tpch-spark"))
+            .toList();
 
     private static final long GIGABYTE = 1_000_000_000;
     private static final int ROW = 100;

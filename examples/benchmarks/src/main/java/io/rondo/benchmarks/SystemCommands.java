@@ -1,5 +1,7 @@
 package io.rondo.benchmarks;
 
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +12,7 @@ final class SystemCommands {
     static final String SPARK_SQL = "Spark SQL 4.2.0";
 
     private static final String PEER_HEAP = "-Xmx2g";
+    private static final int SPARK_MEMORY_PERCENT = 33;
 
     /** Packages that Spark needs to access since Java 17, besides java.lang; see its JavaModuleOptions. */
     private static final List<String> OPENED = List.of(
@@ -184,7 +187,7 @@ final class SystemCommands {
     Contender sparkSql(String query, Path files, List<String> tables) {
         Path output = output(SPARK_SQL);
         List<String> command = sparkJava();
-        command.set(command.indexOf(PEER_HEAP), "-XX:MaxRAMPercentage=33");
+        command.set(command.indexOf(PEER_HEAP), "-XX:MaxRAMPercentage=" + SPARK_MEMORY_PERCENT);
         command.addAll(List.of(
                 "-XX:+UseParallelGC",
                 "io.rondo.peers.SparkQuery",
@@ -193,6 +196,14 @@ final class SystemCommands {
                 String.join(",", tables),
                 output.toString()));
         return new Contender(SPARK_SQL, true, command, output);
+    }
+
+    /** A command of {@link #rondo} on the Spark that it fetches, with the cores and the heap of {@link #sparkSql}. */
+    static Contender onSpark(Contender rondo) {
+        long memory =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+        return rondo.withOptions("--engine", "spark", "--master", "local[*]")
+                .withVariables(List.of("SPARK_HOME=", "RONDO_HEAP_MB=" + (memory * SPARK_MEMORY_PERCENT / 100 >> 20)));
     }
 
     private List<String> sparkJava() {

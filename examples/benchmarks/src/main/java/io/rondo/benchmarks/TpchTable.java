@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 final class TpchTable {
     static final List<String> SUITES =
-            List.of("tpch", "tpch-decimals", "tpch-growth", "tpch-heap", "tpch-workers", "tpch-bucket");
+            List.of("tpch", "tpch-decimals", "tpch-growth", "tpch-heap", "tpch-workers", "tpch-bucket", "tpch-spark");
 
     private static final double SMALLEST_SCALE = 0.01;
     private static final String DUCKDB = PeerProgram.DUCKDB.system;
@@ -57,6 +57,7 @@ final class TpchTable {
             case "tpch-heap" -> heap(name, work);
             case "tpch-workers" -> workers(name, work, cluster);
             case "tpch-bucket" -> bucket(name, bucket);
+            case "tpch-spark" -> spark(name);
             default -> throw new IllegalArgumentException("There is no suite " + name + ".");
         };
     }
@@ -138,6 +139,20 @@ final class TpchTable {
                     systems.rondo("Rondo, bucket", "tpch", arguments).withVariables(bucket.variables(false)),
                     systems.rondo("Rondo, bucket, " + delay, "tpch", arguments).withVariables(bucket.variables(true)));
             return List.of(row(TpchQuery.of(number, medium), tables, all));
+        });
+    }
+
+    private QuerySuite spark(String name) throws IOException, InterruptedException {
+        Path tables = inputs.parquet(medium);
+        String work = "TPC-H at scale " + TpchInputs.text(medium)
+                + " on Parquet, on the same local Spark with the same memory.";
+        return suite(name, work, TpchQuery.NUMBERS, number -> {
+            TpchQuery query = TpchQuery.of(number, medium);
+            List<Contender> both = List.of(
+                    SystemCommands.onSpark(rondo("Rondo on Spark", number, tables)),
+                    systems.sparkSql(query.sql(), tables, query.tables()));
+            return List.of(new BenchmarkRow(
+                    name + "-" + tables.getFileName() + "-q" + number, query.sql(), query.comparison(), both));
         });
     }
 
