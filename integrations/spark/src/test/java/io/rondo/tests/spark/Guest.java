@@ -27,11 +27,12 @@ final class Guest implements Workflow {
                 .reduce(new Count())
                 .write(Text.table(directory + "/out")));
         Thread main = Thread.currentThread();
-        new Thread(new FutureTask<>(() -> {
-                    main.join();
-                    return Files.createFile(Path.of(directory, "returned"));
-                }))
-                .start();
+        Thread waiting = new Thread(new FutureTask<>(() -> {
+            main.join();
+            return Files.createFile(Path.of(directory, "returned"));
+        }));
+        waiting.setContextClassLoader(null); // closing a job's loader interrupts its threads
+        waiting.start();
     }
 
     private static final class Count implements Reducer<String, Long, String, Long> {
