@@ -296,7 +296,8 @@ final class SecretsCommand extends ClusterCommand {
         return Printout.done(
                 name + " is revoked. " + told + " know it, and the other daemons learn it from them within a minute. "
                         + (hadDaemons
-                                ? "Running jobs go on; kill them if this bundle is in the wrong hands, since it could obtain their certificates."
+                                ? "Running jobs go on; kill them if this bundle is in the wrong hands,"
+                                        + " since it could obtain their certificates."
                                 : "The jobs that " + name + " has submitted are killed."),
                 new JsonObject().with("revoked", name).with("told", told).with("keepsZooKeeper", hadZooKeeper));
     }

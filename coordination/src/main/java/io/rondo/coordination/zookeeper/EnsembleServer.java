@@ -69,7 +69,8 @@ public final class EnsembleServer implements AutoCloseable {
                 if (!server.matches("([^:,\\s]+|\\[[0-9a-fA-F:.]+]):\\d{1,5}:\\d{1,5}")) {
                     throw RondoException.user(
                             "bad-ensemble",
-                            "Each server of an ensemble is host:port:port (ports for followers and for elections), with an IPv6 address in brackets, not "
+                            "Each server of an ensemble is host:port:port (ports for followers and for elections),"
+                                    + " with an IPv6 address in brackets, not "
                                     + server + ".");
                 }
             }

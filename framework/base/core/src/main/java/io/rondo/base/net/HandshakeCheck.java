@@ -18,8 +18,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * Checks the peer's certificate in a handshake. A server must be valid, not revoked, of the expected role and named as
- * it was called, unless a worker of a pool will do. A client must be valid; its role and revocation are checked with each request, which can be refused in
- * words.
+ * it was called, unless a worker of a pool will do. A client must be valid; its role and revocation are checked with
+ * each request, which can be refused in words.
  */
 final class HandshakeCheck extends X509ExtendedTrustManager {
     /** X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY */

@@ -171,7 +171,8 @@ public final class Certificates {
      * The host at which peers reach a server that listens on an address. Throws USER {@code bad-secrets} if they would
      * refuse the certificate for it.
      *
-     * @param host {@code rondo.host}; empty for the bind address or, if that is a wildcard, the certificate's first name
+     * @param host {@code rondo.host}; empty for the bind address or, if that is a wildcard, the certificate's first
+     *     name
      */
     public String advertised(String bindHost, String host) {
         CertifiedKey own = current().own();
@@ -183,7 +184,8 @@ public final class Certificates {
                 throw RondoException.user(
                         "bad-secrets",
                         "The certificate " + own
-                                + " names no host. Set rondo.host to the name or address by which other hosts reach this one.");
+                                + " names no host. Set rondo.host to the name or address by which"
+                                + " other hosts reach this one.");
             }
             return hosts.get(0);
         }

@@ -52,7 +52,7 @@ public final class TcpBulkNetwork implements BulkNetwork {
     /** Idle connections by peer, the most recently used ones first. */
     private final Map<Peer, ConcurrentLinkedDeque<IdleConnection>> idle = new ConcurrentHashMap<>();
 
-    /** Part of a connection's identity is what was expected of the server, so that one to a pool never carries chunks. */
+    /** Connections are kept by what was expected of the server, so that one to a pool never carries chunks. */
     record Peer(Address address, boolean worker) {
         /** Written out for the same reason as in {@link Address}. */
         @Override
