@@ -56,7 +56,8 @@ public enum SettingKey {
             "rondo.host",
             "",
             SettingRule.TEXT,
-            "The name by which other hosts reach this one, also used to find nearby data; the bind address if empty."),
+            "The name or address that daemons with a certificate announce, also used to find nearby data; if empty,"
+                    + " the bind address, or for 0.0.0.0 the certificate's first name."),
     RACK("rondo.rack", "default", SettingRule.TEXT, "The rack of this host, for replica placement."),
     WEIGHT(
             "rondo.weight",
@@ -225,7 +226,7 @@ public enum SettingKey {
             "rondo.task-heap",
             "0",
             SettingRule.SIZE,
-            "Heap of a job's task process on a cluster; 0 means the worker's memory."),
+            "Heap of a job's task process on a cluster; 0 means as much as the worker's own heap, for each running job."),
     RUN_DIRECTORY(
             "rondo.run-directory",
             "",
