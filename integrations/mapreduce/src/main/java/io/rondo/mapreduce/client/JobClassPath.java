@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import org.apache.hadoop.conf.Configuration;
@@ -31,6 +32,9 @@ final class JobClassPath implements AutoCloseable {
     /** As the program has named it. Hadoop replaces the name with that of a copy. */
     private final String jobJar;
 
+    /** Those of the generic option {@code -libjars}. */
+    private final List<String> libraryJars;
+
     private LocalDirectory copies;
     private int copied;
 
@@ -41,6 +45,7 @@ final class JobClassPath implements AutoCloseable {
         this.conf = conf;
         this.embedded = embedded;
         this.jobJar = conf.get(MRJobConfig.JAR);
+        this.libraryJars = List.of(conf.getTrimmedStrings("tmpjars"));
     }
 
     /** The loader with which the submitter finds the job's classes, those of {@code -libjars} included. */
@@ -52,6 +57,21 @@ final class JobClassPath implements AutoCloseable {
             }
         }
         return own;
+    }
+
+    /** The files of this machine that are sent to a cluster for the class path. */
+    List<Path> localJars() {
+        Set<Path> jars = new LinkedHashSet<>();
+        Stream.concat(Stream.ofNullable(jobJar), libraryJars.stream())
+                .map(name -> new org.apache.hadoop.fs.Path(name).toUri())
+                .filter(uri -> uri.getScheme() == null || uri.getScheme().equals("file"))
+                .forEach(uri -> jars.add(Path.of(uri.getPath()).toAbsolutePath().normalize()));
+        Sessions.Launcher launcher = Sessions.launcher();
+        if (launcher != null) {
+            jars.add(launcher.jar());
+            jars.addAll(launcher.libraries());
+        }
+        return jars.stream().filter(Files::isRegularFile).toList();
     }
 
     /** The local files of the jars, once the job is staged. Embedded tasks need none that the submitter has loaded. */

@@ -1,11 +1,16 @@
 package io.rondo.mapreduce.client;
 
 import io.rondo.base.config.SettingKey;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
 
@@ -36,36 +41,47 @@ final class Secrets {
 
     /**
      * The secret properties that tasks can do without, with their values as they were set. Any other is refused, since a
-     * task that takes a default in its place would give a wrong result.
+     * task that takes a default in its place would give a wrong result. What the job's jars have is stored anyway.
      */
-    static Map<String, String> in(Configuration conf) throws Refusals.Refused {
+    static Map<String, String> in(Configuration conf, JarredSettings sent) throws IOException {
         Map<String, String> found = new TreeMap<>();
+        Set<String> urls = new TreeSet<>();
+        Set<String> others = new TreeSet<>();
         Collection<String> stored = conf.getTrimmedStringCollection(STORED);
         for (Map.Entry<String, String> property : conf) {
             String key = property.getKey();
-            if (stored.contains(key)) {
+            String value = property.getValue().strip();
+            boolean url = URL_WITH_PASSWORD.matcher(value).matches();
+            boolean secret = isSecret(key, value) && !Submission.isDefault(conf, key);
+            List<String> variables = secretVariables(key, value);
+            if (stored.contains(key) || (!url && !secret && variables.isEmpty()) || sent.has(conf, key)) {
                 continue;
             }
-            String value = property.getValue().strip();
-            if (URL_WITH_PASSWORD.matcher(value).matches()) {
-                throw new Refusals.Refused("The URL in " + key + " has a password, which would be stored with the job."
-                        + " Write ${env.NAME} in its place, and set the variable NAME here and on the workers.");
-            }
-            if (VARIABLE_LISTS.matcher(key).matches()) {
-                for (Matcher one = ASSIGNMENT.matcher(value); one.find(); ) {
-                    if (isSecret(one.group(1), one.group(2)) && !stored.contains(one.group(1))) {
-                        throw refusal(one.group(1));
-                    }
-                }
-            }
-            if (isSecret(key, value) && !Submission.isDefault(conf, key)) {
-                if (!key.startsWith("fs.") && !key.equals(SettingKey.SECRETS.key()) && !isOfSite(conf, key)) {
-                    throw refusal(key);
-                }
+            variables.stream().filter(name -> !stored.contains(name)).forEach(others::add);
+            if (url) {
+                urls.add(key);
+            } else if (secret
+                    && (key.startsWith("fs.") || key.equals(SettingKey.SECRETS.key()) || isOfSite(conf, key))) {
                 found.put(key, property.getValue());
+            } else if (secret) {
+                others.add(key);
             }
         }
+        if (!urls.isEmpty() || !others.isEmpty()) {
+            throw refusal(urls, others, stored);
+        }
         return found;
+    }
+
+    private static List<String> secretVariables(String key, String value) {
+        return !VARIABLE_LISTS.matcher(key).matches()
+                ? List.of()
+                : ASSIGNMENT
+                        .matcher(value)
+                        .results()
+                        .filter(one -> isSecret(one.group(1), one.group(2)))
+                        .map(one -> one.group(1))
+                        .toList();
     }
 
     private static boolean isSecret(String name, String value) {
@@ -80,9 +96,13 @@ final class Secrets {
                 || Stream.of(conf.getPropertySources(key)).anyMatch(source -> source.endsWith("-site.xml"));
     }
 
-    private static Refusals.Refused refusal(String name) {
-        return new Refusals.Refused(name + " looks like a secret, and would be stored with the job. Set it to"
-                + " ${env.NAME}, and the variable NAME here and on the workers, or allow it with -D " + STORED + "="
-                + name + ".");
+    private static Refusals.Refused refusal(Set<String> urls, Set<String> others, Collection<String> stored) {
+        List<String> sentences = new ArrayList<>();
+        urls.forEach(
+                key -> sentences.add("The URL in " + key + " has a password, which would be stored with the job."));
+        others.forEach(name -> sentences.add(name + " looks like a secret, and would be stored with the job."));
+        String all = Stream.of(stored, urls, others).flatMap(Collection::stream).collect(Collectors.joining(","));
+        return new Refusals.Refused(String.join(" ", sentences) + " Write ${env.NAME} in a secret's place, and set the"
+                + " variable NAME here and on the workers, or allow it with -D " + STORED + "=" + all + ".");
     }
 }

@@ -82,6 +82,7 @@ final class Submission {
      */
     Submission(Session session, Configuration conf, Path cache) throws IOException {
         Refusals.check(conf);
+        HadoopCounters.allowThoseOf(conf);
         this.session = session;
         this.conf = conf;
         this.sharesClasses = session.embedded() && !Sessions.settings(conf).flag(SettingKey.JVM_PER_TASK);
