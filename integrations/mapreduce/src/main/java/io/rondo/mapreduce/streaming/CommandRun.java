@@ -40,6 +40,8 @@ final class CommandRun implements RunningCommand.Task<PrintedRecords>, AutoClose
     /** Whether commands are lines for a shell, as those of {@code bin/stream} are. */
     static final String SHELL = "mapreduce.rondo.stream.shell";
 
+    private static final String TRUNCATE = "stream.jobconf.truncate.limit";
+
     /** Streaming has no escapes. A quote ends a word too, and need not be closed. */
     private static final Pattern WORD = Pattern.compile("'([^']*)'?|\"([^\"]*)\"?|([^ '\"]+)");
 
@@ -123,7 +125,7 @@ final class CommandRun implements RunningCommand.Task<PrintedRecords>, AutoClose
     private Map<String, String> environment() {
         Configuration all = new Configuration(conf);
         all.setDeprecatedProperties();
-        int limit = conf.getInt("stream.jobconf.truncate.limit", -1);
+        int limit = conf.getInt(TRUNCATE, -1);
         Map<String, String> variables = new HashMap<>();
         for (Map.Entry<String, String> setting : all) {
             String value = all.get(setting.getKey());
@@ -216,8 +218,18 @@ final class CommandRun implements RunningCommand.Task<PrintedRecords>, AutoClose
     }
 
     @Override
+    public boolean acceptsShortRest() {
+        return !conf.getBoolean(SHELL, false);
+    }
+
+    @Override
+    public String adviceOnVariables() {
+        return "Each setting of the job is one: cut them with -D " + TRUNCATE + "=20000.";
+    }
+
+    @Override
     public boolean acceptsUnreadInput() {
-        return role == Role.MAP && printed >= conf.getLong("stream.minRecWrittenToEnableSkip_", Long.MAX_VALUE);
+        return role != Role.COMBINE && printed >= conf.getLong("stream.minRecWrittenToEnableSkip_", Long.MAX_VALUE);
     }
 
     /** Streaming's writers and readers ask one of its own classes for their streams and separators. */

@@ -176,6 +176,40 @@ class StreamingTest {
     }
 
     @Test
+    void aCommandMayLeaveAsMuchUnreadAsOnHadoop() throws Exception {
+        Files.delete(input.resolve("a"));
+        Files.writeString(input.resolve("b"), "1234567\n".repeat(12_000));
+        for (String line : List.of("-mapper|cat|-reducer|head -n 3", "-mapper|head -n 3|-reducer|NONE")) {
+            assertEquals(3, same(line).lines().size());
+        }
+    }
+
+    @Test
+    void aSettingLetsAReducerStopAnywhere() throws Exception {
+        addMuchInput();
+        String line = "-D|stream.minRecWrittenToEnableSkip_=1|-mapper|cat|-reducer|head -1";
+        Result result = SameAsHadoop.run(
+                "rondo",
+                directory,
+                (conf, output) -> assertEquals(0, ToolRunner.run(conf, new StreamJob(), words(line, output))));
+        assertEquals(1, result.lines().size());
+    }
+
+    @Test
+    void aCommandThatCannotStartGetsAdvice() throws Exception {
+        assertFails(
+                "-mapper|cat",
+                Map.of("my.long", "x".repeat(200_000)),
+                "variable is my_long",
+                "-D stream.jobconf.truncate.limit=");
+        Path script = Files.writeString(directory.resolve("windows.sh"), "#!/bin/sh\r\ncat\r\n");
+        assertFails(
+                "-mapper|windows.sh",
+                Map.of("tmpfiles", script.toUri().toString()),
+                "first line of windows.sh ends with CRLF");
+    }
+
+    @Test
     void aCommandThatFailsOrStopsReadingFailsItsTask() throws Exception {
         addMuchInput();
         assertFails("-mapper|head -1", Map.of(), "`head -1` stopped reading");

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Prepares the working directory of one command. It has the job's files, and links to all else in this process's
@@ -20,6 +21,8 @@ import java.util.Set;
  */
 final class CommandDirectory {
     private static final long MAX_COPIED_BYTES = 1 << 20;
+
+    private static final int MAX_FIRST_LINE = 256;
 
     private CommandDirectory() {}
 
@@ -78,6 +81,25 @@ final class CommandDirectory {
                         + RunningCommand.HOW_TO_SHIP));
         words.set(0, found.toString());
         return process.command(words);
+    }
+
+    /** A script that the command names, among the job's files or by its path, whose line with #! ends with CRLF. */
+    static Optional<String> scriptOfWindows(TaskCommand command, Map<String, Path> files) {
+        return Stream.of(command.text().split("[\\s;|&()'\"]+"))
+                .filter(word -> {
+                    Path shipped = files.get(word.replaceFirst("^\\./", ""));
+                    File file = shipped == null ? new File(word) : shipped.toFile();
+                    return file.isFile() && start(file).matches("(?s)#![^\n]*\r\n.*");
+                })
+                .findFirst();
+    }
+
+    private static String start(File file) {
+        try (InputStream in = Files.newInputStream(file.toPath())) {
+            return new String(in.readNBytes(MAX_FIRST_LINE), StandardCharsets.ISO_8859_1);
+        } catch (IOException unreadable) {
+            return "";
+        }
     }
 
     private static Optional<Path> find(String program, Path directory, String path) {

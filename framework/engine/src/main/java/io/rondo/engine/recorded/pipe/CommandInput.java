@@ -22,13 +22,15 @@ final class CommandInput {
 
     private final CommandPipes pipes;
     private final BooleanSupplier commandIsGone;
+    private final boolean forgivesShortRest;
     private long offered;
     private long written;
     private boolean refused;
     private boolean readNothing;
     private volatile boolean stopped;
 
-    CommandInput(CommandPipes pipes, BooleanSupplier commandIsGone) {
+    CommandInput(CommandPipes pipes, BooleanSupplier commandIsGone, boolean forgivesShortRest) {
+        this.forgivesShortRest = forgivesShortRest;
         this.pipes = pipes;
         this.commandIsGone = commandIsGone;
     }
@@ -91,6 +93,9 @@ final class CommandInput {
     }
 
     private void judge() {
-        stopped = refused && (!readNothing || offered > IGNORABLE_BYTES);
+        stopped = refused
+                && (forgivesShortRest
+                        ? offered - written > IGNORABLE_BYTES
+                        : !readNothing || offered > IGNORABLE_BYTES);
     }
 }

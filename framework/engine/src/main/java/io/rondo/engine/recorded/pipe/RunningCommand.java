@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /**
  * The process of a command, as the stream to its standard input. A task writes its records, calls {@link #finish}, and
@@ -50,6 +52,9 @@ public final class RunningCommand<T> extends OutputStream {
     private static final int SIGNALLED = 128;
 
     private static final int MAX_SIGNAL = 64;
+    /** The system's E2BIG, as versions of Java print it. */
+    private static final Pattern TOO_LONG = Pattern.compile("error(=|: )7\\b");
+
     private static final DaemonThreads THREADS = new DaemonThreads("command");
 
     /** Reads the command's standard output, on a thread of its own. */
@@ -79,6 +84,16 @@ public final class RunningCommand<T> extends OutputStream {
             return false;
         }
 
+        /** Whether the command may leave as much input unread as Hadoop's Streaming holds in its buffer. */
+        default boolean acceptsShortRest() {
+            return false;
+        }
+
+        /** A sentence that says how to shorten the command's variables. */
+        default String adviceOnVariables() {
+            return "Pass long values in a file.";
+        }
+
         /** Asked when the command has stopped reading. If true, the remaining input is dropped. */
         default boolean acceptsUnreadInput() {
             return false;
@@ -88,6 +103,7 @@ public final class RunningCommand<T> extends OutputStream {
     private record Block(ByteBuffer bytes, boolean last) {}
 
     private final TaskCommand command;
+    private final Map<String, Path> files;
     private final Task<T> task;
     private final Watchdog watchdog;
     private final Process process;
@@ -116,13 +132,15 @@ public final class RunningCommand<T> extends OutputStream {
     private int filled;
     private boolean dropsInput;
 
-    private RunningCommand(TaskCommand command, Task<T> task, Watchdog watchdog, CommandPipes pipes) {
+    private RunningCommand(
+            TaskCommand command, Map<String, Path> files, Task<T> task, Watchdog watchdog, CommandPipes pipes) {
         this.command = command;
+        this.files = files;
         this.task = task;
         this.watchdog = watchdog;
         this.pipes = pipes;
         this.process = pipes.process;
-        this.feeder = new CommandInput(pipes, () -> gone);
+        this.feeder = new CommandInput(pipes, () -> gone, task.acceptsShortRest());
         this.errors = new CommandErrors(task.reporterPrefix());
     }
 
@@ -136,7 +154,7 @@ public final class RunningCommand<T> extends OutputStream {
             watchdog = new Watchdog(directory);
             CommandDirectory.fill(directory, files);
             ProcessBuilder process = CommandDirectory.process(command, directory, files.keySet());
-            running = new RunningCommand<>(command, task, watchdog, CommandPipes.start(process, watchdog));
+            running = new RunningCommand<>(command, files, task, watchdog, CommandPipes.start(process, watchdog));
             running.startThreads();
             return running;
         } catch (IOException | RuntimeException | Error e) {
@@ -148,10 +166,23 @@ public final class RunningCommand<T> extends OutputStream {
                 Files.delete(directory);
             }
             if (e instanceof IOException && !(e instanceof CommandFailed)) {
-                throw new CommandFailed("The command " + command + " cannot start: " + e);
+                throw new CommandFailed("The command " + command + " cannot start: "
+                        + (TOO_LONG.matcher(String.valueOf(e.getMessage())).find()
+                                ? tooLong(command) + task.adviceOnVariables()
+                                : e));
             }
             throw e;
         }
+    }
+
+    private static String tooLong(TaskCommand command) {
+        return "its arguments and variables are too long for the system (error=7). "
+                + command.environment().entrySet().stream()
+                        .max(Comparator.comparingInt(
+                                variable -> variable.getValue().length()))
+                        .map(longest -> "The longest variable is " + longest.getKey() + ", with "
+                                + longest.getValue().length() + " characters. ")
+                        .orElse("");
     }
 
     /** If a thread waits for a command: sentences about that command, for the report of a task that hangs. */
@@ -326,9 +357,14 @@ public final class RunningCommand<T> extends OutputStream {
         dropsInput = true;
     }
 
-    private static String exit(int code) {
+    private String exit(int code) {
         String exited = "exited with code " + code;
         if (code == NOT_FOUND || code == NOT_EXECUTABLE) {
+            Optional<String> script = CommandDirectory.scriptOfWindows(command, files);
+            if (script.isPresent()) {
+                return exited + ": the first line of " + script.get() + " ends with CRLF, as on Windows, so its"
+                        + " interpreter is not found. Save the script with LF, or convert it with dos2unix.";
+            }
             return exited + ": a program, or the interpreter in a script's first line, "
                     + (code == NOT_FOUND ? "was not found. " : "cannot be executed. ") + HOW_TO_SHIP;
         }
