@@ -32,6 +32,7 @@ import org.apache.hadoop.mapreduce.JobCounter;
 import org.apache.hadoop.mapreduce.Mapper;
 import org.apache.hadoop.mapreduce.Reducer;
 import org.apache.hadoop.mapreduce.TaskCounter;
+import org.apache.hadoop.mapreduce.counters.Limits;
 import org.apache.hadoop.mapreduce.lib.chain.ChainMapper;
 import org.apache.hadoop.mapreduce.lib.input.FileInputFormat;
 import org.apache.hadoop.mapreduce.lib.input.FileInputFormatCounter;
@@ -136,6 +137,28 @@ class TasksTest {
         assertEquals(33, counters.findCounter(FileInputFormatCounter.BYTES_READ).getValue());
         assertEquals(2, counters.findCounter(JobCounter.TOTAL_LAUNCHED_MAPS).getValue());
         assertEquals(7, counters.findCounter(TaskCounter.SPILLED_RECORDS).getValue());
+    }
+
+    static final class CountsCountries extends Fields {
+        @Override
+        protected void cleanup(Context context) {
+            for (int i = 0; i < 900; i++) {
+                context.getCounter("continent " + i % 60, "country " + i).increment(1);
+            }
+        }
+    }
+
+    @Test
+    void aJobGetsTheCountersThatItAsksFor() throws Exception {
+        Limits.init(new Configuration()); // as an earlier job of the process would
+        Job job = onRondo((own, out) -> {
+            setUp(own, CountsCountries.class, 1, out);
+            own.getConfiguration().setInt("mapreduce.job.counters.max", 1_000);
+            own.getConfiguration().setInt("mapreduce.job.counters.groups.max", 100);
+        });
+        assertTrue(job.isSuccessful(), job.getStatus().getFailureInfo());
+        assertEquals(
+                2, job.getCounters().findCounter("continent 59", "country 899").getValue());
     }
 
     static final class FailsTwice extends Fields {

@@ -12,6 +12,12 @@ public final class CounterLimits {
 
     /** The engine has some twenty. */
     private static final int MAX_OF_ENGINE = 50;
+
+    /** For an integration whose framework has a limit of its own: with the engine's, as many as a whole job may have. */
+    public static final int MAX_FOREIGN = 1_000 - MAX_OF_ENGINE;
+
+    /** Of all the program's counters. A report of progress has 64 KiB, with the engine's. */
+    private static final int MAX_BYTES = 56_000;
     /** In bytes, with the group and the dot. */
     private static final int MAX_NAME = 128;
 
@@ -29,25 +35,27 @@ public final class CounterLimits {
         return engines.size() <= MAX_OF_ENGINE && engines.stream().allMatch(CounterLimits::isShort) && fit(names);
     }
 
-    /** Whether the program's counters are at most {@link #MAX}, and their names short enough on average. */
+    /** Whether the program's counters are at most {@link #MAX_FOREIGN}, and their names short enough on average. */
     private static boolean fit(Collection<String> names) {
         int[] lengths = names.stream()
                 .filter(CounterNames::isProgram)
                 .mapToInt(CounterLimits::bytes)
                 .toArray();
-        return lengths.length <= MAX
+        return lengths.length <= MAX_FOREIGN
                 && Arrays.stream(lengths).allMatch(length -> length <= MAX_FOREIGN_NAME)
                 && Arrays.stream(lengths)
                                 .mapToLong(length -> length + BESIDE_NAME)
                                 .sum()
-                        <= MAX * (MAX_NAME + BESIDE_NAME);
+                        <= MAX_BYTES;
     }
 
     /** Throws an IllegalStateException if the counters that an integration brings do not fit. */
     public static void checkAll(Collection<String> names) {
         if (!fit(names)) {
             throw new IllegalStateException("The attempt's " + names.size() + " counters are too many, or their names"
-                    + " too long. There is room for " + MAX + " with names of " + MAX_NAME + " bytes on average."
+                    + " too long. There is room for " + MAX_FOREIGN + " with names of "
+                    + (MAX_BYTES / MAX_FOREIGN - BESIDE_NAME)
+                    + " bytes on average, or fewer with longer ones."
                     + " Write data about single records to an output.");
         }
     }

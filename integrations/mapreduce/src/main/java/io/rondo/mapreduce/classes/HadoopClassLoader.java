@@ -14,12 +14,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Loads a Hadoop job. Its own libraries come first, as for any job, but Hadoop is always Rondo's, which runs its tasks.
+ * Loads a Hadoop job. Its own libraries come first, as far as the {@link LibraryOrder} lets them, but Hadoop is always
+ * Rondo's, which runs its tasks.
  * The job's jars supply only the classes in Hadoop's packages that Rondo lacks, such as those of HBase.
  */
 public class HadoopClassLoader extends JobClassLoader {
@@ -51,6 +54,11 @@ public class HadoopClassLoader extends JobClassLoader {
 
     private final Closeable files;
 
+    /** By library, whether Hadoop's copy is used. All classes of one must come from the same. */
+    private final Map<String, Boolean> ofHadoop = new ConcurrentHashMap<>();
+
+    private volatile LibraryOrder order = LibraryOrder.USUAL;
+
     protected HadoopClassLoader(List<URL> classPath, ClassLoader engine, Closeable files) {
         super(classPath, engine, SHARED);
         this.files = files;
@@ -63,6 +71,11 @@ public class HadoopClassLoader extends JobClassLoader {
         return new HadoopClassLoader(jars.urls(), engine, jars);
     }
 
+    /** Holds for the libraries of which no class has been loaded yet. */
+    public void setOrder(LibraryOrder chosen) {
+        order = chosen;
+    }
+
     /** Whether each loader of a job's classes needs its own copy of this class of Hadoop. */
     public static boolean isCopied(String name) {
         return COPIED.matcher(name).matches();
@@ -70,13 +83,25 @@ public class HadoopClassLoader extends JobClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!isCopied(name)) {
+        if (prefersHadoops(name)) {
+            try {
+                return getParent().loadClass(name);
+            } catch (ClassNotFoundException onlyInTheJob) {
+                return super.loadClass(name, resolve);
+            }
+        } else if (!isCopied(name)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
             Class<?> type = super.loadClass(name, resolve);
             return type.getClassLoader() == this ? type : copyOf(type);
         }
+    }
+
+    private boolean prefersHadoops(String className) {
+        return LibraryOrder.libraryOf(className)
+                .map(library -> ofHadoop.computeIfAbsent(library, same -> order.prefersHadoops(library, this)))
+                .orElse(false);
     }
 
     private Class<?> copyOf(Class<?> type) throws ClassNotFoundException {

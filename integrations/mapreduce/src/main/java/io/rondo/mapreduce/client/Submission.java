@@ -11,8 +11,10 @@ import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.mapreduce.classes.LibraryOrder;
 import io.rondo.mapreduce.classes.SubmitterClasses;
 import io.rondo.mapreduce.commit.CommitPlan;
+import io.rondo.mapreduce.job.HadoopCounters;
 import io.rondo.mapreduce.job.StagedJob;
 import io.rondo.mapreduce.program.HadoopProgram;
 import java.io.IOException;
@@ -133,7 +135,7 @@ final class Submission {
         if (session.embedded()) {
             return;
         }
-        hidden = Secrets.in(conf);
+        hidden = Secrets.in(conf, new JarredSettings(classPath.localJars()));
         hidden.keySet().forEach(conf::unset);
         Set<String> missed = new TreeSet<>(hidden.keySet());
         missed.remove(SettingKey.SECRETS.key());
@@ -211,6 +213,9 @@ final class Submission {
                     SaveMode.ERROR_IF_EXISTS);
             Map<String, String> settings = new HashMap<>(plain.settings());
             settings.put(JobSubmission.HADOOP_JOB, loan);
+            if (LibraryOrder.of(conf) != LibraryOrder.USUAL) {
+                settings.put(LibraryOrder.KEY, LibraryOrder.of(conf).value());
+            }
             if (ownProcesses || need.isPresent()) {
                 settings.put(JobSubmission.TASKS_TAKE_TURNS, "true");
             }

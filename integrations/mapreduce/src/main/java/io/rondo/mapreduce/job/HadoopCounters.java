@@ -1,18 +1,22 @@
 package io.rondo.mapreduce.job;
 
 import io.rondo.engine.recorded.CounterNames;
+import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.mapreduce.Counter;
 import org.apache.hadoop.mapreduce.CounterGroup;
 import org.apache.hadoop.mapreduce.Counters;
 import org.apache.hadoop.mapreduce.JobCounter;
+import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.mapreduce.TaskCounter;
 import org.apache.hadoop.mapreduce.counters.AbstractCounters;
 import org.apache.hadoop.mapreduce.counters.CounterGroupBase;
 import org.apache.hadoop.mapreduce.counters.CounterGroupFactory;
+import org.apache.hadoop.mapreduce.counters.Limits;
 import org.apache.hadoop.mapreduce.util.ResourceBundles;
 
 /**
@@ -38,6 +42,28 @@ public final class HadoopCounters {
             TaskCounter.REDUCE_SHUFFLE_BYTES);
 
     private HadoopCounters() {}
+
+    /**
+     * Lets this process have as many counters as a job asks for. Hadoop keeps the limits of the first job in static
+     * fields, so they are raised there, and never lowered.
+     */
+    public static void allowThoseOf(Configuration conf) {
+        synchronized (Limits.class) {
+            Limits.init(conf);
+            raise("COUNTERS_MAX", conf.getInt(MRJobConfig.COUNTERS_MAX_KEY, 0));
+            raise("GROUPS_MAX", conf.getInt(MRJobConfig.COUNTER_GROUPS_MAX_KEY, 0));
+        }
+    }
+
+    private static void raise(String limit, int wanted) {
+        try {
+            Field field = Limits.class.getDeclaredField(limit);
+            field.setAccessible(true);
+            field.setInt(null, Math.max(wanted, field.getInt(null)));
+        } catch (ReflectiveOperationException anotherHadoop) {
+            // Its own message names the limit if a job reaches that.
+        }
+    }
 
     /** All counters, those with the value 0 too. */
     public static Map<String, Long> toRondo(AbstractCounters<?, ?> counters) {

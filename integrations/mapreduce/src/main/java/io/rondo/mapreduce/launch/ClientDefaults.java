@@ -4,6 +4,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.integration.Integrations;
 import io.rondo.client.engine.MainLauncher.Launch;
+import io.rondo.mapreduce.classes.LibraryOrder;
 import io.rondo.mapreduce.client.Refusals;
 import io.rondo.mapreduce.client.RondoProvider;
 import io.rondo.mapreduce.job.LocalFiles;
@@ -13,6 +14,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
@@ -51,6 +53,9 @@ final class ClientDefaults {
         if (launch.settings().has(SettingKey.QUEUE)) { // or the site's queue would win over --queue
             given.set(MRJobConfig.QUEUE_NAME, launch.settings().text(SettingKey.QUEUE));
         }
+        if (asksForJobsLibraries(System.getenv()) && site.get(LibraryOrder.KEY) == null) {
+            given.setBoolean(LibraryOrder.KEY, true);
+        }
         launch.properties().forEach(given::set);
 
         // As on a cluster of Hadoop. A path without a scheme would otherwise name another file on each worker.
@@ -65,9 +70,16 @@ final class ClientDefaults {
         }
         given.forEach(property -> site.set(property.getKey(), property.getValue()));
         Refusals.checkSecurity(site);
+        loader.setOrder(LibraryOrder.of(site));
         Configuration.addDefaultResource(RESOURCE);
         extendClassPath(loader.site());
         return inStore;
+    }
+
+    /** Hadoop's scripts take any value for yes. */
+    private static boolean asksForJobsLibraries(Map<String, String> environment) {
+        return Stream.of("HADOOP_USER_CLASSPATH_FIRST", "HADOOP_USE_CLIENT_CLASSLOADER")
+                .anyMatch(name -> !environment.getOrDefault(name, "").isEmpty());
     }
 
     /** Hadoop adds each when its first class is loaded, and it would then override ours. */

@@ -6,6 +6,7 @@ import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.LocalDirectory;
 import io.rondo.client.engine.MainLauncher;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.mapreduce.classes.LibraryOrder;
 import io.rondo.mapreduce.client.FollowedJob;
 import io.rondo.mapreduce.client.Refusals;
 import io.rondo.mapreduce.client.Sessions;
@@ -104,7 +105,7 @@ final class MainRun implements MainLauncher.Main {
         }
     }
 
-    private static void report(Throwable failure, boolean inStore) {
+    private void report(Throwable failure, boolean inStore) {
         if (failure instanceof RondoException known) {
             throw known;
         }
@@ -113,6 +114,7 @@ final class MainRun implements MainLauncher.Main {
         });
         Thread thread = Thread.currentThread();
         thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
+        LibraryOrder.advice(failure, loader).ifPresent(System.err::println);
         if (inStore && causes(failure).anyMatch(MainRun::isAboutMissingFile)) {
             System.err.println("On a cluster, a path without a scheme is in its store. Put an input there with"
                     + " bin/fs -put, or write file:/… for a directory that every worker sees.");

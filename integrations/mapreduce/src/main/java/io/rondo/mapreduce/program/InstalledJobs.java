@@ -3,6 +3,7 @@ package io.rondo.mapreduce.program;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.HadoopJobs;
 import io.rondo.mapreduce.classes.HadoopClassLoader;
+import io.rondo.mapreduce.classes.LibraryOrder;
 import io.rondo.mapreduce.classes.SlotClassLoader;
 import io.rondo.mapreduce.classes.SubmitterClasses;
 import io.rondo.mapreduce.commit.DeadJobProgram;
@@ -18,9 +19,12 @@ public final class InstalledJobs implements HadoopJobs {
     public URLClassLoader loader(JobSubmission job, List<Path> jobJars, List<Path> libraries, ClassLoader engine)
             throws IOException {
         Optional<ClassLoader> submitter = SubmitterClasses.borrow(job.settings().get(JobSubmission.HADOOP_JOB));
-        return submitter.isPresent()
-                ? SubmitterClasses.extended(submitter.get(), jobJars, libraries)
-                : HadoopClassLoader.of(jobJars, libraries, engine);
+        if (submitter.isPresent()) {
+            return SubmitterClasses.extended(submitter.get(), jobJars, libraries);
+        }
+        HadoopClassLoader loader = HadoopClassLoader.of(jobJars, libraries, engine);
+        loader.setOrder(LibraryOrder.of(job.settings().get(LibraryOrder.KEY)));
+        return loader;
     }
 
     @Override

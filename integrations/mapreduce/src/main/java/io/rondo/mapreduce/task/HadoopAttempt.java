@@ -2,6 +2,7 @@ package io.rondo.mapreduce.task;
 
 import io.rondo.api.TaskContext;
 import io.rondo.engine.executed.task.WorkerContext;
+import io.rondo.mapreduce.classes.LibraryOrder;
 import io.rondo.mapreduce.commit.AttemptCommit;
 import io.rondo.mapreduce.commit.TaskOutput;
 import io.rondo.mapreduce.job.HadoopCounters;
@@ -12,6 +13,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.hadoop.fs.FileUtil;
@@ -27,7 +29,6 @@ import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.mapreduce.OutputCommitter;
 import org.apache.hadoop.mapreduce.TaskAttemptContext;
 import org.apache.hadoop.mapreduce.TaskType;
-import org.apache.hadoop.mapreduce.counters.Limits;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,7 +60,7 @@ final class HadoopAttempt {
         this.job = job;
         this.context = (WorkerContext) context;
         this.conf = job.conf();
-        Limits.init(conf); // of counters; the first call in a JVM decides
+        HadoopCounters.allowThoseOf(conf);
         this.id = new TaskAttemptID(new TaskID(job.id(), type, index), this.context.attemptNumber());
         String file = job.confFile().toString();
         this.task = type == TaskType.MAP
@@ -84,6 +85,8 @@ final class HadoopAttempt {
             surroundings.around(conf, context::progress, () -> runCommitted(loop));
         } catch (RuntimeException e) {
             throw unwrapped(e);
+        } catch (LinkageError e) {
+            throw withAdvice(e);
         } finally {
             FileUtil.fullyDelete(directory.toFile(), true);
         }
@@ -181,9 +184,20 @@ final class HadoopAttempt {
             cause = cause.getCause();
         }
         if (cause instanceof Error error) {
-            throw error;
+            throw withAdvice(error);
         }
         return cause instanceof Exception exception ? exception : failure;
+    }
+
+    private static Error withAdvice(Error failure) {
+        Optional<String> advice =
+                LibraryOrder.advice(failure, Thread.currentThread().getContextClassLoader());
+        if (advice.isEmpty()) {
+            return failure;
+        }
+        LinkageError advised = new LinkageError(advice.get(), failure);
+        advised.setStackTrace(new StackTraceElement[0]);
+        return advised;
     }
 
     private static boolean isWrapper(Throwable e) {
