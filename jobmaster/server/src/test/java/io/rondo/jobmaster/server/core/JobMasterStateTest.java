@@ -148,7 +148,7 @@ class JobMasterStateTest {
         int maps = 3_000;
         driver.submit(maps, 1, "rondo:/out");
         Map<String, Long> counters = new HashMap<>();
-        for (int i = 0; i < CounterLimits.MAX; i++) {
+        for (int i = 0; i < CounterLimits.MAX_FOREIGN; i++) {
             counters.put("counter-" + i, Long.MAX_VALUE);
         }
         driver.work("w", maps, true, List.of(), List.of())
@@ -164,7 +164,7 @@ class JobMasterStateTest {
         driver.submit(1, 1, "rondo:/out");
         AttemptId map = driver.join("w").get(0);
         Map<String, Long> counters = new HashMap<>(Map.of("rondo.records", 1L));
-        for (int i = 0; i < CounterLimits.MAX; i++) {
+        for (int i = 0; i < CounterLimits.MAX_FOREIGN; i++) {
             counters.put("counter-" + i, 1L);
         }
         driver.report("w", new Report.Progress(map, 0.5, counters));
