@@ -129,7 +129,8 @@ final class PartitionInput implements TaskInput {
     @Override
     public void count(Map<String, Long> counters) {
         counters.put("rondo.reduce-input-bytes", read.bytes());
-        counters.put(GROUPS, groups);
-        counters.put(RECORDS, records);
+        // A task that groups by itself, as Hadoop's do, has counted these two.
+        counters.putIfAbsent(GROUPS, groups);
+        counters.putIfAbsent(RECORDS, records);
     }
 }

@@ -111,8 +111,9 @@ final class SplitInput implements TaskInput {
 
     @Override
     public void count(Map<String, Long> counters) {
-        counters.put("rondo.map-input-bytes", reader.bytesRead());
-        counters.put("rondo.map-input-records", records + reader.skippedRows());
+        // A task that reads by itself, as Hadoop's do, has counted these two.
+        counters.putIfAbsent("rondo.map-input-bytes", reader.bytesRead());
+        counters.putIfAbsent("rondo.map-input-records", records + reader.skippedRows());
         if (reader.skippedRows() > 0) {
             counters.put("rondo.map-skipped-records", reader.skippedRows());
         }
