@@ -52,6 +52,13 @@ public final class ClusterProtocol {
 
     public record Noted() {}
 
+    /** Asks a master where the web UI is. */
+    public static final RpcMethod<Describe, Pages> PAGES =
+            new RpcMethod<>("cluster/pages", Describe.class, Pages.class, Set.of(PeerRole.CLIENT));
+
+    /** @param url ends with a slash; empty if no web server has announced itself lately */
+    public record Pages(String url) {}
+
     public record AnnouncedSettings(List<DaemonSettings> daemons) {}
 
     /** Addresses are host:port. A leader's address is empty while there is none. */

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.client;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcNetwork;
@@ -21,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Submits, follows and manages jobs. Calls block; they continue after a change of leader. */
@@ -81,6 +83,17 @@ public final class JobClient {
     /** The job's status now. */
     public JobStatus status(String job) {
         return calls.call(ClientProtocol.WATCH, new ClientProtocol.WatchJob(job, -1, 0), TIMEOUT);
+    }
+
+    /** The URL of the job's page. Empty if the cluster has no web UI, or the master does not tell. */
+    public Optional<String> page(String job) {
+        try {
+            String url = calls.call(ClusterProtocol.PAGES, new ClusterProtocol.Describe(), Duration.ofSeconds(1))
+                    .url();
+            return url.isEmpty() ? Optional.empty() : Optional.of(url + "jobs/" + job);
+        } catch (RondoException e) {
+            return Optional.empty();
+        }
     }
 
     /** The newest jobs first. */

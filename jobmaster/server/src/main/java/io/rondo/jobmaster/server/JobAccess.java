@@ -63,6 +63,7 @@ final class JobAccess implements AutoCloseable {
         RpcServices services = control.services();
         Stream.of(
                         ClusterProtocol.DESCRIBE,
+                        ClusterProtocol.PAGES,
                         ClientProtocol.WORKERS,
                         WorkerProtocol.POLL,
                         WorkerProtocol.REPORT,

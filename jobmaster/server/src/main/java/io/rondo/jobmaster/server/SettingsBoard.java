@@ -6,6 +6,7 @@ import io.rondo.base.rpc.RpcServices;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.ClusterProtocol.DaemonSettings;
 import io.rondo.dfs.client.SettingsAnnouncer;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +51,7 @@ final class SettingsBoard {
                     note(settings, caller);
                     return CompletableFuture.completedFuture(new ClusterProtocol.Noted());
                 })
+                .on(ClusterProtocol.PAGES, (request, caller) -> CompletableFuture.completedFuture(pages(caller)))
                 .on(
                         ClusterProtocol.SETTINGS,
                         (request, caller) ->
@@ -75,6 +77,15 @@ final class SettingsBoard {
     synchronized List<DaemonSettings> all() {
         dropOld();
         return oldestFirst.values().stream().map(Notice::settings).toList();
+    }
+
+    /** A cluster with certificates has them for its pages too. */
+    private ClusterProtocol.Pages pages(Caller caller) {
+        return new ClusterProtocol.Pages(all().stream()
+                .filter(daemon -> daemon.role() == PeerRole.WEB)
+                .map(web -> (caller.certified() ? "https://" : "http://") + web.name() + "/")
+                .min(Comparator.naturalOrder())
+                .orElse(""));
     }
 
     private void dropOld() {
