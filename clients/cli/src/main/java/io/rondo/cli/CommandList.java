@@ -36,6 +36,7 @@ final class CommandList {
             parsed("position", "shows or resets how far incremental inputs have been read", PositionCommand::new),
             parsed("jobs", "lists, shows and kills jobs; manages workers and queues", JobsCommand::new),
             foreign("fs", "reads and writes files of the store, with Hadoop's shell", FILE_SYSTEM_FLAGS),
+            foreign("hadoop", "takes the place of Hadoop's command in scripts", "--cluster --config"),
             parsed("ring", "shows the storage nodes and maintains the store", RingCommand::new),
             parsed("settings", "shows the settings in force, and where they come from", SettingsCommand::new),
             parsed("secrets", "makes, renews and revokes certificates", SecretsCommand::new),

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rondo.benchmarks.Benchmarks;
 import io.rondo.command.Command;
 import io.rondo.dfs.hadoop.FsCommand;
+import io.rondo.dfs.hadoop.HadoopCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -82,6 +83,9 @@ public final class Commands {
         Class<?> type = Class.forName(main.group(1));
         if (type == FsCommand.class) {
             return FsCommand.execute(words);
+        }
+        if (type == HadoopCommand.class) {
+            return HadoopCommand.execute(words);
         }
         if (type == Benchmarks.class) {
             return Benchmarks.execute(words);
