@@ -4,10 +4,16 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Terminal;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntBiFunction;
 import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.util.ToolRunner;
 
 /** {@code bin/fs}: Hadoop's shell with the store as the default file system. */
@@ -23,46 +29,96 @@ public final class FsCommand {
 
     /** Runs the command, and returns its exit code. */
     public static int execute(String... args) {
-        List<String> words = new ArrayList<>(List.of(args));
-        int end = words.contains("--") ? words.indexOf("--") : words.size(); // paths follow
-        if (!words.subList(0, end).removeIf("--json"::equals)) {
-            return run(words, new StoreShell());
-        }
-        ShellDocument document = new ShellDocument(System.out);
-        return document.of(() -> run(words, new StoreShell(EntryCommand.all(document::entry))));
-    }
-
-    private static int run(List<String> given, StoreShell shell) {
-        List<String> words = given;
-        try {
-            String cluster = Settings.load(Settings.file(), Map.of()).text(SettingKey.CLUSTER);
-            if (words.size() >= 2 && words.get(0).equals("--cluster")) {
-                cluster = words.get(1);
-                words = words.subList(2, words.size());
-            } else if (!words.isEmpty() && words.get(0).startsWith(CLUSTER_IS)) {
-                cluster = words.get(0).substring(CLUSTER_IS.length());
-                words = words.subList(1, words.size());
-            }
-            if (words.isEmpty() || words.get(0).equals("--help")) {
-                System.out.println("""
+        return withJson(
+                args,
+                (words, shell) -> withCluster(words, (cluster, rest) -> {
+                    if (rest.isEmpty() || rest.get(0).equals("--help")) {
+                        System.out.println("""
                         usage: bin/fs [--cluster ADDRESS] [--json] -COMMAND ...
-
                         Hadoop's shell on the store; a path without a scheme is in the store, a local source of -put needs none.
                         Paths in buckets, s3://BUCKET/PATH, need no cluster.
                         The commands, by Hadoop's -help:""");
-                words = List.of("-help");
+                        return run(shell, cluster, StoreShell.STORE, List.of("-help"));
+                    }
+                    return run(shell, cluster, StoreShell.STORE, rest);
+                }));
+    }
+
+    /** Runs a command without its {@code --json}, and prints the document if it had that. */
+    static int withJson(String[] args, ToIntBiFunction<List<String>, StoreShell> command) {
+        List<String> words = new ArrayList<>(List.of(args));
+        int end = words.contains("--") ? words.indexOf("--") : words.size(); // paths follow
+        if (!words.subList(0, end).removeIf("--json"::equals)) {
+            return command.applyAsInt(words, new StoreShell());
+        }
+        ShellDocument document = new ShellDocument(System.out);
+        return document.of(() -> command.applyAsInt(words, new StoreShell(EntryCommand.all(document::entry))));
+    }
+
+    interface OnCluster {
+        /** @param cluster empty if none is named */
+        int run(String cluster, List<String> words) throws Exception;
+    }
+
+    /** Runs a command without its leading {@code --cluster}, and reports what it throws. */
+    static int withCluster(List<String> words, OnCluster command) {
+        try {
+            String cluster = Settings.load(Settings.file(), Map.of()).text(SettingKey.CLUSTER);
+            if (words.size() >= 2 && words.get(0).equals("--cluster")) {
+                return command.run(words.get(1), words.subList(2, words.size()));
+            } else if (!words.isEmpty() && words.get(0).startsWith(CLUSTER_IS)) {
+                return command.run(words.get(0).substring(CLUSTER_IS.length()), words.subList(1, words.size()));
             }
-            Configuration conf = SiteConfiguration.ofEnvironment();
-            conf.set(SettingKey.CLUSTER.key(), cluster);
-            conf.set("fs.defaultFS", StoreShell.STORE);
-            conf.set(CompositeCrc.HDFS_MODE_KEY, CompositeCrc.HDFS_MODE); // so that -checksum and -cp compare with HDFS
-            return ToolRunner.run(conf, shell, words.toArray(String[]::new));
+            return command.run(cluster, words);
         } catch (RondoException | IllegalArgumentException e) {
             System.err.println(e.getMessage());
             return StoreShell.BAD_USE;
         } catch (Exception e) {
             System.err.println("Unexpected: " + e);
             return StoreShell.FAILED;
+        }
+    }
+
+    /** The site's default file system; empty if that is the local one. */
+    static Optional<String> ofSite() {
+        URI named = FileSystem.getDefaultUri(SiteConfiguration.ofEnvironment());
+        return Optional.of(named).filter(uri -> !uri.getScheme().equals("file")).map(URI::toString);
+    }
+
+    /** @param defaults the file system of paths without a scheme */
+    static int run(StoreShell shell, String cluster, String defaults, List<String> words) throws Exception {
+        Configuration conf = SiteConfiguration.ofEnvironment();
+        URI site = FileSystem.getDefaultUri(conf);
+        conf.set(SettingKey.CLUSTER.key(), cluster);
+        conf.set(FileSystem.FS_DEFAULT_NAME_KEY, defaults);
+        conf.set(CompositeCrc.HDFS_MODE_KEY, CompositeCrc.HDFS_MODE); // so that -checksum and -cp compare with HDFS
+        String root = site.getScheme().equals("hdfs") && site.getAuthority() != null
+                ? "hdfs://" + site.getAuthority()
+                : defaults.startsWith("file:") ? HdfsPaths.withoutCluster() : defaults.replaceFirst("/$", "");
+        List<String> moved = HdfsPaths.moved(words, root);
+        PrintStream out = System.out;
+        if (!moved.equals(words)) {
+            System.setOut(new AsWritten(out, root));
+        }
+        try {
+            return ToolRunner.run(conf, shell, moved.toArray(String[]::new));
+        } finally {
+            System.setOut(out);
+        }
+    }
+
+    /** Scripts cut the path that they gave from those that are listed. The bytes of files pass unchanged. */
+    private static final class AsWritten extends PrintStream {
+        private final String root;
+
+        AsWritten(PrintStream out, String root) {
+            super(out, true, StandardCharsets.UTF_8);
+            this.root = root;
+        }
+
+        @Override
+        public void print(String line) {
+            super.print(line.replace(root + "/", "hdfs:///"));
         }
     }
 }

@@ -99,6 +99,13 @@ public final class HadoopStorage implements OutputStorage {
     }
 
     private FileSystem system(Path path) throws IOException {
+        if (scheme.equals("hdfs")
+                && path.toUri().getAuthority() == null
+                && !scheme.equals(FileSystem.getDefaultUri(configuration()).getScheme())) {
+            throw new IOException(
+                    path + " names no host. Write rondo:" + path.toUri().getPath() + " for the store, or"
+                            + " hdfs://HOST:PORT/…, or set HADOOP_CONF_DIR to the directory of an HDFS's core-site.xml");
+        }
         try {
             return systems == null ? FileSystem.get(path.toUri(), configuration()) : systems.at(path.toUri());
         } catch (IllegalArgumentException e) {

@@ -126,11 +126,16 @@ public class RondoFileSystem extends ManagedFileSystem {
         return ClusterAddresses.first(given);
     }
 
+    @Override
+    public Path makeQualified(Path path) {
+        return super.makeQualified(HdfsPaths.inStore(path, this));
+    }
+
     /** Many programs give any path to the default file system, and those that catch the failure print only its text. */
     @Override
     protected void checkPath(Path path) {
         try {
-            super.checkPath(path);
+            super.checkPath(HdfsPaths.inStore(path, this));
         } catch (IllegalArgumentException e) {
             URI given = path.toUri();
             if (given.getScheme() == null

@@ -2,6 +2,7 @@ package io.rondo.mapreduce.job;
 
 import io.rondo.api.Args;
 import io.rondo.base.config.SettingKey;
+import io.rondo.dfs.hadoop.HdfsPaths;
 import io.rondo.dfs.hadoop.JobFileSystems;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,6 +52,7 @@ public record StagedJob(Path directory, JobID id, Optional<JobConf> given) {
         StagedJob job = new StagedJob(new Path(args.get(1)), JobID.forName(args.get(0)));
         JobFileSystems.useThoseOfThread(job.directory.toUri().getAuthority());
         JobFileSystems.useThoseOfThread(job.parsed().get(SettingKey.CLUSTER.key()));
+        HdfsPaths.leadToStore(job.parsed());
         return job;
     }
 

@@ -5,6 +5,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.LocalDirectory;
 import io.rondo.client.engine.MainLauncher;
+import io.rondo.dfs.hadoop.HdfsPaths;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.mapreduce.classes.LibraryOrder;
 import io.rondo.mapreduce.client.FollowedJob;
@@ -20,11 +21,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.mapreduce.lib.input.InvalidInputException;
 
 /** Runs a main method on the calling thread, and ends as the JVM would. */
 final class MainRun implements MainLauncher.Main {
     private static final int MAX_CAUSES = 20;
+
+    /** Set by {@code bin/hadoop}, whose {@code fs} must find the same files. */
+    private static final String OF_HADOOP_COMMAND = "mapreduce.rondo.hadoop-command";
 
     private final Method main;
     private final ClientClassLoader loader;
@@ -60,9 +66,10 @@ final class MainRun implements MainLauncher.Main {
         guarded = true;
         Sessions.launchedBy(new Sessions.Launcher(jar, libraries, launch.files(), System.err::println));
         connect(launch);
-
+        Configuration site = new Configuration();
+        HdfsPaths.leadToStore(site);
         Set<Thread> earlier = Thread.getAllStackTraces().keySet();
-        Optional<Throwable> failure = call(launch.arguments());
+        Optional<Throwable> failure = call(arguments(launch.arguments(), site, launch.onCluster()));
         if (failure.isPresent()) {
             report(failure.get(), inStore);
         }
@@ -93,6 +100,13 @@ final class MainRun implements MainLauncher.Main {
         }
     }
 
+    private static List<String> arguments(List<String> given, Configuration site, boolean onCluster) {
+        boolean standsIn = site.getBoolean(OF_HADOOP_COMMAND, false)
+                && !onCluster
+                && FileSystem.getDefaultUri(site).getScheme().equals("file");
+        return standsIn ? HdfsPaths.moved(given, HdfsPaths.withoutCluster()) : given;
+    }
+
     private Optional<Throwable> call(List<String> arguments) {
         try {
             main.setAccessible(true); // its class need not be public
@@ -115,6 +129,11 @@ final class MainRun implements MainLauncher.Main {
         Thread thread = Thread.currentThread();
         thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
         LibraryOrder.advice(failure, loader).ifPresent(System.err::println);
+        if (causes(failure).anyMatch(cause -> String.valueOf(cause.getMessage()).startsWith("Incomplete HDFS URI"))) {
+            System.err.println(
+                    "hdfs:/// stands for the store only with --cluster, and only for Hadoop's FileSystem.get."
+                            + " Write the path without a scheme, or name an HDFS with hdfs://HOST:PORT or HADOOP_CONF_DIR.");
+        }
         if (inStore && causes(failure).anyMatch(MainRun::isAboutMissingFile)) {
             System.err.println("On a cluster, a path without a scheme is in its store. Put an input there with"
                     + " bin/fs -put, or write file:/… for a directory that every worker sees.");

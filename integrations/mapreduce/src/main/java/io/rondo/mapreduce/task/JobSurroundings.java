@@ -1,6 +1,7 @@
 package io.rondo.mapreduce.task;
 
 import io.rondo.base.disk.Disk;
+import io.rondo.dfs.hadoop.HdfsPaths;
 import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.engine.planned.loading.UnloadingClassLoader;
 import io.rondo.mapreduce.job.StagedJob;
@@ -49,7 +50,12 @@ final class JobSurroundings implements Closeable {
                 Path.of("").toRealPath().startsWith(context.jobDirectory().toRealPath());
         this.targets = directory.resolve(CurrentDirectoryLinks.targetsName());
         try {
-            asUser(() -> cache = LocalCache.of(conf, directory.resolve("cache"), context::progress));
+            asUser(() -> {
+                if (user != null) {
+                    HdfsPaths.leadToStore(conf);
+                }
+                cache = LocalCache.of(conf, directory.resolve("cache"), context::progress);
+            });
         } catch (IOException | RuntimeException e) {
             throw e;
         } catch (Exception e) {
