@@ -118,12 +118,15 @@ public class HadoopClassLoader extends JobClassLoader {
     public URL getResource(String name) {
         URL hadoops = HADOOPS_RESOURCE.matcher(name).matches() ? getParent().getResource(name) : null;
         URL found = hadoops == null ? super.getResource(name) : hadoops;
-        return found == null && name.equals(LOG4J_SETTINGS) ? defaultLog4jSettings() : found;
+        boolean lacksSettings = name.equals(LOG4J_SETTINGS)
+                && findResource(name) == null
+                && getParent().getResource(name) == null;
+        return lacksSettings ? defaultLog4jSettings() : found;
     }
 
     /** Hadoop's jobs expect Log4j without bringing it, and it complains if it has no settings. */
     protected static URL defaultLog4jSettings() {
-        return JobClassLoader.class.getResource(LOG4J_SETTINGS);
+        return HadoopClassLoader.class.getResource(LOG4J_SETTINGS);
     }
 
     /** The providers of a Hadoop in the job's jars would not link with Rondo's, and fail every search for the service. */

@@ -11,6 +11,11 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -35,8 +40,13 @@ public final class FollowedJob {
     private final Path file;
     private final Runnable cleaning;
     private final CountDownLatch unwatched = new CountDownLatch(1);
+    /** Those of attempts, by their first lines. */
+    private final Map<String, String> failures = new LinkedHashMap<>();
+
+    private final Set<String> printed = new HashSet<>();
     private volatile JobStatus latest;
     private volatile String rondoId = "";
+    private volatile Optional<String> page = Optional.empty();
     /** Why the job is not followed any more; null while it is. */
     private volatile IOException lost;
 
@@ -58,6 +68,9 @@ public final class FollowedJob {
             rondoId = CompletableFuture.supplyAsync(job.start(), new DaemonThreads("hadoop-submission").atMost(1))
                     .join();
             new DaemonThreads("hadoop-job").newThread(this::watch).start();
+            if (!engine.embedded()) {
+                page = engine.master().flatMap(master -> master.page(rondoId));
+            }
         } catch (CompletionException e) {
             if (!(e.getCause() instanceof RondoException cause)
                     || cause.kind() == ErrorKind.USER
@@ -87,7 +100,10 @@ public final class FollowedJob {
             if (status.state() == JobState.FAILED && Sessions.launcher() != null) {
                 Sessions.launcher().failures().accept(FailureText.of(status));
             }
-            latest = status;
+            synchronized (this) {
+                printFailures(status);
+                latest = status;
+            }
         } catch (RuntimeException e) { // the engine has tried for minutes
             lost = new IOException(
                     "The state of " + id + " is not known: " + e.getMessage() + " It may still run: bin/jobs wait "
@@ -96,6 +112,30 @@ public final class FollowedJob {
         } finally {
             unwatched.countDown();
         }
+    }
+
+    /**
+     * Takes the failure of an attempt, which Hadoop's client would print at once. It is printed when the job has ended,
+     * unless the job's own report or another attempt has the same.
+     */
+    synchronized void noteFailure(String text) {
+        failures.putIfAbsent(firstLine(text), text);
+        if (hasEnded()) {
+            printFailures(latest);
+        }
+    }
+
+    private synchronized void printFailures(JobStatus end) {
+        String reported = end.failure() == null ? "" : end.failure().message();
+        failures.forEach((gist, text) -> {
+            if (printed.add(gist) && !reported.contains(gist)) {
+                Sessions.launcher().failures().accept(text);
+            }
+        });
+    }
+
+    private static String firstLine(String text) {
+        return text.lines().findFirst().orElse("");
     }
 
     public JobID id() {
@@ -130,7 +170,7 @@ public final class FollowedJob {
     }
 
     ReportedStatus reported() throws IOException {
-        return new ReportedStatus(id, name, file.toString(), status());
+        return new ReportedStatus(id, name, file.toString(), page, status());
     }
 
     /** Does not throw, since Hadoop would then delete the files of this job, which runs. Its next question will. */

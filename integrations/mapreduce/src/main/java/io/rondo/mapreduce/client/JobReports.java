@@ -68,7 +68,8 @@ final class JobReports {
             return null;
         }
         String rondoId = job.get().tasks().job();
-        return new ReportedStatus(id, job.get().name(), file(id, rondoId), ask(() -> jobs.status(rondoId)));
+        return new ReportedStatus(
+                id, job.get().name(), file(id, rondoId), jobs.page(rondoId), ask(() -> jobs.status(rondoId)));
     }
 
     /** Where the job's configuration was staged. Hadoop does not mind if it is gone. */
@@ -106,10 +107,15 @@ final class JobReports {
     /** The newest first. Jobs that are not Hadoop's are left out, since they have no id that it could read. */
     JobStatus[] all() throws IOException {
         List<JobStatus> all = new ArrayList<>();
+        Optional<String> pages = jobs.page("");
         for (ClientProtocol.JobStatus job : named(JobNames.MARK).jobs()) {
             JobNames.parse(job.name())
                     .ifPresent(named -> all.add(new ReportedStatus(
-                            named.id(), ControlCharacters.escaped(named.name()), unknownFile(named.id()), job)));
+                            named.id(),
+                            ControlCharacters.escaped(named.name()),
+                            unknownFile(named.id()),
+                            pages.map(url -> url + job.job()),
+                            job)));
         }
         return all.toArray(JobStatus[]::new);
     }

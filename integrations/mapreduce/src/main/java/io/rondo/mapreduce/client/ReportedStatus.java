@@ -4,6 +4,7 @@ import io.rondo.jobmaster.client.FailureText;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
+import java.util.Optional;
 import org.apache.hadoop.mapreduce.JobID;
 import org.apache.hadoop.mapreduce.JobPriority;
 import org.apache.hadoop.mapreduce.JobStatus;
@@ -12,7 +13,8 @@ import org.apache.hadoop.mapreduce.JobStatus;
 final class ReportedStatus extends JobStatus {
     private static final int UNKNOWN = -1;
 
-    ReportedStatus(JobID id, String name, String jobFile, ClientProtocol.JobStatus job) {
+    /** @param page the job's URL; without one, Rondo's id of the job stands in its place */
+    ReportedStatus(JobID id, String name, String jobFile, Optional<String> page, ClientProtocol.JobStatus job) {
         super(
                 id,
                 job.state() == JobState.RESERVING ? 0 : 1,
@@ -25,7 +27,7 @@ final class ReportedStatus extends JobStatus {
                 name,
                 job.queue(),
                 jobFile,
-                job.job());
+                page.orElse(job.job()));
         setStartTime(job.submitted());
         setFinishTime(job.state().isFinal() ? job.finished() : 0);
         setSchedulingInfo(job.job()

@@ -11,14 +11,17 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.io.Text;
 import org.apache.hadoop.ipc.ProtocolSignature;
 import org.apache.hadoop.mapreduce.Cluster;
 import org.apache.hadoop.mapreduce.Counters;
+import org.apache.hadoop.mapreduce.Job;
 import org.apache.hadoop.mapreduce.JobID;
 import org.apache.hadoop.mapreduce.JobStatus;
+import org.apache.hadoop.mapreduce.TaskAttemptID;
 import org.apache.hadoop.mapreduce.TaskCompletionEvent;
 import org.apache.hadoop.mapreduce.TaskReport;
 import org.apache.hadoop.mapreduce.TaskType;
@@ -156,6 +159,24 @@ final class RondoProtocol extends ReportingProtocol {
             eventsSeen = now;
         }
         return events;
+    }
+
+    @Override
+    public String[] getTaskDiagnostics(TaskAttemptID attempt) throws IOException {
+        String[] failures = super.getTaskDiagnostics(attempt);
+        Optional<FollowedJob> own = session().job(attempt.getJobID());
+        if (own.isEmpty() || Sessions.launcher() == null || !isAskedForPrinting()) {
+            return failures;
+        }
+        Stream.of(failures).forEach(own.get()::noteFailure);
+        return new String[0];
+    }
+
+    /** Programs such as Pig ask too, and need the answer. */
+    private static boolean isAskedForPrinting() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> frame.getClassName().equals(Job.class.getName())
+                        && frame.getMethodName().equals("printTaskEvents")));
     }
 
     @Override

@@ -38,12 +38,9 @@ import org.apache.hadoop.mapreduce.MRConfig;
 import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.security.Credentials;
 import org.apache.hadoop.security.UserGroupInformation;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Accompanies a job while Hadoop stages it, and then submits it as a program of Rondo. */
 final class Submission {
-    private static final Logger LOG = LoggerFactory.getLogger(Submission.class);
 
     /** A poll costs no call, since {@link FollowedJob} has the answer. */
     private static final int POLL_MILLIS = 25;
@@ -110,7 +107,7 @@ final class Submission {
     }
 
     private void warn(String message) {
-        LOG.warn("{}", message);
+        Warnings.give(message);
         logged.add(message);
     }
 

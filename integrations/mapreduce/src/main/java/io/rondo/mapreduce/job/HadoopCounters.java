@@ -17,6 +17,7 @@ import org.apache.hadoop.mapreduce.counters.AbstractCounters;
 import org.apache.hadoop.mapreduce.counters.CounterGroupBase;
 import org.apache.hadoop.mapreduce.counters.CounterGroupFactory;
 import org.apache.hadoop.mapreduce.counters.Limits;
+import org.apache.hadoop.mapreduce.lib.input.FileInputFormatCounter;
 import org.apache.hadoop.mapreduce.util.ResourceBundles;
 
 /**
@@ -40,6 +41,12 @@ public final class HadoopCounters {
             TaskCounter.SPILLED_RECORDS,
             "rondo.reduce-input-bytes",
             TaskCounter.REDUCE_SHUFFLE_BYTES);
+
+    private static final Map<Enum<?>, String> READ = Map.of(
+            TaskCounter.MAP_INPUT_RECORDS, "rondo.map-input-records",
+            FileInputFormatCounter.BYTES_READ, "rondo.map-input-bytes",
+            TaskCounter.REDUCE_INPUT_RECORDS, "rondo.reduce-input-records",
+            TaskCounter.REDUCE_INPUT_GROUPS, "rondo.reduce-input-groups");
 
     private HadoopCounters() {}
 
@@ -81,6 +88,19 @@ public final class HadoopCounters {
                 named.put(CounterNames.joined(outsideEngine(groupText), text), counter.getValue());
             }
         }
+        return named;
+    }
+
+    /** A task's counters, and what it has read under the engine's names. To the engine, a split is one record. */
+    public static Map<String, Long> ofTask(AbstractCounters<?, ?> counters) {
+        Map<String, Long> named = toRondo(counters);
+        READ.forEach((counter, engines) -> {
+            Long value =
+                    named.get(CounterNames.joined(counter.getDeclaringClass().getName(), counter.name()));
+            if (value != null) {
+                named.put(engines, value);
+            }
+        });
         return named;
     }
 

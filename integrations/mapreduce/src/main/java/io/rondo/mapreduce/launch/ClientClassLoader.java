@@ -121,6 +121,13 @@ final class ClientClassLoader extends HadoopClassLoader {
         return site;
     }
 
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        Class<?> type = super.findClass(name);
+        ClientLog.loaded(name);
+        return type;
+    }
+
     /** The site's settings for Log4j name the files and classes of its installation. */
     @Override
     public URL getResource(String name) {

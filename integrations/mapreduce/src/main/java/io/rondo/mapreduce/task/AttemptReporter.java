@@ -47,7 +47,7 @@ final class AttemptReporter extends Task.TaskReporter {
         String logged = "";
         try {
             while (!ended.await(1, TimeUnit.SECONDS)) {
-                context.report(fraction, HadoopCounters.toRondo(counters));
+                context.report(fraction, HadoopCounters.ofTask(counters));
                 String current = status;
                 if (!current.equals(logged)) {
                     System.err.println("Status: " + current);

@@ -158,7 +158,7 @@ final class HadoopAttempt {
             commit.finish();
         }
         traffic.finish();
-        context.addCounters(HadoopCounters.toRondo(reporter.counters()));
+        context.addCounters(HadoopCounters.ofTask(reporter.counters()));
         context.positionBy(null);
     }
 
