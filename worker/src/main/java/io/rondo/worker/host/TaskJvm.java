@@ -5,6 +5,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Quantities;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskRequests;
 import java.lang.management.ManagementFactory;
@@ -37,7 +38,11 @@ record TaskJvm(long heapBytes, long engineBytes, List<String> own) {
         List<String> own = asked.javaOptions(
                 alone.filter(id -> id.kind() == StageKind.REDUCE).isPresent());
         long engine = Math.min(workerMemory, (long) (offeredHeap * ENGINE_SHARE)) / (alone.isPresent() ? slots : 1);
-        long heap = asked.memory() == 0 ? 0 : heapFor(asked.memory(), alone.isPresent() ? 1 : slots, machineBytes());
+        // A site's files ask for the memory of YARN's machines, whatever a job needs.
+        long each = asked.settings().containsKey(JobSubmission.HADOOP_JOB)
+                ? Math.min(asked.memory(), (long) (machineBytes() * MACHINE_SHARE))
+                : asked.memory();
+        long heap = each == 0 ? 0 : heapFor(each, alone.isPresent() ? 1 : slots, machineBytes());
         return heap > offeredHeap
                 ? new TaskJvm(heap, (long) (heap * ENGINE_SHARE), own)
                 : new TaskJvm(offeredHeap, engine, own);
