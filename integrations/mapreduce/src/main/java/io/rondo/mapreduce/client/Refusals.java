@@ -98,6 +98,10 @@ public final class Refusals {
         KERBEROS.check(conf);
     }
 
+    static boolean concern(String key) {
+        return RULES.stream().anyMatch(rule -> rule.key().equals(key));
+    }
+
     static void check(Configuration conf) throws Refused {
         checkSecurity(conf);
         for (Rule rule : RULES) {

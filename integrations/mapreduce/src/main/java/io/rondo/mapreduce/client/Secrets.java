@@ -93,7 +93,7 @@ final class Secrets {
     /** A site's files have passwords for its daemons, which every job inherits. */
     private static boolean isOfSite(Configuration conf, String key) {
         return Stream.of("hadoop.", "dfs.", "yarn.", "ssl.").anyMatch(key::startsWith)
-                || Stream.of(conf.getPropertySources(key)).anyMatch(source -> source.endsWith("-site.xml"));
+                || HadoopSettings.isOfSite(conf, key);
     }
 
     private static Refusals.Refused refusal(Set<String> urls, Set<String> others, Collection<String> stored) {

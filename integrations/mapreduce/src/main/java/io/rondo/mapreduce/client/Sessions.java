@@ -122,7 +122,12 @@ public final class Sessions {
                         settings.text(SettingKey.SECRETS),
                         UserGroupInformation.getCurrentUser().getShortUserName(),
                         false)
-                : new Key("", "", "", settings.flag(SettingKey.JVM_PER_TASK));
+                : new Key("", "", "", needsProcesses(settings));
+    }
+
+    /** Whether tasks run in other processes even without a cluster. */
+    static boolean needsProcesses(Settings settings) {
+        return settings.flag(SettingKey.JVM_PER_TASK) || settings.has(SettingKey.TASK_JAVA_OPTIONS);
     }
 
     private static Session add(Key key, Engine engine) {

@@ -11,6 +11,7 @@ import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.TaskRequests;
 import io.rondo.mapreduce.classes.LibraryOrder;
 import io.rondo.mapreduce.classes.SubmitterClasses;
 import io.rondo.mapreduce.commit.CommitPlan;
@@ -84,7 +85,7 @@ final class Submission {
         HadoopCounters.allowThoseOf(conf);
         this.session = session;
         this.conf = conf;
-        this.sharesClasses = session.embedded() && !Sessions.settings(conf).flag(SettingKey.JVM_PER_TASK);
+        this.sharesClasses = session.embedded() && !Sessions.needsProcesses(Sessions.settings(conf));
         this.classPath = new JobClassPath(conf, sharesClasses);
         String framework = conf.getTrimmed(MRConfig.FRAMEWORK_NAME, "");
         if (!framework.equals(RondoProvider.FRAMEWORK) && !isDefault(conf, MRConfig.FRAMEWORK_NAME)) {
@@ -93,6 +94,7 @@ final class Submission {
         if (conf.get(MRJobConfig.MAP_DEBUG_SCRIPT) != null || conf.get(MRJobConfig.REDUCE_DEBUG_SCRIPT) != null) {
             warn("The scripts of -mapdebug and -reducedebug are not run. A failure shows the task's last lines.");
         }
+        HadoopSettings.warnings(conf).forEach(this::warn);
         conf.set(MRConfig.FRAMEWORK_NAME, RondoProvider.FRAMEWORK);
         addLaunchersFiles();
         this.copies = new CacheCopies(conf, cache);
@@ -190,7 +192,10 @@ final class Submission {
     private Engine.PreparedJob prepare(StagedJob job, String loan) throws IOException {
         JobClassPath.Jars jars = classPath.staged(job.directory());
         try (URLClassLoader loader = SubmitterClasses.extended(classPath.loader(), jars.jobJars(), jars.libraries())) {
-            Settings given = settings();
+            Map<String, String> translated = settings();
+            new TaskOptions(conf, this::warn).addTo(translated, sharesClasses);
+            Optional<String> ofReduces = Optional.ofNullable(translated.remove(TaskRequests.REDUCE_JAVA_OPTIONS));
+            Settings given = Settings.of(translated);
             boolean ownProcesses = given.flag(SettingKey.JVM_PER_TASK);
             JobNeeds needs = new JobNeeds(conf, loader);
             Optional<String> need = ownProcesses ? Optional.empty() : needs.sharedClasses(sharesClasses);
@@ -210,6 +215,7 @@ final class Submission {
                     SaveMode.ERROR_IF_EXISTS);
             Map<String, String> settings = new HashMap<>(plain.settings());
             settings.put(JobSubmission.HADOOP_JOB, loan);
+            ofReduces.ifPresent(options -> settings.put(TaskRequests.REDUCE_JAVA_OPTIONS, options));
             if (LibraryOrder.of(conf) != LibraryOrder.USUAL) {
                 settings.put(LibraryOrder.KEY, LibraryOrder.of(conf).value());
             }
@@ -250,7 +256,7 @@ final class Submission {
     }
 
     /** Rondo's settings, and those of Hadoop that mean the same where the site or the job has set them. */
-    private Settings settings() {
+    private Map<String, String> settings() {
         Map<String, String> all = new HashMap<>(Sessions.settings(conf).given());
         OF_PROGRAMS.forEach(key -> all.remove(key.key()));
         String queue = conf.getTrimmed(MRJobConfig.QUEUE_NAME, "");
@@ -261,6 +267,6 @@ final class Submission {
             all.putIfAbsent(
                     SettingKey.TASK_TIMEOUT.key(), Math.max(0, conf.getLong(MRJobConfig.TASK_TIMEOUT, 0)) + "ms");
         }
-        return Settings.of(all);
+        return all;
     }
 }

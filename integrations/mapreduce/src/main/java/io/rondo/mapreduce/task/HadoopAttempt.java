@@ -92,7 +92,7 @@ final class HadoopAttempt {
         }
     }
 
-    /** The JVM runs already, so of the task's options only the properties can take effect. */
+    /** For those with the worker's variables, and for jobs whose client passes no options to the JVM's start. */
     private void setSystemProperties() {
         String own = task.isMapTask() ? MRJobConfig.MAP_JAVA_OPTS : MRJobConfig.REDUCE_JAVA_OPTS;
         Matcher property = PROPERTY.matcher(conf.get(own, conf.get("mapred.child.java.opts", "")));
