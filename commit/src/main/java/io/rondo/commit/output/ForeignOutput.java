@@ -6,6 +6,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.HiddenNames;
+import io.rondo.engine.data.storage.OutputGuard;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.planned.job.ListedFiles;
@@ -99,6 +100,7 @@ public final class ForeignOutput implements DirectoryOutput {
     private final String hidden;
     private final String old;
     private final String adding;
+    private final Guard guard;
 
     /**
      * The job that owns an output.
@@ -141,6 +143,7 @@ public final class ForeignOutput implements DirectoryOutput {
         this.hidden = sibling + owner.submission();
         this.old = sibling + HiddenNames.OLD + owner.submission();
         this.adding = sibling + HiddenNames.ADDING + owner.submission();
+        this.guard = new Guard();
     }
 
     @Override
@@ -173,14 +176,14 @@ public final class ForeignOutput implements DirectoryOutput {
             try {
                 DirectoryMerge.requireMovable(storage, destination, reserved);
             } catch (RondoException e) {
-                releaseReservation();
+                guard.release();
                 throw e;
             }
             storage.makeDirectories(attempts());
             return;
         }
         if (present.isPresent() && !mayOverwrite(present.get())) {
-            releaseReservation();
+            guard.release();
             throw RondoException.user(
                     "output-exists",
                     "The output " + destination
@@ -192,7 +195,7 @@ public final class ForeignOutput implements DirectoryOutput {
                                             : "It is a file: choose another, or remove it."));
         }
         if (present.isPresent() && !looksLikeOutput()) {
-            releaseReservation();
+            guard.release();
             throw notWrittenByJob(destination);
         }
         storage.makeDirectories(attempts());
@@ -263,19 +266,7 @@ public final class ForeignOutput implements DirectoryOutput {
     }
 
     private void takeReservation() throws IOException {
-        if (storage.stat(reserved).isEmpty()) {
-            storage.deleteTree(claim); // may be incomplete after a crash
-            makeBeside(claim);
-            write(claim + "/" + OWNER, owner.text().getBytes(StandardCharsets.UTF_8));
-            try {
-                storage.move(claim, reserved);
-            } catch (FileSystemException e) {
-                if (storage.stat(reserved).isEmpty()) {
-                    throw e;
-                }
-                storage.deleteTree(claim); // another job was faster; its name is in the reservation
-            }
-        }
+        guard.tryToReserve();
         Optional<Owner> holder = holder();
         if (!isOurs(holder)) {
             RondoException refusal = reservedBy(holder, destination, reserved);
@@ -651,39 +642,52 @@ public final class ForeignOutput implements DirectoryOutput {
     @Override
     public void clean() throws IOException {
         if (kept.any()) {
-            endAdding();
+            guard.endSettingAside(adding, old);
         }
         storage.deleteTree(hidden);
         storage.deleteTree(old);
         FaultPoint.OUTPUT_CLEANING.reached();
-        releaseReservation();
+        guard.release();
         FaultPoint.OUTPUT_CLEANED.reached();
     }
 
-    /**
-     * A late publication may set the destination aside again at any time. So the place for that is renamed, which makes
-     * it fail from then on, and only then searched.
-     */
-    private void endAdding() throws IOException {
-        removeOld();
-        if (storage.stat(adding).isPresent()) {
-            storage.move(adding, old);
-            removeOld();
+    private final class Guard extends OutputGuard<String> {
+        Guard() {
+            super(reserved, claim);
         }
-    }
 
-    private void removeOld() throws IOException {
-        if (storage.stat(old + HiddenNames.SET_ASIDE).isPresent()) {
-            putBack(old + HiddenNames.SET_ASIDE);
+        @Override
+        protected boolean exists(String directory) throws IOException {
+            return storage.stat(directory).isPresent();
         }
-        storage.deleteTree(old);
-    }
 
-    private void releaseReservation() throws IOException {
-        storage.deleteTree(claim);
-        if (isOurs(holder())) {
-            storage.move(reserved, claim);
+        @Override
+        protected void move(String from, String to) throws IOException {
+            storage.move(from, to);
+        }
+
+        @Override
+        protected void delete(String directory) throws IOException {
+            storage.deleteTree(directory);
+        }
+
+        @Override
+        protected void writeClaim() throws IOException {
             storage.deleteTree(claim);
+            makeBeside(claim);
+            write(claim + "/" + OWNER, owner.text().getBytes(StandardCharsets.UTF_8));
+        }
+
+        @Override
+        protected boolean isReservedForJob() throws IOException {
+            return isOurs(holder());
+        }
+
+        @Override
+        protected void putBackFrom(String shelter) throws IOException {
+            if (exists(shelter + HiddenNames.SET_ASIDE)) {
+                putBack(shelter + HiddenNames.SET_ASIDE);
+            }
         }
     }
 }

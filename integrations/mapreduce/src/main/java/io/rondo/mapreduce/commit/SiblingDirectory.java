@@ -2,6 +2,7 @@ package io.rondo.mapreduce.commit;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.storage.HiddenNames;
+import io.rondo.engine.data.storage.OutputGuard;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
@@ -101,17 +102,7 @@ final class SiblingDirectory implements Place {
     /** Evidence: the reservation is read back, and names this job. */
     @Override
     public void claim(JobID id) throws IOException {
-        if (!files.exists(reserved)) {
-            files.make(claim);
-            files.write(new Path(claim, OWNER), Place.claimOf(job, id));
-            try {
-                files.move(claim, reserved);
-            } catch (IOException e) {
-                if (!files.exists(reserved)) {
-                    throw e;
-                }
-            }
-        }
+        new Guard(Place.claimOf(job, id)).tryToReserve();
         Optional<byte[]> holder = files.read(new Path(reserved, OWNER));
         if (!Place.isClaimOf(job, holder)) {
             throw Place.taken(destination, holder, sibling("*"));
@@ -411,26 +402,53 @@ final class SiblingDirectory implements Place {
     /** Evidence: each directory is looked for after its deletion. One that was set aside is put back first. */
     @Override
     public void clean() throws IOException {
-        Path ended = control.suffix("-ended");
-        remove(ended);
-        if (files.exists(control)) {
-            files.move(control, ended);
-            remove(ended);
-        }
+        Guard guard = new Guard(new byte[0]);
+        guard.endSettingAside(control, control.suffix("-ended"));
         files.delete(list.getParent());
         files.delete(work);
-        files.delete(claim);
-        if (Place.isClaimOf(job, files.read(new Path(reserved, OWNER)))) {
-            files.move(reserved, claim); // so that a reservation always names its job
-            files.delete(claim);
-        }
+        guard.release();
     }
 
-    /** A late publication may have set the destination aside once more. */
-    private void remove(Path ended) throws IOException {
-        if (files.exists(new Path(ended, ASIDE))) {
-            putBack(new Path(ended, ASIDE));
+    private final class Guard extends OutputGuard<Path> {
+        private final byte[] owner;
+
+        /** @param owner the text of a claim, if one is to be written */
+        Guard(byte[] owner) {
+            super(reserved, claim);
+            this.owner = owner;
         }
-        files.delete(ended);
+
+        @Override
+        protected boolean exists(Path directory) throws IOException {
+            return files.exists(directory);
+        }
+
+        @Override
+        protected void move(Path from, Path to) throws IOException {
+            files.move(from, to);
+        }
+
+        @Override
+        protected void delete(Path directory) throws IOException {
+            files.delete(directory);
+        }
+
+        @Override
+        protected void writeClaim() throws IOException {
+            files.make(claim);
+            files.write(new Path(claim, OWNER), owner);
+        }
+
+        @Override
+        protected boolean isReservedForJob() throws IOException {
+            return Place.isClaimOf(job, files.read(new Path(reserved, OWNER)));
+        }
+
+        @Override
+        protected void putBackFrom(Path shelter) throws IOException {
+            if (exists(new Path(shelter, ASIDE))) {
+                putBack(new Path(shelter, ASIDE));
+            }
+        }
     }
 }
