@@ -4,22 +4,35 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.config.Settings;
+import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.Secrets;
 import io.rondo.cli.SubmitCommand;
 import io.rondo.client.engine.ReproducibleJar;
+import io.rondo.dfs.client.RemoteStore;
+import io.rondo.dfs.hadoop.FsCommand;
 import io.rondo.dfs.model.StorePath;
+import io.rondo.jobmaster.client.JobClient;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.Networks;
+import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Conditions;
+import io.rondo.web.WebService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.apache.hadoop.fs.FileSystem;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,6 +100,33 @@ class HadoopMainTest {
             }
             """;
 
+    /** It lies in one of Hadoop's packages, as TestDFSIO does. */
+    private static final String TOOL = """
+            package org.apache.hadoop.fs;
+            import org.apache.hadoop.io.*;
+            import org.apache.hadoop.mapreduce.*;
+            public class OwnTool extends Mapper<LongWritable, Text, Object, Text> {
+                protected void map(LongWritable key, Text line, Context out) throws java.io.IOException, InterruptedException {
+                    Path side = new Path("hdfs:///in");
+                    long length = side.getFileSystem(out.getConfiguration()).getFileStatus(side).getLen();
+                    out.write(null, new Text(line + " " + length + " " + java.util.TimeZone.getDefault().getID()));
+                }
+                public static void main(String[] args) throws Exception {
+                    Job job = Job.getInstance();
+                    FileSystem.get(job.getConfiguration()).delete(new Path("hdfs:///out"), true);
+                    new Path("hdfs:/in").getFileSystem(job.getConfiguration()).close();
+                    job.setMapperClass(OwnTool.class);
+                    job.setNumReduceTasks(0);
+                    job.addCacheFile(new java.net.URI("hdfs:///in#cached"));
+                    org.apache.hadoop.mapreduce.lib.input.FileInputFormat.addInputPath(job, new Path("hdfs:///in"));
+                    org.apache.hadoop.mapreduce.lib.output.FileOutputFormat.setOutputPath(job, new Path("hdfs:///out"));
+                    job.waitForCompletion(true);
+                    org.slf4j.LoggerFactory.getLogger(OwnTool.class).info("the result");
+                    org.slf4j.LoggerFactory.getLogger("com.example.Library").info("by SLF4J");
+                }
+            }
+            """;
+
     @TempDir
     static Path shared;
 
@@ -115,7 +155,9 @@ class HadoopMainTest {
                                 "-d",
                                 classes.toString(),
                                 library,
-                                driver));
+                                driver,
+                                Files.writeString(shared.resolve("OwnTool.java"), TOOL)
+                                        .toString()));
         Path upper = classes.resolve("Upper.class");
         ReproducibleJar.write(
                 "Upper.class",
@@ -160,7 +202,53 @@ class HadoopMainTest {
         assertEquals(7, ended.exit(), ended.errors());
         assertTrue(ended.out().contains("no word"), ended.out());
         assertTrue(ended.errors().contains(ended.out()), ended.errors());
+        assertEquals(2, ended.errors().split("IllegalStateException: no word", -1).length, ended.errors());
         assertFalse(Files.exists(directory.resolve("out")));
+    }
+
+    @Test
+    void aProgramThatIsWrittenForAClusterOfHadoopRunsAndLogsAsThere() throws Exception {
+        Settings settings = Settings.of(Map.of("rondo.task-heap", "128m"));
+        try (ProcessCluster cluster = ProcessCluster.start(
+                        new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings));
+                RemoteStore remote = RemoteStore.open(PeerRole.CLIENT, cluster.addresses(), settings);
+                Closer closer = new Closer()) {
+            new WebService(
+                    new Address("127.0.0.1", 0), Settings.of(Map.of("rondo.cluster", cluster.addresses())), closer);
+            JobClient jobs = JobClient.connect(remote.addresses(), remote.rpc());
+            Conditions.until("the pages are announced", () -> jobs.page("").isPresent());
+            Path lines = Files.writeString(directory.resolve("lines"), "a\nb\n");
+            assertEquals(
+                    0, FsCommand.execute("--cluster", cluster.addresses(), "-put", lines.toString(), "hdfs:///in"));
+
+            Ended ended = submit(
+                    "-XX:+UseSerialGC",
+                    List.of(
+                            "--cluster",
+                            cluster.addresses(),
+                            "-D",
+                            "mapreduce.map.java.opts=-Xmx200m -XX:+UseConcMarkSweepGC -Duser.timezone=Asia/Tokyo",
+                            shared.resolve("job.jar").toString(),
+                            "org.apache.hadoop.fs.OwnTool"));
+
+            assertEquals(0, ended.exit(), ended.errors());
+            assertEquals(
+                    "a 4 Asia/Tokyo\nb 4 Asia/Tokyo\n",
+                    new String(remote.store().readAll("/out/part-m-00000"), StandardCharsets.UTF_8),
+                    ended.errors());
+            JobStatus job = jobs.list(1).get(0);
+            assertEquals(2, job.counters().get("rondo.map-input-records"));
+            for (String line : List.of(
+                    "mapreduce.Job: The url to track the job: http://127.0.0.1:\\d+/jobs/" + job.job(),
+                    "fs.OwnTool: the result",
+                    "example.Library: by SLF4J")) {
+                assertTrue(
+                        ended.errors().lines().anyMatch(one -> one.matches("[\\d-]+ [\\d:]+,\\d+ INFO " + line)),
+                        line + " in " + ended.errors());
+            }
+        } finally {
+            FileSystem.closeAll();
+        }
     }
 
     @Test
