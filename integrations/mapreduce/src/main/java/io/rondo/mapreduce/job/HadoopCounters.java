@@ -54,12 +54,10 @@ public final class HadoopCounters {
      * Lets this process have as many counters as a job asks for. Hadoop keeps the limits of the first job in static
      * fields, so they are raised there, and never lowered.
      */
-    public static void allowThoseOf(Configuration conf) {
-        synchronized (Limits.class) {
-            Limits.init(conf);
-            raise("COUNTERS_MAX", conf.getInt(MRJobConfig.COUNTERS_MAX_KEY, 0));
-            raise("GROUPS_MAX", conf.getInt(MRJobConfig.COUNTER_GROUPS_MAX_KEY, 0));
-        }
+    public static synchronized void allowThoseOf(Configuration conf) {
+        Limits.init(conf);
+        raise("COUNTERS_MAX", conf.getInt(MRJobConfig.COUNTERS_MAX_KEY, 0));
+        raise("GROUPS_MAX", conf.getInt(MRJobConfig.COUNTER_GROUPS_MAX_KEY, 0));
     }
 
     private static void raise(String limit, int wanted) {
