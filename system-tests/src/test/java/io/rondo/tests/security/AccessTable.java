@@ -148,8 +148,7 @@ final class AccessTable implements AutoCloseable {
         }
         zooKeeperRows();
         for (RpcMethod<?, ?> method : methods()) {
-            boolean ofStore =
-                    method.name().startsWith("cluster/") && !method.name().endsWith("settings");
+            boolean ofStore = method.name().matches("cluster/(?!pages|.*settings).*");
             row(
                     method.name(),
                     actor -> call(actor, ofStore ? leader : cluster.master(), method, sample(method.request(), "")));
