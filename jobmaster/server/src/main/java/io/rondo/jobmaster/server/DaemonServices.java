@@ -39,6 +39,7 @@ final class DaemonServices {
                 .on(
                         ClusterProtocol.SETTINGS,
                         (request, caller) -> completedFuture(new ClusterProtocol.AnnouncedSettings(settings.all())))
+                .on(ClusterProtocol.PAGES, (request, caller) -> completedFuture(settings.pages(caller)))
                 .on(CheckProtocol.CHECK, (order, caller) -> completedFuture(status(checks.order(order))))
                 .on(CheckProtocol.REPORT, (result, caller) -> {
                     checks.take(result, caller);

@@ -5,6 +5,7 @@ import io.rondo.base.rpc.PeerRole;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.ClusterProtocol.DaemonSettings;
 import io.rondo.dfs.client.SettingsAnnouncer;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +63,15 @@ final class SettingsBoard {
     synchronized List<DaemonSettings> all() {
         dropOld();
         return oldestFirst.values().stream().map(Notice::settings).toList();
+    }
+
+    /** A cluster with certificates has them for its pages too. */
+    ClusterProtocol.Pages pages(Caller caller) {
+        return new ClusterProtocol.Pages(all().stream()
+                .filter(daemon -> daemon.role() == PeerRole.WEB)
+                .map(web -> (caller.certified() ? "https://" : "http://") + web.name() + "/")
+                .min(Comparator.naturalOrder())
+                .orElse(""));
     }
 
     private void dropOld() {
