@@ -3,6 +3,7 @@ package io.rondo.tests.commands;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.rondo.base.config.UserHome;
 import io.rondo.dfs.hadoop.HdfsPaths;
 import java.io.File;
@@ -47,6 +48,17 @@ class HadoopCommandTest {
         } finally {
             output("fs -rm -r " + own);
         }
+    }
+
+    @Test
+    void aFileOfSettingsChoosesTheFileSystem(@TempDir Path directory) throws Exception {
+        Path local = Files.writeString(directory.resolve("file"), "text");
+        Path settings = Files.writeString(
+                directory.resolve("other.xml"),
+                "<configuration><property><name>fs.defaultFS</name><value>other:///</value></property></configuration>");
+        JsonNode failed = Commands.run(1, "hadoop fs -conf " + settings + " -rm " + local);
+        assertTrue(failed.toString().contains("No FileSystem for scheme"), failed::toString);
+        assertTrue(Files.exists(local));
     }
 
     @Test

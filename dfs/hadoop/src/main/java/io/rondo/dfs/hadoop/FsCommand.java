@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.ToIntBiFunction;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.util.ToolRunner;
 
 /** {@code bin/fs}: Hadoop's shell with the store as the default file system. */
@@ -83,6 +84,19 @@ public final class FsCommand {
     static Optional<String> ofSite() {
         URI named = FileSystem.getDefaultUri(SiteConfiguration.ofEnvironment());
         return Optional.of(named).filter(uri -> !uri.getScheme().equals("file")).map(URI::toString);
+    }
+
+    /** The default file system that the files of the generic option {@code -conf} name, if any. */
+    static Optional<String> ofConfOption(List<String> words) {
+        Configuration files = new Configuration(false);
+        for (int i = 0; i < words.size(); i++) {
+            if (words.get(i).matches("--?conf=.+")) {
+                files.addResource(new Path(words.get(i).split("=", 2)[1]));
+            } else if (words.get(i).matches("--?conf") && i + 1 < words.size()) {
+                files.addResource(new Path(words.get(i + 1)));
+            }
+        }
+        return Optional.ofNullable(files.getTrimmed(FileSystem.FS_DEFAULT_NAME_KEY));
     }
 
     /** @param defaults the file system of paths without a scheme */

@@ -37,7 +37,9 @@ public final class HadoopCommand {
 
     private static int run(StoreShell shell, String cluster, List<String> words) throws Exception {
         if (!words.isEmpty() && Set.of("fs", "dfs").contains(words.get(0))) {
-            String defaults = FsCommand.ofSite().orElse(cluster.isEmpty() ? "file:///" : StoreShell.STORE);
+            String defaults = FsCommand.ofConfOption(words)
+                    .or(FsCommand::ofSite)
+                    .orElse(cluster.isEmpty() ? "file:///" : StoreShell.STORE);
             return FsCommand.run(shell, cluster, defaults, words.subList(1, words.size()));
         }
         String line = String.join(" ", words);

@@ -86,12 +86,12 @@ public final class HdfsPaths {
     }
 
     /**
-     * Replaces the scheme of these paths in a command's arguments, unless those choose a default file system.
+     * Replaces the scheme of these paths in a command's arguments, unless those may choose a default file system.
      *
      * @param root a URI without a slash at its end
      */
     public static List<String> moved(List<String> arguments, String root) {
-        if (arguments.stream().anyMatch(word -> word.matches("--?fs(=.*)?|(-D)?fs\\.default(FS|\\.name)=.*"))) {
+        if (arguments.stream().anyMatch(word -> word.matches("--?(fs|conf)(=.*)?|(-D)?fs\\.default(FS|\\.name)=.*"))) {
             return arguments;
         }
         return arguments.stream()
