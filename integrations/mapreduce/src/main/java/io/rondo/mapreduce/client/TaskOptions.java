@@ -3,6 +3,7 @@ package io.rondo.mapreduce.client;
 import io.rondo.base.config.JavaOptions;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.engine.planned.io.Passwords;
 import io.rondo.jobmaster.client.protocol.TaskRequests;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +119,9 @@ final class TaskOptions {
             usable.add("--add-opens=java.base/java.lang=ALL-UNNAMED");
         }
         for (String option : meant(own)) {
+            if (option.startsWith("-D") && !Passwords.hiddenIn(option).equals(option)) {
+                continue; // others can read a command line; the task sets the property itself
+            }
             if (JavaOptions.isAllowed(option) && !UNUSABLE.matcher(option).matches()) {
                 usable.add(option);
             } else { // without its value, which may be a secret

@@ -55,6 +55,12 @@ class TaskOptionsTest {
     }
 
     @Test
+    void aPasswordStaysOutOfTheSettingsAndTheCommandLine() {
+        conf.set("mapred.child.java.opts", "-Djavax.net.ssl.keyStorePassword=x -Da=b");
+        assertEquals(Map.of("rondo.task-java-options", TOLERANT + " -Da=b"), translated(false, Map.of()));
+    }
+
+    @Test
     void whatCannotBePassedOnGivesAWarningAndNoFailure() {
         conf.setInt("mapreduce.job.reduces", 0);
         for (String options : List.of("-javaagent:./agent.jar=key", "-cp", "-Da='open")) {

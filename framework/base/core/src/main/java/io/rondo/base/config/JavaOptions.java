@@ -17,8 +17,9 @@ public final class JavaOptions {
             "(?s)-D.+|-X.+|-(ea|da|esa|dsa|enableassertions|disableassertions|verbose|javaagent|agentlib|agentpath)(:.*)?"
                     + "|-server|--enable-preview|--(add-(opens|exports|reads|modules)|enable-native-access)=.+");
 
-    /** The heap's size is limited by the job's queue. */
-    private static final Pattern HEAP = Pattern.compile("(?s)(-Xmx|-XX:(MaxHeapSize|MaxRAM)).*");
+    /** The heap's size is limited by the job's queue, and the class path is the worker's. */
+    private static final Pattern OF_WORKER =
+            Pattern.compile("(?s)(-Xmx|-XX:(MaxHeapSize|MaxRAM)|-Xbootclasspath|-Djava\\.class\\.path=).*");
 
     private static final char NO_QUOTE = 0;
 
@@ -63,6 +64,6 @@ public final class JavaOptions {
     }
 
     public static boolean isAllowed(String option) {
-        return ALLOWED.matcher(option).matches() && !HEAP.matcher(option).matches();
+        return ALLOWED.matcher(option).matches() && !OF_WORKER.matcher(option).matches();
     }
 }

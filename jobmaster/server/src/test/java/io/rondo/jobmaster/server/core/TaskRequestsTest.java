@@ -82,7 +82,8 @@ class TaskRequestsTest {
     @Test
     void valuesThatNoWorkerCouldFollowAreRefused() {
         assertEquals("bad-setting", refusal("rondo.running-maps", "many").code());
-        for (String options : List.of("-Xmx9g", "-cp other.jar", "@file", "'-Da=b", "--add-opens")) {
+        for (String options :
+                List.of("-Xmx9g", "-cp other.jar", "-Xbootclasspath/a:other.jar", "@file", "'-Da=b", "--add-opens")) {
             assertEquals(
                     "bad-setting", refusal("rondo.task-java-options", options).code(), options);
             assertEquals(
