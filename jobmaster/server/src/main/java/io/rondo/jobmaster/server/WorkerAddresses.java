@@ -41,6 +41,7 @@ final class WorkerAddresses {
         private long heardAt;
         private long polls;
         private boolean logged;
+        private boolean refused;
         /** How many polls each earlier worker at the address had made when this one came. */
         private final Map<String, Long> earlier = new HashMap<>();
     }
@@ -63,7 +64,11 @@ final class WorkerAddresses {
             own.cameAt = now;
             own.from = caller.address();
             for (Map.Entry<String, Claim> other : all.entrySet()) {
-                own.earlier.put(other.getKey(), other.getValue().polls);
+                if (other.getValue().refused) { // it does not inherit the address from a worker that restarts
+                    other.getValue().earlier.put(poll.worker(), 0L);
+                } else {
+                    own.earlier.put(other.getKey(), other.getValue().polls);
+                }
             }
             all.put(poll.worker(), own);
         }
@@ -73,6 +78,7 @@ final class WorkerAddresses {
             own.polls++;
         }
         own.earlier.keySet().retainAll(all.keySet());
+        own.refused = false;
         for (Map.Entry<String, Long> earlier : own.earlier.entrySet()) {
             Claim holder = all.get(earlier.getKey());
             if (now - holder.heardAt <= timeoutNanos && holder.polls - earlier.getValue() >= POLLS_THAT_PROVE_LIFE) {
@@ -84,12 +90,13 @@ final class WorkerAddresses {
                     own.logged = true;
                     LOG.warn("{}", why);
                 }
+                own.refused = true;
                 throw RondoException.user("address-in-use", why);
             }
         }
     }
 
-    /** The time since each worker's last poll. */
+    /** The time since each worker's last poll. All masters leave a worker out after the same time, whenever they sweep. */
     synchronized Map<String, Long> millisAgo() {
         long now = nanos.getAsLong();
         sweep(now);
@@ -98,6 +105,7 @@ final class WorkerAddresses {
                 .forEach(all -> all.forEach((worker, claim) -> ages.put(
                         String.valueOf(worker),
                         Duration.ofNanos(now - claim.heardAt).toMillis())));
+        ages.values().removeIf(age -> age > Duration.ofNanos(memoryNanos()).toMillis());
         return ages;
     }
 
@@ -118,8 +126,12 @@ final class WorkerAddresses {
     }
 
     /** A refused worker pauses between its polls, and must be remembered meanwhile. */
+    private long memoryNanos() {
+        return timeoutNanos + Duration.ofMinutes(1).toNanos();
+    }
+
     private void sweep(long now) {
-        long memory = timeoutNanos + Duration.ofMinutes(1).toNanos();
+        long memory = memoryNanos();
         if (now - sweptAt > memory) {
             sweptAt = now;
             claims.values().forEach(all -> all.values().removeIf(claim -> now - claim.heardAt > memory));

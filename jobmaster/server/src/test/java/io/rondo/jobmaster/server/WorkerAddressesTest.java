@@ -51,6 +51,26 @@ class WorkerAddressesTest {
     }
 
     @Test
+    void aWorkerThatHasLeftIsNotListedUntilTheNextSweep() {
+        now += Duration.ofSeconds(30).toNanos();
+        poll("left", "b:1");
+        now += Duration.ofSeconds(45).toNanos();
+        assertEquals(Map.of("left", 45_000L), addresses.millisAgo());
+        now += Duration.ofSeconds(30).toNanos();
+        assertEquals(Map.of(), addresses.millisAgo());
+    }
+
+    @Test
+    void aRefusedWorkerDoesNotInheritTheAddressAtARestart() {
+        List.of("owner", "wrong", "owner", "owner").forEach(worker -> poll(worker, "b:1"));
+        for (int round = 0; round < 5; round++) {
+            assertThrows(RondoException.class, () -> poll("wrong", "b:1"));
+            poll("restarted", "b:1");
+            now += Duration.ofSeconds(4).toNanos();
+        }
+    }
+
+    @Test
     void aSecondLiveWorkerIsRefusedUntilTheFirstIsLost() {
         poll("first", "b:7003");
         poll("second", "b:7003");

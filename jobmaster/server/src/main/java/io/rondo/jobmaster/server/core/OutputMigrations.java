@@ -122,7 +122,15 @@ final class OutputMigrations {
     private boolean isBeside(Attempt reader, String worker) {
         Workers.Worker own = workers.find(reader.worker());
         Workers.Worker holder = workers.find(worker);
-        return own == null || holder == null || own.host().equals(holder.host());
+        return own == null
+                || holder == null
+                || own.host().equals(holder.host())
+                || shareHost(own.bulk(), holder.bulk());
+    }
+
+    private static boolean shareHost(String address, String other) {
+        int colon = address.lastIndexOf(':');
+        return colon > 0 && other.regionMatches(0, address, 0, colon + 1);
     }
 
     /** A task that waits for its input has time to ask for an output's new place. */
