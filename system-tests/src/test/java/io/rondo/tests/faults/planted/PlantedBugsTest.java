@@ -163,9 +163,7 @@ class PlantedBugsTest {
                     .where("        if (!isOurs(holder)) {", "        if (holder.isEmpty()) {")
                     .caughtBy(FOREIGN_TEST + "onlyOneOfTwoJobsGetsTheOutput"),
             bug("A loser's cleaning takes the winner's reservation", "commit", FOREIGN)
-                    .where(
-                            "        if (isOurs(holder())) {\n            storage.move(reserved",
-                            "        if (holder().isPresent()) {\n            storage.move(reserved")
+                    .where("            return isOurs(holder());", "            return holder().isPresent();")
                     .caughtBy(FOREIGN_TEST + "onlyOneOfTwoJobsGetsTheOutput"),
             bug(
                             "An existing directory is overwritten when an output is published",
