@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -82,6 +83,8 @@ public final class GrpcNetwork implements RpcNetwork {
     /** How long closing waits for connections to end. Cancelling many calls on a busy machine takes seconds. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
+    private static final Duration REPLIES_TIMEOUT = Duration.ofSeconds(1);
+
     /**
      * For a caller that waits. The event loop only collects the reply's bytes, so that the caller is woken once, and
      * not for headers, message and trailers each.
@@ -93,6 +96,9 @@ public final class GrpcNetwork implements RpcNetwork {
     private final Duration serverKeepAlive;
     private final FeatureLevels supported;
     private final Map<Address, Connection> connections = new ConcurrentHashMap<>();
+    /** The replies of calls that have not ended. */
+    private final Set<CompletableFuture<?>> awaited = ConcurrentHashMap.newKeySet();
+
     private final EventLoops loops = new EventLoops();
     private final ClockOffsets clocks = new ClockOffsets(Clock.SYSTEM);
     private final boolean daemon;
@@ -213,6 +219,8 @@ public final class GrpcNetwork implements RpcNetwork {
                     channel.newCall(Marshalling.descriptor(method), withDeadline),
                     encoded,
                     new ReplyObserver<>(reply, decoder, peer, trailers));
+            awaited.add(reply);
+            reply.whenComplete((answer, failure) -> awaited.remove(reply));
         } catch (RondoException | WireException e) {
             reply.completeExceptionally(RpcFailures.toRondoException(e));
         }
@@ -321,6 +329,11 @@ public final class GrpcNetwork implements RpcNetwork {
         connections.clear();
         open.forEach(ManagedChannel::shutdownNow);
         awaitEnd(open);
+        // A channel ends before its calls are told so, and each then cancels its deadline on an event loop.
+        CompletableFuture.allOf(awaited.toArray(CompletableFuture<?>[]::new))
+                .exceptionally(failure -> null)
+                .completeOnTimeout(null, REPLIES_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
         loops.close();
     }
 
