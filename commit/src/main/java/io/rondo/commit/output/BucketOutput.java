@@ -7,6 +7,7 @@ import io.rondo.base.wire.Wire;
 import io.rondo.commit.output.ForeignOutput.Owner;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.data.storage.BucketReservation;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.BucketStorage.Content;
 import io.rondo.engine.data.storage.BucketStorage.Upload;
@@ -34,8 +35,7 @@ import java.util.regex.Pattern;
  * <pre>
  * NAME/part-r-00000-ID-RANDOM  pending until the decision
  * NAME/_SUCCESS                written when all uploads are completed, and before the old files are deleted
- * NAME/_rondo/reserved         written if absent, so it chooses one of several jobs; names that job
- * NAME/_rondo/ID/holder        its copy, which keeps others out: a late deletion can hit the first, but not this
+ * NAME/_rondo/reserved         with NAME/_rondo/ID/holder, the {@link BucketReservation}
  * NAME/_rondo/ID/plan-RANDOM   all that publishing needs; one for each preparation, whose receipt is its name
  * </pre>
  *
@@ -44,7 +44,7 @@ import java.util.regex.Pattern;
  */
 public final class BucketOutput implements DirectoryOutput {
     private static final String PLAN = "plan-";
-    private static final String HOLDER = "holder";
+
     /** Within a path in an output: the reservation, plan or run record of a job that writes further down. */
     private static final Pattern OF_INNER_JOB =
             Pattern.compile("/" + BucketLayout.HIDDEN + "/|\\.rondo-run-[0-9a-f-]{36}/");
@@ -58,10 +58,9 @@ public final class BucketOutput implements DirectoryOutput {
     private final String inside;
 
     private final String success;
-    private final String reservation;
+    private final BucketReservation reservation;
     private final String hiddenOfAll;
     private final String hidden;
-    private final String ownCopy;
 
     /**
      * @param success the content of the new {@code _SUCCESS}
@@ -85,10 +84,9 @@ public final class BucketOutput implements DirectoryOutput {
         this.kept = target.kept();
         this.inside = BucketLayout.prefix(bucket, destination);
         this.success = inside + SuccessFile.NAME;
-        this.reservation = inside + BucketLayout.RESERVATION;
+        this.reservation = new BucketReservation(bucket, destination, owner.submission());
         this.hiddenOfAll = inside + BucketLayout.HIDDEN + "/";
         this.hidden = hiddenOfAll + owner.submission();
-        this.ownCopy = hidden + "/" + HOLDER;
     }
 
     @Override
@@ -102,15 +100,10 @@ public final class BucketOutput implements DirectoryOutput {
         if (bucket.stat(destination).filter(entry -> !entry.directory()).isPresent()) {
             throw exists("It is a file: choose another, or remove it.");
         }
-        Optional<Owner> holder = holder(); // first, since a server that ignores conditions would replace it
-        byte[] name = owner.text().getBytes(StandardCharsets.UTF_8);
-        if (holder.isEmpty()) {
-            holder = bucket.putIfAbsent(reservation, name) ? Optional.of(owner) : holder();
+        Optional<String> holder = reservation.take(owner.text());
+        if (!reservation.isOurs(holder)) {
+            throw ForeignOutput.reservedBy(holder.map(Owner::parse), destination, hiddenOfAll);
         }
-        if (!isOurs(holder)) {
-            throw ForeignOutput.reservedBy(holder, destination, hiddenOfAll);
-        }
-        bucket.put(ownCopy, name); // before the listing, so that of two jobs at least one sees the other
         FaultPoint.OUTPUT_RESERVED.reached();
         List<Entry> objects = BucketLayout.objects(bucket, destination);
         if (objects.stream().anyMatch(object -> isPlan(object) && isOurs(object.uri()))) {
@@ -121,8 +114,7 @@ public final class BucketOutput implements DirectoryOutput {
             return;
         }
         try {
-            Optional<Owner> rival = firstOwner(
-                    objects.stream().filter(object -> !isOurs(object.uri())).toList());
+            Optional<Owner> rival = reservation.rival(objects).map(Owner::parse);
             if (rival.isPresent()) {
                 throw ForeignOutput.reservedBy(rival, destination, hiddenOfAll);
             }
@@ -180,30 +172,9 @@ public final class BucketOutput implements DirectoryOutput {
         return uri.startsWith(inside) && uri.indexOf(owner.submission(), inside.length()) >= 0;
     }
 
-    private boolean isOurs(Optional<Owner> holder) {
-        return holder.isPresent() && holder.get().submission().equals(owner.submission());
-    }
-
     @Override
     public Optional<Owner> holder() throws IOException {
-        Optional<Owner> named = ownerIn(reservation);
-        return named.isPresent() ? named : firstOwner(bucket.listTree(inside + BucketLayout.HIDDEN));
-    }
-
-    private Optional<Owner> firstOwner(List<Entry> objects) throws IOException {
-        for (Entry object : objects) {
-            if (object.uri().startsWith(hiddenOfAll) && object.uri().endsWith("/" + HOLDER)) {
-                Optional<Owner> named = ownerIn(object.uri());
-                if (named.isPresent()) {
-                    return named;
-                }
-            }
-        }
-        return Optional.empty();
-    }
-
-    private Optional<Owner> ownerIn(String uri) throws IOException {
-        return bucket.get(uri).map(BucketOutput::text).map(Owner::parse);
+        return reservation.holder().map(Owner::parse);
     }
 
     private boolean isPublished() throws IOException {
@@ -228,11 +199,12 @@ public final class BucketOutput implements DirectoryOutput {
         String receipt = PLAN + UUID.randomUUID();
         bucket.put(hidden + "/" + receipt, Wire.of(Plan.class).encode(plan));
         // Only now, so that this or the next job's reservation sees the other. Earlier releases made no copy.
-        if (!isOurs(ownerIn(ownCopy)) && !isOurs(ownerIn(reservation))) {
+        if (!reservation.hasCopy() && !reservation.isReserved()) {
             bucket.delete(List.of(hidden + "/" + receipt));
             throw RondoException.user(
                     "output-reserved",
-                    "The job has lost its reservation " + reservation + ", so it cannot commit. Run it again.");
+                    "The job has lost its reservation " + inside + BucketLayout.RESERVATION
+                            + ", so it cannot commit. Run it again.");
         }
         FaultPoint.OUTPUT_READY.reached();
         return receipt;
@@ -393,7 +365,7 @@ public final class BucketOutput implements DirectoryOutput {
                 bucket::abort);
         deleteHidden();
         FaultPoint.OUTPUT_CLEANING.reached();
-        deleteReservation();
+        reservation.dropReservation();
         deleteHidden(); // of a late preparation that has still seen the reservation
         FaultPoint.OUTPUT_CLEANED.reached();
     }
@@ -403,15 +375,8 @@ public final class BucketOutput implements DirectoryOutput {
     }
 
     private void release() throws IOException {
-        bucket.delete(List.of(ownCopy));
-        deleteReservation();
-    }
-
-    /** Servers ignore conditions on deleting, so a late request may take the next job's. */
-    private void deleteReservation() throws IOException {
-        if (isOurs(ownerIn(reservation))) {
-            bucket.delete(List.of(reservation));
-        }
+        reservation.dropCopy();
+        reservation.dropReservation();
     }
 
     private static Upload upload(PrivateFile file) {

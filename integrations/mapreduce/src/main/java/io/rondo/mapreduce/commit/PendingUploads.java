@@ -5,6 +5,7 @@ import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.data.storage.BucketReservation;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.BucketStorage.PendingFile;
 import io.rondo.engine.data.storage.BucketStorage.Upload;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,8 +49,7 @@ import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
  * <pre>
  * NAME/part-r-00000             pending until the decision
  * NAME/_SUCCESS                 written when all uploads are completed
- * NAME/_rondo/reserved          names the job that may write NAME, as for any job of Rondo
- * NAME/_rondo/JOB/holder        its copy, which a late deletion by another job cannot hit
+ * NAME/_rondo/reserved          with NAME/_rondo/JOB/holder, the {@link BucketReservation}
  * NAME/_rondo/JOB/keys-ATTEMPT  written before the attempt's uploads, so that cleaning knows them from those of others
  * NAME/_rondo/JOB/files-ATTEMPT its uploads
  * NAME/_rondo/JOB/plan-RANDOM   those of the chosen attempts
@@ -58,7 +59,7 @@ import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
 final class PendingUploads implements Place {
     private static final int REQUESTS_AT_ONCE = 32;
     private static final int BUFFER_BYTES = 1 << 20;
-    private static final String HOLDER = "holder";
+
     private static final String KEYS = "keys-";
     private static final String FILES = "files-";
     private static final String MAPS = "maps";
@@ -69,6 +70,7 @@ final class PendingUploads implements Place {
     private final String job;
     private final String inside;
     private final String hidden;
+    private final BucketReservation reservation;
 
     private record PendingObject(String uri, long length, String upload, List<String> parts) {
         Upload id() {
@@ -88,6 +90,7 @@ final class PendingUploads implements Place {
         this.conf = conf;
         this.destination = destination;
         this.job = job;
+        this.reservation = new BucketReservation(bucket, directory, job);
         this.inside = BucketLayout.prefix(bucket, directory);
         this.hidden = inside + BucketLayout.HIDDEN + "/" + job + "/";
     }
@@ -96,32 +99,18 @@ final class PendingUploads implements Place {
         return bucket.get(uri).map(BucketStorage.Content::bytes);
     }
 
-    /** Evidence: the reservation and its copy are read back, and no other job has one. */
+    /** Evidence: the reservation has an ETag, its copy is read back, and no other job has one. */
     @Override
     public void claim(JobID id) throws IOException {
-        String reservation = inside + BucketLayout.RESERVATION;
-        byte[] claim = Place.claimOf(job, id);
-        if (read(reservation).isEmpty()) { // first, since a server that ignores conditions would replace it
-            bucket.putIfAbsent(reservation, claim);
+        Optional<String> holder = reservation.take(new String(Place.claimOf(job, id), StandardCharsets.UTF_8));
+        if (!reservation.isOurs(holder)) {
+            throw taken(holder);
         }
-        requireOurs(read(reservation));
-        bucket.put(hidden + HOLDER, claim); // before the listing, so that of two jobs at least one sees the other
-        Optional<byte[]> other = otherHolder();
-        if (other.isPresent()) {
-            requireOurs(other);
+        Optional<String> rival = reservation.rival();
+        if (rival.isPresent()) {
+            throw taken(rival);
         }
         requireHeld();
-    }
-
-    private Optional<byte[]> otherHolder() throws IOException {
-        for (Storage.Entry object : bucket.listTree(inside + BucketLayout.HIDDEN)) {
-            boolean holds = object.uri().endsWith("/" + HOLDER) && !object.uri().startsWith(hidden + MAPS);
-            Optional<byte[]> holder = holds ? read(object.uri()) : Optional.empty();
-            if (holder.isPresent() && !Place.isClaimOf(job, holder)) {
-                return holder;
-            }
-        }
-        return Optional.empty();
     }
 
     /** Writes a small object, and reads it back. */
@@ -132,19 +121,14 @@ final class PendingUploads implements Place {
         }
     }
 
-    private void requireOurs(Optional<byte[]> claim) {
-        if (!Place.isClaimOf(job, claim)) {
-            throw Place.taken(destination, claim, inside + BucketLayout.HIDDEN);
-        }
-    }
-
-    private boolean isHeld() throws IOException {
-        return read(hidden + HOLDER).isPresent();
+    private IllegalPlan taken(Optional<String> claim) {
+        return Place.taken(
+                destination, claim.map(text -> text.getBytes(StandardCharsets.UTF_8)), inside + BucketLayout.HIDDEN);
     }
 
     private void requireHeld() throws IOException {
-        if (!isHeld()) {
-            throw new IOException("The job is over, or has lost its reservation " + hidden + HOLDER + ".");
+        if (!reservation.hasCopy()) {
+            throw new IOException("The job is over, or has lost its reservation in " + hidden + ".");
         }
     }
 
@@ -263,7 +247,7 @@ final class PendingUploads implements Place {
         @Override
         public void close() throws IOException {
             FileUtil.fullyDelete(directory.getParent().toFile());
-            if (announced && !isHeld()) {
+            if (announced && !reservation.hasCopy()) {
                 forEach(begun, bucket::abort);
                 List<String> own = new ArrayList<>(copies.keySet());
                 own.addAll(List.of(hidden + KEYS + attempt, hidden + receipt()));
@@ -333,7 +317,7 @@ final class PendingUploads implements Place {
                         object.uri() + " is lost: its upload was aborted, or the object deleted.");
             }
         });
-        if (plan.marksSuccess() && isHeld()) { // a late call must not mark what is there now
+        if (plan.marksSuccess() && reservation.hasCopy()) { // a late call must not mark what is there now
             store(inside + BucketLayout.SUCCESS, new byte[0]);
         }
     }
@@ -341,7 +325,7 @@ final class PendingUploads implements Place {
     /** Evidence: the aborted uploads are gone before the lists of them are deleted, and so are those in the end. */
     @Override
     public void clean() throws IOException {
-        bucket.delete(List.of(hidden + HOLDER)); // from now on attempts abort their own uploads
+        reservation.dropCopy(); // from now on attempts abort their own uploads
         List<String> own =
                 bucket.listTree(hidden).stream().map(Storage.Entry::uri).toList();
         Set<String> uris = ConcurrentHashMap.newKeySet();
@@ -357,23 +341,16 @@ final class PendingUploads implements Place {
                         .toList();
         // Asked after the listing: the next job's uploads have the same keys, but begin after its claim.
         boolean allOurs = uploads.isEmpty()
-                || isReserved()
-                || (read(inside + BucketLayout.RESERVATION).isEmpty()
-                        && otherHolder().isEmpty());
+                || reservation.isReserved()
+                || reservation.holder().isEmpty();
         forEach(allOurs ? uploads : handedOver(own), this::abort);
         bucket.delete(own);
-        if (isReserved()) {
-            bucket.delete(List.of(inside + BucketLayout.RESERVATION));
-        }
-        if (isReserved()
-                || isHeld()
+        reservation.dropReservation();
+        if (reservation.isReserved()
+                || reservation.hasCopy()
                 || (!own.isEmpty() && !bucket.listTree(hidden).isEmpty())) {
             throw new IOException("The job's objects in " + inside + BucketLayout.HIDDEN + " are not all deleted yet.");
         }
-    }
-
-    private boolean isReserved() throws IOException {
-        return Place.isClaimOf(job, read(inside + BucketLayout.RESERVATION));
     }
 
     /** The uploads that are known by their ids, from the attempts' manifests among these objects. */
