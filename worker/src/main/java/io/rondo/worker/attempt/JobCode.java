@@ -195,6 +195,10 @@ public final class JobCode implements AutoCloseable {
         return taskClasses.lease();
     }
 
+    public URLClassLoader loader() {
+        return loader;
+    }
+
     BroadcastTables tables() {
         return tables;
     }

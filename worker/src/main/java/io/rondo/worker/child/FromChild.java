@@ -12,6 +12,7 @@ public sealed interface FromChild
                 FromChild.Release,
                 FromChild.Find,
                 FromChild.Printed,
+                FromChild.Vacated,
                 FromChild.AskGrant {
     /** A report of a running attempt. */
     record InterimReport(Report report) implements FromChild {}
@@ -33,6 +34,9 @@ public sealed interface FromChild
 
     /** What an attempt has just printed. It is sent at once, since the process may crash. */
     record Printed(AttemptId attempt, byte[] bytes) implements FromChild {}
+
+    /** The answer to {@link ToChild.End}: nothing of the job is left, and another may begin. */
+    record Vacated() implements FromChild {}
 
     /** Asks for the use of a bucket. The worker knows whose job this is, and where the bucket is. */
     record AskGrant(long request, String bucket) implements FromChild {}

@@ -2,6 +2,7 @@ package io.rondo.worker.child;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
@@ -15,10 +16,12 @@ import io.rondo.dfs.client.RondoFileStore;
 import io.rondo.dfs.client.StoreSettings;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.executed.resources.WorkerMemory;
+import io.rondo.engine.recorded.pipe.Watchdog;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.jobmaster.client.submit.HadoopJobs;
 import io.rondo.worker.attempt.AttemptEnvironment;
 import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.JobCode;
@@ -53,6 +56,9 @@ final class JobProcess {
     private final ExecutorService threads = Executors.newCachedThreadPool(new DaemonThreads("attempt"));
 
     private final Map<AttemptId, Running> running = new ConcurrentHashMap<>();
+    private final Thread exitHook = new Thread(this::exiting, "rondo-exit");
+    private final Closer connections = new Closer();
+
     private JobCode code;
 
     private static final class Running {
@@ -78,7 +84,9 @@ final class JobProcess {
                 .orElseGet(
                         () -> begin.token().isEmpty() ? Secrets.none() : Secrets.forTask(begin.job(), begin.token()));
         RpcNetwork rpc = new GrpcNetwork(PeerRole.TASK, secrets);
+        connections.add(rpc::close);
         BulkNetwork bulk = new TcpBulkNetwork(PeerRole.TASK, secrets);
+        connections.add(bulk::close);
         ToChild.Store how = begin.store();
         this.store = RondoFileStore.connect(
                 cluster,
@@ -86,6 +94,7 @@ final class JobProcess {
                 bulk,
                 new StoreSettings(
                         how.replication(), how.writeQuorum(), how.chunkSize(), Duration.ofMillis(how.timeoutMillis())));
+        connections.add(store::close);
         this.attempts = new Attempts(new AttemptEnvironment(
                 begin.worker(),
                 store,
@@ -96,7 +105,24 @@ final class JobProcess {
                 scratch,
                 new WorkerMemory(begin.memoryBytes(), begin.slots()),
                 "give each task more with rondo.task-memory"));
-        Runtime.getRuntime().addShutdownHook(new Thread(this::exiting, "rondo-exit"));
+        Runtime.getRuntime().addShutdownHook(exitHook);
+    }
+
+    /** Leaves nothing of the job that the next one could meet. If this fails or returns false, the process must end. */
+    synchronized boolean end() throws IOException {
+        if (code == null || !HadoopJobs.installed().forgetJob(code.loader())) {
+            return false;
+        }
+        Runtime.getRuntime().removeShutdownHook(exitHook);
+        ProcessHandle.current()
+                .descendants()
+                .filter(process -> !Watchdog.is(process))
+                .forEach(ProcessHandle::destroyForcibly);
+        threads.shutdown();
+        attempts.close();
+        code.close();
+        connections.close();
+        return true;
     }
 
     void follow(ToChild message) {

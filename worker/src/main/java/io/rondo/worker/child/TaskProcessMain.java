@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The main class of a job's process. The first message from the worker names the job. When that pipe ends, the
- * worker is gone, and the process ends too.
+ * The main class of a job's process. The first message from the worker names the job, and another job may follow
+ * after {@link ToChild.End}. When that pipe ends, the worker is gone, and the process ends too.
  *
  * <p>Messages use descriptors 3 and 4, because a crashing JVM and child processes write to standard output.
  */
@@ -48,8 +48,8 @@ public final class TaskProcessMain {
         Thread.setDefaultUncaughtExceptionHandler(TaskProcessMain::uncaught);
         MessagePipe<ToChild, FromChild> pipe = MessagePipe.ofChild(in, out);
         try {
-            if (pipe.read() instanceof ToChild.Begin begin) {
-                serve(pipe, begin);
+            while (pipe.read() instanceof ToChild.Begin begin && serve(pipe, begin)) {
+                pipe.write(new FromChild.Vacated());
             }
         } catch (IOException e) {
             // The worker is gone, or has no more use for this process.
@@ -58,11 +58,13 @@ public final class TaskProcessMain {
         }
     }
 
-    private static void serve(MessagePipe<ToChild, FromChild> pipe, ToChild.Begin begin) throws IOException {
+    /** Returns whether the process is fit for another job. */
+    private static boolean serve(MessagePipe<ToChild, FromChild> pipe, ToChild.Begin begin) throws IOException {
         JobProcess process = new JobProcess(pipe, begin);
-        while (true) {
-            process.follow(pipe.read());
+        for (ToChild next = pipe.read(); !(next instanceof ToChild.End); next = pipe.read()) {
+            process.follow(next);
         }
+        return process.end();
     }
 
     /** Halts after an OutOfMemoryError, since other threads may wait forever for the thread that ended. */

@@ -13,9 +13,9 @@ import java.util.Optional;
 
 /** The messages from a worker to a job's process. */
 public sealed interface ToChild
-        permits ToChild.Begin, ToChild.Found, ToChild.Run, ToChild.Cancel, ToChild.Renew, ToChild.Granted {
+        permits ToChild.Begin, ToChild.End, ToChild.Found, ToChild.Run, ToChild.Cancel, ToChild.Renew, ToChild.Granted {
     /**
-     * The first message. The token travels only here, since other users can read the arguments and the environment of a
+     * The first message about a job. The token travels only here, since other users can read the arguments and the environment of a
      * process.
      *
      * @param token proves that the bearer works for this job; empty without secrets
@@ -37,6 +37,9 @@ public sealed interface ToChild
             Optional<Bundle.Text> certificate,
             boolean asksForGrants)
             implements ToChild {}
+
+    /** The process is done with its job, of which no attempt runs. The next message begins another job. */
+    record End() implements ToChild {}
 
     /** How to write to the store. */
     record Store(int replication, int writeQuorum, long chunkSize, long timeoutMillis) {}

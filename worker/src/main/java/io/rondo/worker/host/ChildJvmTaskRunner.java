@@ -18,6 +18,7 @@ import io.rondo.worker.log.LogSink;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the attempts of each job in a process of its own, which is kept for later attempts of the job. Code that exits,
  * exhausts its heap or cannot be stopped ends only its own job's attempts on this worker.
+ *
+ * <p>A job of a series gets the process of an earlier one if it can; see {@link SpareProcesses}. That is so only where
+ * jobs have no certificate or system user of their own.
  */
 public final class ChildJvmTaskRunner implements TaskRunner {
     private static final long RENEWAL_CHECK_SECONDS = 2;
@@ -54,6 +58,11 @@ public final class ChildJvmTaskRunner implements TaskRunner {
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("task-certificates"));
     private final Optional<JobCertificates> certificates;
     private final IdleJobs idle;
+    private final SpareProcesses spares;
+
+    /** The jobs of series that have got a process here. Each inherits only once, so two cannot take turns with one process. */
+    private final Map<String, SpareProcesses.Kind> kinds = new HashMap<>();
+
     private boolean closed;
 
     /**
@@ -76,6 +85,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         this.memoryBytes = memoryBytes;
         this.slots = slots;
         this.idle = new IdleJobs(slots);
+        this.spares = new SpareProcesses(slots, timer);
         this.outputs = outputs;
         if (certificates.isPresent()) {
             renewals.scheduleWithFixedDelay(
@@ -210,7 +220,43 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                         processes.store().timeout().toMillis()),
                 bundle,
                 processes.buckets().isPresent());
-        return ChildProcess.start(processes, jvm, user, begin, alone, outputs, timer, log);
+        Optional<SpareProcesses.Kind> kind = SpareProcesses.Kind.of(submission, jvm)
+                .filter(any ->
+                        alone.isEmpty() && bundle.isEmpty() && processes.users().isEmpty());
+        if (kind.isPresent() && kinds.put(job, kind.get()) == null) {
+            Optional<ChildProcess> inherited = inherit(kind.get(), begin, log);
+            if (inherited.isPresent()) {
+                return inherited.get();
+            }
+        }
+        return ChildProcess.start(processes, jvm, user, begin, alone, kind.isPresent(), outputs, timer, log);
+    }
+
+    /**
+     * A worker learns of a job's end only some seconds later if it holds nothing of the job. So a job without attempts
+     * gives its process up too, and gets a new one if it needs one.
+     */
+    private Optional<ChildProcess> inherit(SpareProcesses.Kind kind, ToChild.Begin begin, LogSink log) {
+        Optional<ChildProcess> spare = spares.take(kind);
+        if (spare.isEmpty()) {
+            byJob.keySet().stream()
+                    .filter(other -> kind.equals(kinds.get(other))
+                            && !idle.runs(other)
+                            && !byJob.get(other).preparesCommit())
+                    .findAny()
+                    .ifPresent(other -> spares.offer(kind, byJob.remove(other)));
+            spare = spares.take(kind);
+        }
+        try {
+            if (spare.isPresent()) {
+                spare.get().inherit(begin, log);
+            }
+            return spare;
+        } catch (IOException e) {
+            LOG.debug("{} gets a new process: {}", begin.job(), e.toString());
+            spare.get().close();
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -219,6 +265,11 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         synchronized (this) {
             process = byJob.remove(job);
             idle.forget(job);
+            SpareProcesses.Kind kind = kinds.remove(job);
+            if (process != null && kind != null && !closed && !idle.runs(job)) {
+                spares.offer(kind, process);
+                process = null;
+            }
         }
         certificates.ifPresent(all -> all.forget(job));
         if (process != null) {
@@ -233,6 +284,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     @Override
     public synchronized void close() {
         closed = true;
+        spares.close();
         try (Closer closer = new Closer()) {
             Stream.concat(byJob.keySet().stream(), byAttempt.keySet().stream().map(AttemptId::job))
                     .distinct()

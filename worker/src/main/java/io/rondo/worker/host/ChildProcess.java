@@ -1,5 +1,6 @@
 package io.rondo.worker.host;
 
+import io.rondo.base.disk.Disk;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.security.Bundle;
@@ -9,7 +10,9 @@ import io.rondo.base.wire.Wire;
 import io.rondo.command.InheritedDescriptor;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.data.storage.BucketGrant;
+import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.attempt.RunningAttempt;
@@ -21,6 +24,7 @@ import io.rondo.worker.log.LogSink;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,10 +40,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A job's process, from its start to its end. */
+/** A job's process, from its start to its end. Between two attempts it may go to another job of the same series. */
 final class ChildProcess {
     private static final String LOGGING = "java.util.logging.config.file";
     private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
@@ -46,7 +52,8 @@ final class ChildProcess {
     private static final int MAX_INTERIM_BYTES = 64 << 10;
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(2);
 
-    private final String job;
+    /** Removed at the end, unless it is the directory of a job. */
+    private final Optional<Path> ownDirectory;
     /** Whether the job may have other processes on this worker. */
     private final boolean hasSiblings;
 
@@ -54,7 +61,7 @@ final class ChildProcess {
     private final ProcessGroup group;
     private final Process process;
     private final MessagePipe<FromChild, ToChild> pipe;
-    private final MapOutputRegistry outputs;
+
     private final Optional<BucketGrant.Source> grants;
     private final ScheduledExecutorService timer;
     private final LogTail log;
@@ -65,6 +72,16 @@ final class ChildProcess {
     private final Semaphore roomForAsks = new Semaphore(64);
     /** Attempts that timed out and whose threads have not stopped yet. */
     private final Set<AttemptId> hung = ConcurrentHashMap.newKeySet();
+
+    private volatile JobMapOutputs outputs;
+    private volatile boolean inherited;
+    private volatile boolean preparesCommit;
+
+    /** Tells whether the process has got rid of its job after {@link #endJob}. */
+    private volatile CompletableFuture<Boolean> vacated = new CompletableFuture<>();
+
+    /** Whether an attempt has failed or was cancelled, and so may have left the process in any state. */
+    private volatile boolean troubled;
 
     private volatile boolean stopping;
     private volatile Report.Failed cause;
@@ -79,15 +96,15 @@ final class ChildProcess {
     private record Pending(RunningAttempt attempt, LogSink log, CompletableFuture<Report> end) {}
 
     private ChildProcess(
-            String job,
+            Optional<Path> ownDirectory,
             boolean hasSiblings,
             TaskJvm jvm,
             ProcessGroup group,
-            MapOutputRegistry outputs,
+            JobMapOutputs outputs,
             Optional<BucketGrant.Source> grants,
             ScheduledExecutorService timer) {
         this.grants = grants;
-        this.job = job;
+        this.ownDirectory = ownDirectory;
         this.hasSiblings = hasSiblings;
         this.jvm = jvm;
         this.group = group;
@@ -100,6 +117,7 @@ final class ChildProcess {
 
     /**
      * @param alone the only attempt that the process will run, if so
+     * @param inSeries whether it may go to other jobs
      * @param first the log of the attempt for which the process is started
      */
     static ChildProcess start(
@@ -108,11 +126,15 @@ final class ChildProcess {
             Optional<TaskUser> user,
             ToChild.Begin begin,
             Optional<AttemptId> alone,
+            boolean inSeries,
             MapOutputRegistry outputs,
             ScheduledExecutorService timer,
             LogSink first)
             throws IOException {
-        Path directory = Path.of(begin.scratch(), begin.job());
+        JobMapOutputs ofJob = admit(begin, outputs);
+        Path directory = inSeries
+                ? ofJob.directory().resolveSibling(WorkerContext.PROCESS_DIRECTORY + UUID.randomUUID())
+                : ofJob.directory();
         PrivateFiles.makeDirectories(directory);
         List<String> command = new ArrayList<>();
         // Only the job's user may make a directory there.
@@ -140,14 +162,21 @@ final class ChildProcess {
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));
         command.add(TaskProcessMain.class.getName());
-        ProcessGroup group =
-                ProcessGroup.start(command, directory, user, how.buckets().isPresent());
+        ProcessGroup group;
+        try {
+            group = ProcessGroup.start(command, directory, user, how.buckets().isPresent());
+        } catch (IOException e) {
+            if (inSeries) {
+                Files.delete(directory);
+            }
+            throw e;
+        }
         ChildProcess child = new ChildProcess(
-                begin.job(),
+                inSeries ? Optional.of(directory) : Optional.empty(),
                 begin.submission().jvmPerTask(),
                 jvm,
                 group,
-                new JobMapOutputs(begin.job(), directory, outputs),
+                ofJob,
                 how.buckets().map(file -> file.grantsOf(begin.submission().user())),
                 timer);
         DaemonThreads threads = new DaemonThreads("task-process");
@@ -159,8 +188,55 @@ final class ChildProcess {
         return child;
     }
 
+    private static JobMapOutputs admit(ToChild.Begin begin, MapOutputRegistry all) throws IOException {
+        Path directory = Path.of(begin.scratch(), begin.job());
+        PrivateFiles.makeDirectories(directory);
+        return new JobMapOutputs(begin.job(), directory, all);
+    }
+
+    private String job() {
+        return outputs.job();
+    }
+
+    /** Whether it takes no further attempt. What an earlier job has left may be the cause of a failure, so a retry starts afresh. */
     boolean gone() {
-        return stopping || exit != null || !process.isAlive();
+        return stopping || exit != null || !process.isAlive() || (inherited && troubled);
+    }
+
+    /** Whether it has taken a step of its job's output but not the last, and so may hold a committer's state. */
+    boolean preparesCommit() {
+        return preparesCommit;
+    }
+
+    /** Tells the process that its job, of which no attempt runs, needs it no more. False if it is unfit for another. */
+    boolean endJob() {
+        if (gone() || troubled) {
+            return false;
+        }
+        vacated = new CompletableFuture<Boolean>().completeOnTimeout(false, GRACE_SECONDS, TimeUnit.SECONDS);
+        try {
+            pipe.write(new ToChild.End());
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Gives the process to another job after {@link #endJob}, with an empty working directory. */
+    void inherit(ToChild.Begin begin, LogSink first) throws IOException {
+        if (!vacated.join()) {
+            throw new IOException("the process of " + job() + " has ended, or still works for it");
+        }
+        try (Stream<Path> files = Files.list(ownDirectory.orElseThrow())) {
+            for (Path left : files.toList()) {
+                Disk.deleteTree(left);
+            }
+        }
+        outputs = admit(begin, outputs.all());
+        inherited = true;
+        preparesCommit = false;
+        lastLog = first;
+        pipe.write(begin);
     }
 
     /** Nothing tells whose the output of native code, of a child process or of the JVM is, so all attempts get it. */
@@ -171,6 +247,9 @@ final class ChildProcess {
 
     Report run(Assignment assignment, RunningAttempt attempt, LogSink printed) {
         lastLog = printed;
+        if (assignment instanceof Assignment.RunOutput step) {
+            preparesCommit = step.action() != WorkerProtocol.OutputAction.CLEAN;
+        }
         AttemptId id = attempt.id();
         CompletableFuture<Report> end = new CompletableFuture<>();
         pending.put(id, new Pending(attempt, printed, end));
@@ -181,7 +260,7 @@ final class ChildProcess {
             pending.remove(id);
             end.complete(ExitReport.cancelled(id));
         } catch (IOException e) {
-            LOG.debug("the process of {} accepts no messages: {}", job, e.toString());
+            LOG.debug("the process of {} accepts no messages: {}", job(), e.toString());
             kill(); // it is useless without its input; settle() completes the attempt
         }
         ExitReport known = exit;
@@ -191,6 +270,12 @@ final class ChildProcess {
         Report report = end.join();
         pending.remove(id);
         attempt.end();
+        if (report instanceof Report.Failed || attempt.cancelled()) {
+            troubled = true;
+        }
+        if (inherited && troubled && pending.isEmpty()) {
+            close();
+        }
         return report;
     }
 
@@ -213,7 +298,7 @@ final class ChildProcess {
             try {
                 pipe.write(message);
             } catch (IOException e) {
-                LOG.debug("the process of {} has ended before it got {}: {}", job, message, e.toString());
+                LOG.debug("the process of {} has ended before it got {}: {}", job(), message, e.toString());
             }
         });
     }
@@ -233,10 +318,10 @@ final class ChildProcess {
                 receive(pipe.read());
             }
         } catch (EOFException e) {
-            LOG.debug("the process of {} has ended", job);
+            LOG.debug("the process of {} has ended", job());
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             if (!stopping) {
-                LOG.warn("the process of {} is killed, since its messages cannot be read: {}", job, e.toString());
+                LOG.warn("the process of {} is killed, since its messages cannot be read: {}", job(), e.toString());
             }
             kill();
         }
@@ -277,6 +362,8 @@ final class ChildProcess {
             if (pending.containsKey(hold.map())) {
                 outputs.add(hold.map(), hold.output().output());
             }
+        } else if (message instanceof FromChild.Vacated) {
+            vacated.complete(true);
         } else if (message instanceof FromChild.Release drop) {
             outputs.drop(drop.map());
         } else if (message instanceof FromChild.Find find) {
@@ -294,7 +381,7 @@ final class ChildProcess {
             try {
                 pipe.write(answer(ask, source));
             } catch (IOException e) {
-                LOG.debug("the process of {} accepts no messages: {}", job, e.toString());
+                LOG.debug("the process of {} accepts no messages: {}", job(), e.toString());
             } finally {
                 roomForAsks.release();
             }
@@ -320,7 +407,7 @@ final class ChildProcess {
         if (report instanceof Report.MapDone done) {
             return done.manifest() == null || isOwn(done.manifest());
         }
-        if (report instanceof Report.FetchFailed failed && !failed.map().job().equals(job)) {
+        if (report instanceof Report.FetchFailed failed && !failed.map().job().equals(job())) {
             return false;
         }
         return report.isEnd()
@@ -329,7 +416,7 @@ final class ChildProcess {
     }
 
     private boolean isOwn(ChunkRef manifest) {
-        return manifest.id().writerId().equals("t" + job);
+        return manifest.id().writerId().equals("t" + job());
     }
 
     /** Completes the attempts that were in the process when it ended. */
@@ -342,9 +429,17 @@ final class ChildProcess {
             code = -1;
         }
         exit = new ExitReport(code, stopping, cause, jvm, log.tail(LOG_TIMEOUT));
+        vacated.complete(false);
         ExitReport known = exit;
         pending.values()
                 .forEach(one -> one.end().complete(known.of(one.attempt().id())));
+        try {
+            if (ownDirectory.isPresent()) {
+                Disk.deleteTree(ownDirectory.get());
+            }
+        } catch (IOException e) {
+            LOG.debug("{} stays until the worker ends: {}", ownDirectory.get(), e.toString());
+        }
     }
 
     private void kill() {

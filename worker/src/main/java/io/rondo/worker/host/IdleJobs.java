@@ -43,6 +43,10 @@ final class IdleJobs {
         }
     }
 
+    boolean runs(String job) {
+        return attempts.containsKey(job);
+    }
+
     void forget(String job) {
         idle.remove(job);
     }

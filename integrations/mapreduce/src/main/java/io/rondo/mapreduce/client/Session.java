@@ -11,6 +11,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapreduce.JobID;
@@ -23,6 +24,7 @@ public final class Session {
     private static final long CLEANING_MILLIS = 3_000;
 
     private final Engine engine;
+    private final UUID id = UUID.randomUUID();
 
     /** Sorted, since the ids of the two APIs are never equal, but compare as they should. */
     private final Map<JobID, FollowedJob> jobs = new ConcurrentSkipListMap<>();
@@ -34,6 +36,10 @@ public final class Session {
 
     Session(Engine engine) {
         this.engine = engine;
+    }
+
+    UUID id() {
+        return id;
     }
 
     Engine engine() {

@@ -17,7 +17,7 @@ import org.apache.hadoop.mapreduce.JobStatus;
 import org.apache.hadoop.mapreduce.OutputCommitter;
 
 /** Calls {@code setupJob}, {@code commitJob} and {@code abortJob} as often as Hadoop would, however steps are repeated. */
-final class JobCommitter {
+public final class JobCommitter {
     /** The committers that this process has set up, by job, until their last call. */
     private static final Map<StagedJob, Ready> SET_UP = new ConcurrentHashMap<>();
 
@@ -113,6 +113,11 @@ final class JobCommitter {
             ready.committer.abortJob(ready.context, JobStatus.State.FAILED);
             notes.add(Notes.ABORTED);
         }
+    }
+
+    /** For a process that goes on to another job, and closes the classes of these committers. */
+    public static void forgetAll() {
+        SET_UP.clear();
     }
 
     static void forget(StagedJob job) {

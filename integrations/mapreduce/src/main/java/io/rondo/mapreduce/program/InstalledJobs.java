@@ -7,11 +7,15 @@ import io.rondo.mapreduce.classes.LibraryOrder;
 import io.rondo.mapreduce.classes.SlotClassLoader;
 import io.rondo.mapreduce.classes.SubmitterClasses;
 import io.rondo.mapreduce.commit.DeadJobProgram;
+import io.rondo.mapreduce.commit.JobCommitter;
 import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.io.compress.CompressionCodec;
 
 /** Gives workers and recoveries the class loaders and programs of Hadoop's jobs. */
 public final class InstalledJobs implements HadoopJobs {
@@ -30,6 +34,14 @@ public final class InstalledJobs implements HadoopJobs {
     @Override
     public URLClassLoader copy(ClassLoader job) {
         return new SlotClassLoader(job);
+    }
+
+    @Override
+    public boolean forgetJob(URLClassLoader classes) throws IOException {
+        JobCommitter.forgetAll();
+        FileSystem.closeAll(); // each has the settings and the working directory of the job that opened it
+        return Stream.of(FileSystem.class, CompressionCodec.class) // Hadoop keeps their providers for good
+                .allMatch(service -> classes.findResource("META-INF/services/" + service.getName()) == null);
     }
 
     @Override

@@ -47,7 +47,7 @@ final class JobSurroundings implements Closeable {
         this.credentials = readCredentials(job, conf);
         this.user = hasSecrets(credentials) ? bearer(credentials) : null;
         this.ownsProcess =
-                Path.of("").toRealPath().startsWith(context.jobDirectory().toRealPath());
+                isOfTasks(Path.of("").toRealPath(), context.jobDirectory().toRealPath());
         this.targets = directory.resolve(CurrentDirectoryLinks.targetsName());
         try {
             asUser(() -> {
@@ -65,6 +65,14 @@ final class JobSurroundings implements Closeable {
             Disk.deleteTree(targets);
             cache.linkInto(targets);
         }
+    }
+
+    private static boolean isOfTasks(Path workingDirectory, Path ofJob) {
+        return workingDirectory.startsWith(ofJob)
+                || workingDirectory
+                        .toString()
+                        .startsWith(ofJob.resolveSibling(WorkerContext.PROCESS_DIRECTORY)
+                                .toString());
     }
 
     /** Where the job has its files on this worker. */
@@ -99,7 +107,7 @@ final class JobSurroundings implements Closeable {
         return splits.get(index);
     }
 
-    /** Whether the process runs nothing but this job. */
+    /** Whether the process runs nothing beside this job. */
     boolean ownsProcess() {
         return ownsProcess;
     }

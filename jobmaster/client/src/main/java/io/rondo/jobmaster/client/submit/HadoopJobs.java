@@ -36,4 +36,12 @@ public interface HadoopJobs {
      * unless this is the program that runs Hadoop's jobs.
      */
     Optional<String> standIn(String programClass);
+
+    /**
+     * Drops what is kept of a job in static fields, so that this process can go on to another job. Returns false if that
+     * cannot be done.
+     *
+     * @param classes the job's {@link #loader}, which is still open
+     */
+    boolean forgetJob(URLClassLoader classes) throws IOException;
 }
