@@ -52,6 +52,11 @@ final class BenchmarkRun {
                     try (PostgresLoad server = new PostgresLoad()) {
                         runRow(server.row(name, options, systems));
                     }
+                } else if (name.equals("hadoop-tiny")) {
+                    try (StandingCluster threads = systems.cluster("cluster");
+                            StandingCluster processes = systems.cluster("cluster-of-processes", "--processes")) {
+                        runRow(table.tinyJobs(name, threads, processes));
+                    }
                 } else {
                     runRow(table.row(name));
                 }
@@ -76,9 +81,7 @@ final class BenchmarkRun {
     }
 
     private void runSuite(String name) throws IOException, InterruptedException {
-        Path clusterData = options.directory().resolve("cluster");
-        RowRunner.remove(clusterData);
-        try (StandingCluster cluster = new StandingCluster(clusterData);
+        try (StandingCluster cluster = systems.cluster("cluster", "--processes", "--workers", "2");
                 StandingBucket bucket = new StandingBucket(options.directory().resolve("bucket"))) {
             QuerySuite own = ShapeTable.SUITES.contains(name)
                     ? new ShapeTable(options.directory(), systems, options.scale()).suite(name)

@@ -1,5 +1,6 @@
 package io.rondo.benchmarks;
 
+import io.rondo.benchmarks.cluster.StandingCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ final class BenchmarkTable {
             "hadoop-wordcount",
             "hadoop-terasort",
             "hadoop-streaming",
+            "hadoop-tiny",
             "secondarysort",
             "latest",
             "join",
@@ -88,6 +90,10 @@ final class BenchmarkTable {
 
     private Path text() throws IOException {
         return text.isPresent() ? text.get() : inputs.text(scaled(1_200 * GIGABYTE / 1_000));
+    }
+
+    BenchmarkRow tinyJobs(String name, StandingCluster threads, StandingCluster processes) throws IOException {
+        return hadoop.tinyJobs(name, inputs.text(4_000), threads, processes);
     }
 
     BenchmarkRow row(String name) throws IOException, InterruptedException {

@@ -1,6 +1,8 @@
 package io.rondo.benchmarks;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.rondo.benchmarks.cluster.StandingCluster;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -120,6 +122,21 @@ final class SystemCommands {
                 new ArrayList<>(List.of(root.resolve("bin/submit").toString(), "-D", "rondo.cluster="));
         command.addAll(arguments);
         return new Contender(system, false, words(command, List.of(), output), output);
+    }
+
+    /** The same on a cluster. */
+    Contender rondoJar(String system, StandingCluster cluster, List<String> arguments) throws IOException {
+        Path output = output(system);
+        List<String> command =
+                new ArrayList<>(List.of(root.resolve("bin/submit").toString(), "--cluster", cluster.addresses()));
+        command.addAll(arguments);
+        return new Contender(system, false, words(command, List.of(), output), output, cluster.processes());
+    }
+
+    /** A minicluster without data, which starts when it is first used. */
+    StandingCluster cluster(String name, String... options) throws IOException {
+        RowRunner.remove(directory.resolve(name));
+        return new StandingCluster(root, directory.resolve(name), options);
     }
 
     /** A connected client on a running cluster, so that only the job's time is measured. */
