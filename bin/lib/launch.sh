@@ -291,7 +291,16 @@ memory_limits() { # as above
 quiet_flags=(--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Xlog:disable '-Xlog:all=error,cds*=off:stderr')
 if [ -t 1 ]; then quiet_flags+=(-Dio.rondo.terminal-output=true); fi # see Terminal.java
 
-engine_flags() { # heap in MiB; why these, see JvmFlags.java
+engine_flags() { # heap in MiB, unless RONDO_JAVA_OPTS has -Xmx; why these, see JvmFlags.java
+  if [[ " ${RONDO_JAVA_OPTS:-} " =~ ^.*[[:space:]]-Xmx([1-9][0-9]*)([kKmMgGtT]?)[[:space:]] ]]; then
+    case "${BASH_REMATCH[2]}" in
+    '') set -- $((BASH_REMATCH[1] >> 20)) ;;
+    [kK]) set -- $((BASH_REMATCH[1] >> 10)) ;;
+    [mM]) set -- "${BASH_REMATCH[1]}" ;;
+    [gG]) set -- $((BASH_REMATCH[1] << 10)) ;;
+    *) set -- $((BASH_REMATCH[1] << 20)) ;;
+    esac
+  fi
   # A large heap starts with room for the table of a broadcast join, which otherwise causes a full collection.
   flags=(-XX:+UseParallelGC -XX:+UseCondCardMark -XX:TLABSize=128k
     -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000

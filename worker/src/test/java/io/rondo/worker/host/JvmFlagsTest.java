@@ -25,6 +25,15 @@ class JvmFlagsTest {
         }
     }
 
+    @Test
+    void theUsersLimitOfTheHeapSizesItsParts() throws IOException, InterruptedException {
+        for (String limit : List.of("-Xmx4g -Xmx128m", "-Xmx131072K -ea", "-Xmx134217728")) {
+            assertEquals(
+                    words("engine_flags 128", "flags"),
+                    words("RONDO_JAVA_OPTS='" + limit + "'; engine_flags 2048", "flags"));
+        }
+    }
+
     /** The JVM ignores a pattern that fits nothing, so a new name of a method would cost speed in silence. */
     @Test
     void theMethodsThatAreNotInlinedExist() throws IOException {
