@@ -19,9 +19,9 @@ import java.util.Set;
 import org.objenesis.strategy.StdInstantiatorStrategy;
 
 /**
- * Serialises types that are neither standard types nor records with Kryo. Only the type itself, the declared types of
- * its fields and the JDK's common collections are registered, in a fixed order, so no other class can be instantiated
- * from bytes.
+ * Serialises types that are neither standard types nor records with Kryo. The type itself, the declared types of its
+ * fields and the JDK's common collections are registered, in a fixed order. Other classes are written by name, if they are
+ * {@link ExpectedClasses expected}, so that bytes cannot instantiate any class they like.
  */
 public final class KryoCodecs implements FallbackCodecs {
     @Override
@@ -34,8 +34,9 @@ public final class KryoCodecs implements FallbackCodecs {
     }
 
     private static Kryo kryo(Class<?> type) {
-        Kryo kryo = new Kryo();
-        kryo.setRegistrationRequired(true);
+        Kryo kryo = new Kryo(new ExpectedClasses(type), null);
+        kryo.setRegistrationRequired(false);
+        JdkSerializers.addTo(kryo);
         kryo.setReferences(true);
         kryo.setClassLoader(type.getClassLoader() == null ? KryoCodecs.class.getClassLoader() : type.getClassLoader());
         kryo.setInstantiatorStrategy(new DefaultInstantiatorStrategy(new StdInstantiatorStrategy()));
@@ -86,6 +87,9 @@ public final class KryoCodecs implements FallbackCodecs {
     }
 
     private static final class KryoCodec<T> implements Codec<T> {
+        /** Precedes the name of a subclass. Kryo begins an object with this byte only if it is null, which no value is. */
+        private static final byte SUBCLASS = 0;
+
         private final Class<T> type;
         private final Kryo kryo;
         private final Output output = new Output(256, -1);
@@ -100,10 +104,11 @@ public final class KryoCodecs implements FallbackCodecs {
             output.reset();
             try {
                 if (value.getClass() != type && kryo.getRegistration(value.getClass()) != kryo.getRegistration(type)) {
-                    throw new IllegalArgumentException("the value is a "
-                            + value.getClass().getName() + ", and would be read as a " + type.getName());
+                    output.writeByte(SUBCLASS);
+                    kryo.writeClassAndObject(output, value);
+                } else {
+                    kryo.writeObject(output, value);
                 }
-                kryo.writeObject(output, value);
             } catch (KryoException | IllegalArgumentException e) {
                 throw new IllegalArgumentException(
                         notSerialisable(type, e.getMessage().lines().findFirst().orElse("")), e);
@@ -114,7 +119,9 @@ public final class KryoCodecs implements FallbackCodecs {
         @Override
         public T read(ByteInput in) {
             Input input = new Input(in.bytes, in.position, in.remaining());
-            T value = kryo.readObject(input, type);
+            boolean ofSubclass = in.remaining() > 0 && in.bytes[in.position] == SUBCLASS;
+            input.skip(ofSubclass ? 1 : 0);
+            T value = ofSubclass ? type.cast(kryo.readClassAndObject(input)) : kryo.readObject(input, type);
             in.position = in.limit;
             return value;
         }

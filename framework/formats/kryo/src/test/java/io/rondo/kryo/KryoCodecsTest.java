@@ -1,6 +1,7 @@
 package io.rondo.kryo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,12 +11,21 @@ import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import java.math.BigDecimal;
+import java.net.URI;
 import java.time.Instant;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Plain classes of a job's author are serialised without code of the author. */
@@ -72,16 +82,73 @@ class KryoCodecsTest {
         }
     }
 
+    private static <T> T moved(Class<T> type, T value) {
+        return Codecs.value(type).decode(Codecs.value(type).encode(value));
+    }
+
     @Test
-    void aValueOfASubclassIsRefusedSinceItWouldComeBackAsAnother() {
-        Codec<Animal> codec = Codecs.value(Animal.class);
-        assertThrows(IllegalArgumentException.class, () -> codec.write(new Dog(), new ByteOutput(1)));
-        Codec<Dog> dogs = Codecs.value(Dog.class);
-        ByteOutput out = new ByteOutput(1);
-        dogs.write(new Dog(), out);
-        assertEquals(
-                Dog.class,
-                dogs.read(new ByteInput().reset(out.bytes, 0, out.position)).getClass());
+    void aValueOfASubclassComesBackAsThat() {
+        Dog dog = new Dog();
+        dog.friend = dog;
+
+        Dog back = (Dog) moved(Animal.class, dog);
+
+        assertSame(back, back.friend);
+        assertEquals(Animal.class, moved(Animal.class, new Animal()).getClass());
+        assertEquals(Dog.class, moved(Dog.class, new Dog()).getClass());
+    }
+
+    @SuppressWarnings("serial")
+    static final class Counts extends HashMap<String, Long> {
+        String label = "";
+    }
+
+    static final class Zoo {
+        List<Animal> animals = List.of();
+        UUID id = new UUID(1, 2);
+        URI site = URI.create("urn:zoo");
+        Object any;
+    }
+
+    @Test
+    void aBeanHoldsOtherBeansAndTheUsualClassesOfTheJdk() {
+        Zoo zoo = new Zoo();
+        zoo.animals = Stream.of(new Dog(), null, new Animal()).toList();
+        for (Object any : List.of(
+                List.of("a"),
+                List.of(1, 2, 3),
+                Arrays.asList("a", null),
+                Set.of("a"),
+                Map.of("a", Instant.EPOCH),
+                Collections.emptyList(),
+                Collections.unmodifiableList(new ArrayList<>(List.of(zoo.id, BigDecimal.ONE))))) {
+            zoo.any = any;
+            Zoo back = moved(Zoo.class, zoo);
+
+            assertEquals(any, back.any);
+            assertEquals(any.getClass(), back.any.getClass());
+            assertEquals(
+                    List.of(zoo.id, zoo.site, Dog.class),
+                    List.of(back.id, back.site, back.animals.get(0).getClass()));
+        }
+    }
+
+    @Test
+    void whatWouldNotComeBackWholeIsRefused() {
+        String captured = "Rex".repeat(2);
+        Zoo zoo = new Zoo();
+        for (Object any : List.of(
+                new Counts(), Collections.unmodifiableSet(new TreeSet<>(String.CASE_INSENSITIVE_ORDER)), new Animal() {
+                    @Override
+                    public String toString() {
+                        return captured;
+                    }
+                })) {
+            zoo.any = any;
+            String message = assertThrows(IllegalArgumentException.class, () -> moved(Zoo.class, zoo))
+                    .getMessage();
+            assertTrue(message.contains(any.getClass().getName()), message);
+        }
     }
 
     static final class Holder {

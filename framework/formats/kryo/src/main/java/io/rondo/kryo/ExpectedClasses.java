@@ -1,0 +1,71 @@
+package io.rondo.kryo;
+
+import com.esotericsoftware.kryo.Registration;
+import com.esotericsoftware.kryo.Serializer;
+import com.esotericsoftware.kryo.util.DefaultClassResolver;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.net.URI;
+import java.util.Collection;
+import java.util.Date;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Admits the classes that a value may hold besides the registered ones: the JDK's collections and plain values, and the
+ * job's own classes, unless Kryo would lose some of their fields. The answer depends on nothing but the class.
+ */
+final class ExpectedClasses extends DefaultClassResolver {
+    private static final Set<String> PLAIN_PACKAGES = Set.of("java.time", "java.math");
+    private static final Set<Class<?>> PLAIN =
+            Set.of(String.class, UUID.class, URI.class, Date.class, Locale.class, Optional.class);
+
+    private final Class<?> value;
+
+    /** @param value the class of the whole, whose loader is the job's */
+    ExpectedClasses(Class<?> value) {
+        this.value = value;
+    }
+
+    @Override
+    @SuppressWarnings("rawtypes") // as Kryo declares it
+    public Registration registerImplicit(Class type) {
+        if (!isExpected(type)) {
+            throw new IllegalArgumentException("it holds a " + type.getName());
+        }
+        Optional<Serializer<?>> own = JdkSerializers.ofReadOnly(type);
+        return own.isPresent() ? register(new Registration(type, own.get(), NAME)) : super.registerImplicit(type);
+    }
+
+    private boolean isExpected(Class<?> type) {
+        if (type.isArray()) {
+            return type.componentType().isPrimitive() || isExpected(type.componentType());
+        } else if (type.isEnum() || PLAIN.contains(type) || PLAIN_PACKAGES.contains(type.getPackageName())) {
+            return true;
+        } else if (type.getClassLoader() == null) {
+            return JdkSerializers.isPlainCollection(type);
+        }
+        return type.getClassLoader() == value.getClassLoader() && !type.isHidden() && isWrittenWhole(type);
+    }
+
+    /** Kryo leaves out what an inner class has captured, and all that a subclass adds to a collection or a date. */
+    private static boolean isWrittenWhole(Class<?> type) {
+        Class<?> level = type;
+        for (;
+                level.getClassLoader() != null;
+                level = Objects.requireNonNullElse(level.getSuperclass(), Object.class)) {
+            for (Field field : level.getDeclaredFields()) {
+                if (field.isSynthetic() && !Modifier.isStatic(field.getModifiers())) {
+                    return false;
+                }
+            }
+        }
+        return (level == Object.class || level == Record.class)
+                && !Collection.class.isAssignableFrom(type)
+                && !Map.class.isAssignableFrom(type);
+    }
+}

@@ -1,0 +1,77 @@
+package io.rondo.kryo;
+
+import com.esotericsoftware.kryo.Kryo;
+import com.esotericsoftware.kryo.Serializer;
+import com.esotericsoftware.kryo.io.Input;
+import com.esotericsoftware.kryo.io.Output;
+import com.esotericsoftware.kryo.serializers.DefaultSerializers;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/** Serializers for classes of the JDK that ordinary beans hold, and that Kryo would otherwise take apart by reflection. */
+final class JdkSerializers {
+    private static final List<Object> NONE = List.of();
+
+    /** By class. That of {@code Stream.toList} may hold nulls, which Kryo's own serializer refuses. Views of sets and maps are not among them, since they hide a comparator. */
+    private static final Map<Class<?>, Serializer<?>> READ_ONLY = Map.of(
+            NONE.getClass(),
+                    new View<List<?>>(ArrayList::new, list -> list.stream().toList()),
+            Collections.unmodifiableList(NONE).getClass(),
+                    new View<List<?>>(ArrayList::new, Collections::unmodifiableList),
+            Collections.unmodifiableList(NONE).getClass().getSuperclass(),
+                    new View<List<?>>(ArrayList::new, Collections::unmodifiableList),
+            Collections.unmodifiableCollection(NONE).getClass(),
+                    new View<Collection<?>>(ArrayList::new, Collections::unmodifiableCollection));
+
+    /** Kryo has serializers for these. */
+    private static final Pattern PLAIN_COLLECTION = Pattern.compile(
+            "java\\.util\\.(ArrayDeque|Arrays\\$ArrayList|(Regular|Jumbo)?EnumSet"
+                    + "|Collections\\$(Empty|Singleton)(List|Set|Map)|ImmutableCollections\\$(List12|Set12|SetN|Map1|MapN)|concurrent\\.ConcurrentHashMap)");
+
+    private JdkSerializers() {}
+
+    static void addTo(Kryo kryo) {
+        kryo.addDefaultSerializer(UUID.class, new DefaultSerializers.UUIDSerializer());
+        kryo.addDefaultSerializer(URI.class, new DefaultSerializers.URISerializer());
+    }
+
+    /** Empty unless the class is that of a collection that cannot be changed, and needs a serializer of ours. */
+    static Optional<Serializer<?>> ofReadOnly(Class<?> type) {
+        return Optional.ofNullable(READ_ONLY.get(type));
+    }
+
+    static boolean isPlainCollection(Class<?> type) {
+        return READ_ONLY.containsKey(type)
+                || PLAIN_COLLECTION.matcher(type.getName()).matches();
+    }
+
+    /** Writes a copy of the elements, and reads them as a new view. It has no state. */
+    private static final class View<T> extends Serializer<T> {
+        private final UnaryOperator<T> copy;
+        private final UnaryOperator<T> wrap;
+
+        View(UnaryOperator<T> copy, UnaryOperator<T> wrap) {
+            this.copy = copy;
+            this.wrap = wrap;
+        }
+
+        @Override
+        public void write(Kryo kryo, Output output, T view) {
+            kryo.writeClassAndObject(output, copy.apply(view));
+        }
+
+        @Override
+        @SuppressWarnings("unchecked") // write has made it so
+        public T read(Kryo kryo, Input input, Class<? extends T> type) {
+            return wrap.apply((T) kryo.readClassAndObject(input));
+        }
+    }
+}
