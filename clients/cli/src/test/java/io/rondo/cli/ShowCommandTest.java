@@ -129,7 +129,7 @@ class ShowCommandTest {
                 --------  ----------  ------  ------  -------
                        1  05.03.2024   12,50  01067   yes
                 """,
-                "record Row(long orderId, LocalDate day, Double amount, String zip, boolean paid) {}");
+                "record Row(@Column(\"Order ID\") long orderId, LocalDate day, Double amount, String zip, boolean paid) {}");
     }
 
     @Test
@@ -142,6 +142,58 @@ class ShowCommandTest {
     }
 
     @Test
+    void codesStayText() throws Exception {
+        for (String column : List.of(
+                "192.168.100.200 172.217.160.142",
+                "12E3 4410",
+                "\"2,3\" 2 \"2,2\"",
+                "\"101,102\" 7",
+                "1.10 1.1",
+                "NA NO",
+                "+49 7")) {
+            assertShows(file("a.csv", "id,x\n1," + column.replace(" ", "\n2,") + "\n"), "Row(long id, String x)");
+        }
+        assertShows(file("a.csv", "id,x\n1,9007199254740993\n2,0.5\n"), "BigDecimal x");
+        assertShows(file("a.json", "{\"x\":9007199254740993}\n{\"x\":0.5}\n"), "BigDecimal x");
+        assertShows(
+                file("a.csv", "id,x,y,z\n1,\"1,234\",1e-05,no\n2,\"101,102\",2.5,yes\n"),
+                "long x, double y, boolean z");
+    }
+
+    @Test
+    void whatIsInDoubtOrLeftOutIsNoted() throws Exception {
+        assertShows(file("a.csv", "7K,410,CR2\n7K,411,737\n7K,412,320\n"), "no header", "rondo.csv=header=true");
+        assertShows(
+                file("a.csv", "1,,,,\n2,,,,\n3,a,b,c,d\n4,f,g,h,i\n"),
+                "Row.class, CsvOptions.DEFAULT.withoutHeader())");
+        assertShows(file("a.csv", "word\ntea\noak;ash\n"), "Row(String word)", "oak;ash", "rondo.csv=header=false");
+        assertShows(file("a.csv", "Sales\n\nid,n\n1,2\n"), "above line 3 are left out", "rondo.csv=skip=0");
+        assertShows(
+                file("a.csv", "id,x,x,\n1,2,3,4\n"), "long x, @Column(\"x_1\") long x1, long column4)", "are numbered");
+        assertShows(file("a.csv", "id,x\n1,a,b\n2,c,d\n"), "String x, String column3)", "more fields than the header");
+        assertShows(
+                file("a.csv", "\"mpg\",\"cyl\"\n\"Fiat\",32.4,4\n\"Volvo\",21,4\n"),
+                "Row(String column0, double mpg, long cyl)");
+        assertShows(file("a.csv", "id,x\n1,a\n\n(1 row)\n"), "withFooterLines(1)", "line 4 and what follows");
+        assertShows(file("a.dat", "1::Toy Story::A|B|C\n2::Heat, The::A\n"), "withDelimiter(\"::\")", "Heat, The");
+        assertShows(
+                file("a.json", "{\"k1\":{\"n\":1},\"k2\":{\"n\":2}}"),
+                "Json.members(",
+                "Row(@Column(\"_key\") String key, long n)");
+        assertShows(file("a.json", "[1,\"a\"]\n[2,\"b\"]\n"), "Json.arrays(", "Row(long column1, String column2)");
+        assertShows(file("a.json", "{\"n\":{\"0\":1,\"1\":2},\"m\":{\"0\":3,\"1\":4}}"), "orient=");
+        String forced = show(ExitCode.SUCCEEDED, "-D", "rondo.csv=header=true", file("a.csv", "0,1\n5,6\n"));
+        assertTrue(forced.contains("header in line 1"), forced);
+    }
+
+    @Test
+    void logsAreTextAndBinaryFilesAreRefused() throws Exception {
+        assertShows(file("app", "2024-03-05 14:30:10,110 INFO started\n".repeat(20)), ": text");
+        assertTrue(show(ExitCode.BAD_USE, "--json", file("a.dbf", "\3x\1\2\0\0\0\0NAME\0\0\0\0\0C"))
+                .contains("is binary"));
+    }
+
+    @Test
     void otherColumnsShowTheDecimalMark() throws Exception {
         assertShows(file("a.csv", "count;price\n12.000;8,25\n7;3\n"), "record Row(double count, double price) {}");
         assertShows(file("b.csv", "price\n8,25\n3\n"), "record Row(double price) {}", "withDelimiter(';')");
@@ -151,8 +203,8 @@ class ShowCommandTest {
     void noLineAtTheTopIsLostOrMistaken() throws Exception {
         assertShows(file("a.csv", "Station,Oslo\nYear,2024\n\nday,temp\n1,2.5\n2,3\n"), "Row(long day, double temp)");
         assertShows(file("b.csv", "a,b,c\n1,2\n3,4\n"), "header in line 1", "line 2 does not have 3 fields, but 2");
-        assertShows(file("c.csv", "a,,,b\n1,2,3,4\n"), "Row(long a, long b)");
-        assertShows(file("d.csv", "a,,b,\n1,2,3,\n"), "Row(long a, long b)");
+        assertShows(file("c.csv", "a,,,b\n1,2,3,4\n"), "Row(long a, long column2, long column3, long b)");
+        assertShows(file("d.csv", "a,,b,\n1,2,3,\n"), "Row(long a, long column2, long b)");
         assertShows(file("e.csv", "1,\\N\n2,1.5\n"), "Row(long column1, Double column2)");
         assertShows(file("f.csv", "1,\"a\\\"b\"\n2,c\n"), "line 1 has wrong quotes", "backslash-escapes");
     }
@@ -170,7 +222,7 @@ class ShowCommandTest {
         file("in/a.csv", "\n");
         file("in/b.csv", "Order ID,x\n1,2\n,\n\uFEFFOrder ID,x\n");
         file("in/c.csv", "order_id,x\n3,4\n");
-        assertShows(directory.resolve("in"), "Row(long orderId, long x)", "withoutEmptyRows()");
+        assertShows(directory.resolve("in"), "Row(@Column(\"Order ID\") long orderId, long x)", "withoutEmptyRows()");
         assertShows(directory.resolve("in/a.csv"), "0 columns");
     }
 
@@ -187,7 +239,9 @@ class ShowCommandTest {
         Path file = file("a.csv", "id,name\n" + "1,a\n".repeat(50) + "2.5,b\n");
         assertShows(file, "double id");
         String text = show(ExitCode.SUCCEEDED, "--sample", 30, file);
-        assertTrue(text.contains("Long id") && text.contains("guessed from the first 30 rows"), text);
+        assertTrue(
+                text.contains("@Column(strict = true) Long id") && text.contains("guessed from the first 30 rows"),
+                text);
     }
 
     @Test
@@ -268,6 +322,10 @@ class ShowCommandTest {
                 file("names.json", object + "\n" + object),
                 file("packed-envelope", "{\"count\": 2, \"results\": [{\"a\": 1}, {\"b\": \"2024-03-05\"}]}"),
                 file("wide.csv", wide + "\n" + ("1,".repeat(299) + "1\n").repeat(2)),
+                file("footer.csv", "a,b\n1,2,x\n3,4,y\n\nEND\n"),
+                file("colons", "1::a\n2::b\n"),
+                file("keyed.json", "{\"a\": {\"n\": 1}, \"b\": {\"n\": 2}}"),
+                file("arrays.json", "[[1, \"a\"], [2, \"b\"]]"),
                 file("twice.csv", "a,b,a\n1,2,3\n4,5,6\n"),
                 file("titles.tsv", "Sales\n\nid\tamount\n1\t2.5\n2\t3\n"),
                 file("headless.csv", "1,2.5,a\n2,3.5,b\n"),

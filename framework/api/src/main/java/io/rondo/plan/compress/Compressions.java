@@ -18,17 +18,26 @@ public final class Compressions {
     public static final int HEAD_BYTES = FirstBlock.MAX_COMPRESSED;
 
     private static final List<String> READABLE =
-            List.of("none", "gzip", "bzip2", "zstd", "xz", "deflate", "lz4", "snappy", "compress");
+            List.of("none", "gzip", "bzip2", "zstd", "xz", "deflate", "lz4", "snappy", "compress", "zip");
 
     /** Known names by suffix. All but gzip are in rondo-compression. */
     private static final Map<String, String> BY_SUFFIX = Map.of(
-            ".gz", "gzip",
-            ".bz2", "bzip2",
-            ".zst", "zstd",
-            ".deflate", "deflate",
-            ".xz", "xz",
-            ".lz4", "lz4",
-            ".snappy", "snappy");
+            ".gz",
+            "gzip",
+            ".bz2",
+            "bzip2",
+            ".zst",
+            "zstd",
+            ".deflate",
+            "deflate",
+            ".xz",
+            "xz",
+            ".lz4",
+            "lz4",
+            ".zip",
+            "zip",
+            ".snappy",
+            "snappy");
 
     private static final Pattern UNREADABLE = Pattern.compile(
             ".*\\.(lzo|lzo_deflate|lzma|lz|(txt|csv|tsv|json|xml|html|log)\\.br|tgz|tbz2?|txz|tzst|tar\\.(gz|bz2|zst|deflate|xz|lz4|snappy|lzo|br|z))");

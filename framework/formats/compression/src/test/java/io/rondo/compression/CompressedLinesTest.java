@@ -174,6 +174,9 @@ class CompressedLinesTest {
     @ParameterizedTest
     @CsvSource({
         "504b030414000800, a ZIP archive",
+        "4f52431100000a06, an ORC file",
+        "ffffffffa800000010000000, an Arrow stream",
+        "53514c69746520666f726d6174203300, an SQLite database",
         "d0cf11e0a1b11ae1, a file of Excel or Word",
         "4152524f57310000, an Arrow file",
         "377abcaf271c0004, a 7z archive",

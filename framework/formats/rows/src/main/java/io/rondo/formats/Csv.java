@@ -37,6 +37,6 @@ public final class Csv {
 
     /** Writes another dialect. */
     public static Output<Object, Record> rows(String path, CsvOptions options) {
-        return new Output<>(path, new RowOutput(new CsvEncoding(options)));
+        return new Output<>(path, new RowOutput(CsvEncoding.ofOutput(options)));
     }
 }

@@ -5,6 +5,7 @@ import io.rondo.api.Output;
 import io.rondo.formats.file.RowOutput;
 import io.rondo.formats.json.JsonEncoding;
 import io.rondo.formats.json.JsonInput;
+import io.rondo.formats.json.RowShape;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,6 +34,26 @@ public final class Json {
         return new JsonInput<>(
                         type, Stream.concat(Stream.of(member), Stream.of(inner)).toList())
                 .at(path);
+    }
+
+    /**
+     * Reads each member of an object as a record, as in {@code {"k1": {"n": 1}, "k2": {"n": 2}}}. The column {@code _key}
+     * has the member's name. One task reads each file.
+     *
+     * @param below the names that lead to that object, unless it is at the top
+     */
+    public static <R extends Record> Input<Long, R> members(String path, Class<R> type, String... below) {
+        return new JsonInput<>(type, List.of(below), RowShape.MEMBERS).at(path);
+    }
+
+    /**
+     * Reads each array as a record whose components are its elements, in order. The arrays may be on lines or in an array.
+     * One task reads each file.
+     *
+     * @param below the names that lead to the array of arrays, unless the rows are at the top
+     */
+    public static <R extends Record> Input<Long, R> arrays(String path, Class<R> type, String... below) {
+        return new JsonInput<>(type, List.of(below), RowShape.ARRAYS).at(path);
     }
 
     /**

@@ -418,7 +418,7 @@ class CsvDialectsTest {
                 .toList();
         assertEquals(
                 """
-                "'@text",number
+                \uFEFF"'@text",number
                 "'=A1",-1
                 "'+49 30",-1
                 "'-",-1
@@ -455,8 +455,11 @@ class CsvDialectsTest {
         assertEquals("semicolons, Windows-1252, header in line 3, fields of several lines", report.dialect());
         assertEquals(List.of("item", "euros", "2024"), report.names());
         assertEquals(List.of(Arrays.asList("thé", "1,5", null), List.of("a\nb", "2,5", "3")), report.rows());
-        assertEquals(1, report.badRows());
-        assertEquals("", report.options());
+        assertEquals(0, report.badRows());
+        assertEquals("CsvOptions.DEFAULT.withFooterLines(1)", report.options());
+        CsvPreview uneven = preview(MemoryFile.text("item;euros\nshort\ntea;1,5\n"), "");
+        assertEquals(1, uneven.badRows());
+        assertEquals("", uneven.options());
 
         CsvPreview bare = preview(MemoryFile.text("Log\n1\ta\t?\n2\tb\tc\n"), "null=?");
         assertEquals(List.of("column1", "column2", "column3"), bare.names());

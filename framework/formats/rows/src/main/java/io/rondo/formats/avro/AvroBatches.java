@@ -104,8 +104,7 @@ final class AvroBatches extends ContainerReader implements SliceBatches {
     }
 
     private RowReader record(List<Schema.Field> stored, BitSet fields) {
-        int[] positions =
-                type.positionsIn(stored.stream().map(Schema.Field::name).toList());
+        int[] positions = AvroLayout.positionsIn(stored, type);
         int[] absent = fields.stream().filter(field -> positions[field] < 0).toArray();
         Object[] defaults = IntStream.of(absent).mapToObj(type::absent).toArray();
         Schema[] schemas = stored.stream().map(Schema.Field::schema).toArray(Schema[]::new);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.JsonProperties;
 import org.apache.avro.LogicalType;
@@ -31,16 +32,36 @@ record AvroLayout(Schema schema, ValueWriter writer) {
     /** As the specification has it. The Java library also takes other alphabets, and other readers then refuse the file. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
-    /** Throws {@link IllegalPlan} if Avro does not allow the name of a column. */
+    /** The property of a field that has the name of its column, if Avro does not allow that. */
+    private static final String COLUMN = "rondo.column";
+
+    /** Throws {@link IllegalPlan} if Avro allows neither the name of a column nor that of its component. */
     static AvroLayout of(RowType<?> type) {
         try {
             return record(type, type.javaClass().getSimpleName().replaceAll("\\W", "_"));
         } catch (AvroRuntimeException e) {
             throw new IllegalPlan(
                     "Avro cannot hold " + type + ": " + e.getMessage()
-                            + ". Give the column a name of ASCII letters, digits and underscores, with no digit first, with @Column.",
+                            + ". Give the component a name of ASCII letters, digits and underscores, and keep the name of its column in @Column.",
                     e);
         }
+    }
+
+    /** The column's name, or the component's if Avro allows only that. */
+    private static String nameOf(RowType.Field field) {
+        return Stream.of(field.name(), field.component())
+                .filter(name -> NAME.matcher(name).matches())
+                .findFirst()
+                .orElseThrow(() -> new AvroRuntimeException("it does not allow the name " + field.name()));
+    }
+
+    /** As {@link RowType#positionsIn}. A field that was written under its component's name is found by its column's too. */
+    static int[] positionsIn(List<Schema.Field> stored, RowType<?> type) {
+        return type.positionsIn(stored.stream()
+                .map(field -> field.getProp(COLUMN) != null && type.fieldOf(field.getProp(COLUMN)) >= 0
+                        ? field.getProp(COLUMN)
+                        : field.name())
+                .toList());
     }
 
     /** The writer of each field's values, null or not. */
@@ -79,12 +100,14 @@ record AvroLayout(Schema schema, ValueWriter writer) {
         ValueWriter[] writers = new ValueWriter[type.fields().size()];
         for (int i = 0; i < writers.length; i++) {
             RowType.Field field = type.fields().get(i);
-            if (!NAME.matcher(field.name()).matches()) {
-                throw new AvroRuntimeException("it does not allow the name " + field.name());
+            String name = nameOf(field);
+            AvroLayout layout = column(field.type(), path + "." + name + "_record");
+            Schema.Field column = new Schema.Field(
+                    name, layout.schema, null, field.type().nullable() ? JsonProperties.NULL_VALUE : null);
+            if (!name.equals(field.name())) {
+                column.addProp(COLUMN, field.name());
             }
-            AvroLayout layout = column(field.type(), path + "." + field.name() + "_record");
-            columns.add(new Schema.Field(
-                    field.name(), layout.schema, null, field.type().nullable() ? JsonProperties.NULL_VALUE : null));
+            columns.add(column);
             writers[i] = layout.writer;
         }
         return new AvroLayout(Schema.createRecord(path, null, null, false, columns), (row, out) -> {

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.BitSet;
-import java.util.List;
 import org.apache.avro.Schema;
 
 /** Tells from a file's schema where {@link ValueReaders} could refuse a value. In doubt, they could. */
@@ -39,8 +38,7 @@ final class Refusals {
     }
 
     private static int[] positions(Schema record, RowType<?> type) {
-        List<String> names = record.getFields().stream().map(Schema.Field::name).toList();
-        return type.positionsIn(names);
+        return AvroLayout.positionsIn(record.getFields(), type);
     }
 
     private static boolean arePossible(Schema schema, ColumnType type) {

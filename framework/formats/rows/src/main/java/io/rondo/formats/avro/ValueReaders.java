@@ -76,8 +76,7 @@ final class ValueReaders {
 
     private static ValueReader record(Schema schema, RowType<?> type) {
         List<Schema.Field> columns = schema.getFields();
-        int[] positions =
-                type.positionsIn(columns.stream().map(Schema.Field::name).toList());
+        int[] positions = AvroLayout.positionsIn(columns, type);
         ValueReader[] readers = new ValueReader[columns.size()];
         int[] targets = new int[columns.size()];
         for (int i = 0; i < positions.length; i++) {

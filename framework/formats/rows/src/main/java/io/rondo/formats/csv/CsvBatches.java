@@ -232,7 +232,14 @@ final class CsvBatches implements SliceBatches {
 
     @Override
     public String text(int row) {
-        return row < scanned ? source.charset().decode(text.bytes(), scanner.start(row), scanner.end(row)) : null;
+        if (row >= scanned) {
+            return null;
+        }
+        return source.charset()
+                .decode(text.bytes(), scanner.start(row), scanner.end(row))
+                .replace(
+                        String.valueOf(dialect.options().delimiter()),
+                        dialect.options().delimiterText());
     }
 
     @Override

@@ -24,6 +24,10 @@ record CsvDialect(
     enum Habit {
         /** It begins with lines that have a # in front. */
         COMMENTS,
+        /** It has rows that begin with #, such as numbers of orders. */
+        HASH_ROWS,
+        /** Most of its rows have values beyond the header's last name. */
+        LONG_ROWS,
         /** It puts fields in quotes that need them, so its quotes are not text. */
         QUOTES,
         /** It has a row of several lines. */
@@ -36,6 +40,19 @@ record CsvDialect(
 
     boolean has(Habit habit) {
         return habits.contains(habit);
+    }
+
+    /** Whether a line that does not fit the table is a comment. {@code #1002,oak, red} is a bad row. */
+    boolean isComment(String line) {
+        if (!has(Habit.COMMENTS) || !line.startsWith("#")) {
+            return false;
+        } else if (line.matches("(?s)#([#\\s].*)?")) {
+            return true;
+        }
+        int delimiter = line.indexOf(syntax.delimiter());
+        return !has(Habit.HASH_ROWS)
+                && !Character.isDigit(line.charAt(1))
+                && (delimiter < 0 || line.lastIndexOf(' ', delimiter) > 0);
     }
 
     boolean hasDecimalMark() {

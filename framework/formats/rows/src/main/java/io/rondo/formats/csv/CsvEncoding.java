@@ -1,5 +1,6 @@
 package io.rondo.formats.csv;
 
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowEncoding;
@@ -10,6 +11,18 @@ import java.util.List;
 
 /** Writes records as CSV. */
 public record CsvEncoding(CsvOptions options) implements RowEncoding {
+    /** Throws {@link IllegalPlan} for options that only inputs can have. */
+    public static CsvEncoding ofOutput(CsvOptions options) {
+        if (options.gives(CsvOption.WIDTHS)) {
+            throw new IllegalPlan("Fields of fixed widths can be read, but not written. Give the output a delimiter.");
+        } else if (options.gives(CsvOption.LONG_DELIMITER)
+                && CsvSyntax.of(options).quote() == CsvSyntax.NONE) {
+            throw new IllegalPlan(
+                    "An output with the delimiter " + options.delimiterText() + " needs quotes. Drop withoutQuotes().");
+        }
+        return new CsvEncoding(options);
+    }
+
     @Override
     public String format() {
         return "CSV";

@@ -4,6 +4,7 @@ import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -50,6 +51,13 @@ final class CsvHeader {
             positions[field] = all || !type.hasDefault(field) ? width++ : -1;
         }
         return new CsvHeader(Collections.nCopies(width, "?"), positions, type.scalars("CSV"));
+    }
+
+    /** The same with at least this many columns. The added ones have no names. */
+    CsvHeader widenedTo(int width) {
+        List<String> all = new ArrayList<>(names);
+        all.addAll(Collections.nCopies(Math.max(0, width - names.size()), ""));
+        return new CsvHeader(all, positions, types);
     }
 
     List<String> names() {

@@ -33,7 +33,7 @@ public final class CsvInput<R> extends RowInput<R> implements Configurable<Long,
 
     @Override
     public boolean splittable() {
-        return !options.multiline();
+        return !options.multiline() && !options.rewritesText();
     }
 
     @Override

@@ -28,6 +28,10 @@ final class CsvLines implements RowEncoding.RowByRow {
     private final ScalarType[] types;
     private final CsvSyntax syntax;
     private final byte delimiter;
+
+    /** What is written for the delimiter, which may be longer. */
+    private final byte[] delimiterBytes;
+
     private final byte[] nullText;
     private final byte[][] nullTexts;
     /** By field. */
@@ -57,8 +61,11 @@ final class CsvLines implements RowEncoding.RowByRow {
         types = type.scalars("CSV").toArray(new ScalarType[0]);
         syntax = CsvSyntax.of(options);
         delimiter = (byte) options.delimiter();
+        delimiterBytes = options.delimiterText().getBytes(StandardCharsets.UTF_8);
         nullTexts = options.nullBytes();
-        nullText = nullTexts[0];
+        nullText = nullTexts[0].length == 0 && needsQuotedNull()
+                ? new byte[] {(byte) syntax.quote(), (byte) syntax.quote()}
+                : nullTexts[0];
         NumberStyle numbers = ",".equals(options.text(CsvOption.DECIMAL)) ? NumberStyle.COMMA : NumberStyle.POINT;
         decimalComma = new boolean[types.length];
         for (int i = 0; i < types.length; i++) {
@@ -77,6 +84,9 @@ final class CsvLines implements RowEncoding.RowByRow {
         }
         reserved['\\'] = syntax.escapes();
         reserved[delimiter] = true;
+        for (byte each : delimiterBytes) {
+            reserved[each & 0xFF] = true;
+        }
         if (syntax.quote() != CsvSyntax.NONE) {
             reserved[syntax.quote()] = true;
         }
@@ -84,13 +94,25 @@ final class CsvLines implements RowEncoding.RowByRow {
         Charset charset = name == null ? StandardCharsets.UTF_8 : Charset.forName(name);
         encoder = charset.equals(StandardCharsets.UTF_8) ? null : charset.newEncoder();
         recoded = encoder == null ? null : new OutputStreamWriter(out, charset.newEncoder());
+        if (forSpreadsheets && encoder == null) {
+            lines.write(CsvHead.BYTE_ORDER_MARK, 0, CsvHead.BYTE_ORDER_MARK.length);
+        }
         if (options.header()) {
+            int start = lines.position;
             for (int i = 0; i < types.length; i++) {
                 writeObject(type.fields().get(i).name(), i);
                 endField(i);
             }
-            headerLine = types.length > 1 ? Arrays.copyOf(lines.bytes, lines.position) : headerLine;
+            headerLine = types.length > 1 ? Arrays.copyOfRange(lines.bytes, start, lines.position) : headerLine;
         }
+    }
+
+    /** Most readers drop a blank line. In a column of text, the quotes would stand for the empty text. */
+    private boolean needsQuotedNull() {
+        return types.length == 1
+                && syntax.quote() != CsvSyntax.NONE
+                && types[0].kind() != ScalarType.Kind.STRING
+                && types[0].kind() != ScalarType.Kind.BYTES;
     }
 
     @Override
@@ -123,7 +145,13 @@ final class CsvLines implements RowEncoding.RowByRow {
     }
 
     private void endField(int field) {
-        lines.writeByte(field == types.length - 1 ? '\n' : delimiter);
+        if (field == types.length - 1) {
+            lines.writeByte('\n');
+        } else if (delimiterBytes.length == 1) {
+            lines.writeByte(delimiter);
+        } else {
+            lines.write(delimiterBytes, 0, delimiterBytes.length);
+        }
     }
 
     private void writeNumber(long number, int field) {

@@ -20,6 +20,10 @@ enum CsvOption {
     SKIP_EMPTY_ROWS,
     TRIM,
     DECIMAL,
+    LONG_ROWS,
+    FOOTER,
+    WIDTHS,
+    LONG_DELIMITER,
     SPREADSHEETS;
 
     /** The value of {@link #QUOTE} for a file without quotes. */
@@ -39,7 +43,7 @@ enum CsvOption {
         }
         throw new IllegalArgumentException("CSV has no option called " + word + ". Choose among: "
                 + Arrays.stream(values())
-                        .filter(option -> option != SPREADSHEETS)
+                        .filter(option -> option != SPREADSHEETS && option != LONG_DELIMITER)
                         .map(CsvOption::word)
                         .collect(Collectors.joining(", "))
                 + ".");
@@ -50,10 +54,17 @@ enum CsvOption {
         boolean sign = value.length() == 1 && value.matches("\\p{Punct}") && value.charAt(0) != delimiter;
         String expected =
                 switch (this) {
-                    case DELIMITER -> value.length() == 1 ? null : "one character, or tab, space, semicolon or bar";
+                    case DELIMITER ->
+                        value.length() == 1 ? null : "one character, several signs, or tab, space, semicolon or bar";
                     case NULL -> null;
                     case CHARSET -> isCharset(value) ? null : "the name of a character set, such as windows-1250";
-                    case SKIP -> value.matches("\\d{1,9}") ? null : "a number of lines, 0 or more";
+                    case LONG_DELIMITER ->
+                        isLongDelimiter(value) ? null : "up to 8 signs, without a letter, digit, quote or line end";
+                    case WIDTHS ->
+                        value.matches("[1-9]\\d{0,5}(,[1-9]\\d{0,5})*+")
+                                ? null
+                                : "numbers of characters, such as 8,20,5";
+                    case SKIP, FOOTER -> value.matches("\\d{1,9}") ? null : "a number of lines, 0 or more";
                     case COMMENT -> sign ? null : "an ASCII sign other than the delimiter, such as #";
                     case QUOTE ->
                         (sign && !value.equals("\\")) || value.equals(NONE)
@@ -66,6 +77,11 @@ enum CsvOption {
             throw new IllegalArgumentException(
                     "The CSV option " + word + " must be " + expected + ", not \"" + value + "\".");
         }
+    }
+
+    /** Whether a delimiter is valid, and more than one byte. */
+    static boolean isLongDelimiter(String value) {
+        return value.matches("[^\\p{L}\\p{N}\"\\r\\n\\x00]{1,8}") && (value.length() > 1 || value.charAt(0) > 127);
     }
 
     private static boolean isCharset(String name) {

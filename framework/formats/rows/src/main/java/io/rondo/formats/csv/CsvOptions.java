@@ -3,10 +3,12 @@ package io.rondo.formats.csv;
 import io.rondo.formats.row.StoredValues;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What a program says about the dialect of CSV files. Begin with {@link #DEFAULT}. What it leaves open is taken from
@@ -46,8 +48,29 @@ public record CsvOptions(
     }
 
     public CsvOptions withDelimiter(char other) {
-        return new CsvOptions(
-                other, header, multiline, nullText, othersWith(CsvOption.DELIMITER, other == ',' ? "," : null));
+        Map<String, String> changed = othersWith(CsvOption.DELIMITER, other == ',' ? "," : null);
+        changed.remove(CsvOption.LONG_DELIMITER.word());
+        changed.remove(CsvOption.WIDTHS.word());
+        return new CsvOptions(other, header, multiline, nullText, changed);
+    }
+
+    /** Takes a delimiter of several signs, such as {@code ::}, or one beyond ASCII. One task then reads each file. */
+    public CsvOptions withDelimiter(String other) {
+        return other.length() == 1 && other.charAt(0) <= 127
+                ? withDelimiter(other.charAt(0))
+                : withDelimiter(RewrittenText.SEPARATOR).with(CsvOption.LONG_DELIMITER, other);
+    }
+
+    /**
+     * Reads fields of these numbers of characters, without their padding. Quotes are text, a short line ends in empty
+     * fields, and one task reads each file.
+     */
+    public CsvOptions withFieldWidths(int... widths) {
+        CsvOptions bare = withDelimiter(RewrittenText.SEPARATOR).withoutQuotes();
+        return (gives(CsvOption.TRIM) ? bare : bare.withTrimming(true))
+                .with(
+                        CsvOption.WIDTHS,
+                        Arrays.stream(widths).mapToObj(Integer::toString).collect(Collectors.joining(",")));
     }
 
     public CsvOptions withoutHeader() {
@@ -82,6 +105,11 @@ public record CsvOptions(
         return with(CsvOption.SKIP, Integer.toString(lines));
     }
 
+    /** Skips this many lines at the end of each input file, not counting blank ones. One task reads each file. */
+    public CsvOptions withFooterLines(int lines) {
+        return with(CsvOption.FOOTER, Integer.toString(lines));
+    }
+
     /** Skips the lines that begin with this character, wherever they are. */
     public CsvOptions withComments(char first) {
         return with(CsvOption.COMMENT, String.valueOf(first));
@@ -109,6 +137,11 @@ public record CsvOptions(
         return with(CsvOption.SHORT_ROWS, "true");
     }
 
+    /** Ignores the fields of a row that come after the header's last. */
+    public CsvOptions withLongRows() {
+        return with(CsvOption.LONG_ROWS, "true");
+    }
+
     /** Skips a row of nothing but delimiters even if the record could hold it as nulls. */
     public CsvOptions withoutEmptyRows() {
         return with(CsvOption.SKIP_EMPTY_ROWS, "true");
@@ -124,7 +157,10 @@ public record CsvOptions(
         return with(CsvOption.DECIMAL, String.valueOf(mark));
     }
 
-    /** Writes an apostrophe before each text that a spreadsheet would take for a formula. Numbers stay as they are. */
+    /**
+     * Writes an apostrophe before each text that a spreadsheet would take for a formula; numbers stay as they are. A file
+     * in UTF-8 begins with a byte order mark, without which Excel assumes another character set.
+     */
     public CsvOptions forSpreadsheets() {
         return with(CsvOption.SPREADSHEETS, "true");
     }
@@ -156,6 +192,27 @@ public record CsvOptions(
 
     boolean isOn(CsvOption option) {
         return Boolean.parseBoolean(text(option));
+    }
+
+    /** Long delimiters are told from text by the quotes before the dialect is looked for. */
+    boolean leavesQuoteOpen() {
+        return !gives(CsvOption.QUOTE) && !gives(CsvOption.LONG_DELIMITER);
+    }
+
+    int footerLines() {
+        return gives(CsvOption.FOOTER) ? Integer.parseInt(text(CsvOption.FOOTER)) : 0;
+    }
+
+    /** Whether the text passes through a {@link RewrittenText}, which must see it from its start. */
+    boolean rewritesText() {
+        return footerLines() > 0 || gives(CsvOption.WIDTHS) || gives(CsvOption.LONG_DELIMITER);
+    }
+
+    /** What stands between two fields in a file. */
+    String delimiterText() {
+        return gives(CsvOption.WIDTHS)
+                ? ""
+                : others.getOrDefault(CsvOption.LONG_DELIMITER.word(), String.valueOf(delimiter));
     }
 
     List<String> nullTexts() {

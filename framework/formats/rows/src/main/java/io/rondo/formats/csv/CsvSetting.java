@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the setting {@code rondo.csv}: options with spaces between them, such as {@code skip=2 short-rows}. */
 final class CsvSetting {
@@ -48,7 +49,9 @@ final class CsvSetting {
             if (option == CsvOption.SPREADSHEETS) {
                 throw new IllegalArgumentException("It concerns inputs only. Give an output forSpreadsheets().");
             } else if (option != CsvOption.NULL) {
-                values.put(option, parts.length == 1 ? "true" : CHARACTERS.getOrDefault(parts[1], parts[1]));
+                String value = parts.length == 1 ? "true" : CHARACTERS.getOrDefault(parts[1], parts[1]);
+                boolean isLong = option == CsvOption.DELIMITER && CsvOption.isLongDelimiter(value);
+                values.put(isLong ? CsvOption.LONG_DELIMITER : option, value);
             } else {
                 nulls.add(found.group(2) != null ? found.group(2) : parts.length == 1 ? "" : parts[1]);
             }
@@ -56,7 +59,10 @@ final class CsvSetting {
         CsvOptions all = program;
         for (Map.Entry<CsvOption, String> each : values.entrySet()) { // the delimiter is the first
             each.getKey().check(each.getValue(), '\0');
-            all = program.gives(each.getKey()) ? all : with(all, each.getKey(), each.getValue());
+            boolean cutsFields = each.getKey() == CsvOption.LONG_DELIMITER || each.getKey() == CsvOption.WIDTHS;
+            all = program.gives(cutsFields ? CsvOption.DELIMITER : each.getKey())
+                    ? all
+                    : with(all, each.getKey(), each.getValue());
         }
         return nulls.isEmpty() || program.gives(CsvOption.NULL)
                 ? all
@@ -66,10 +72,22 @@ final class CsvSetting {
     private static CsvOptions with(CsvOptions options, CsvOption option, String value) {
         return switch (option) {
             case DELIMITER -> options.withDelimiter(value.charAt(0));
+            case LONG_DELIMITER -> options.withDelimiter(value);
+            case WIDTHS ->
+                options.withFieldWidths(Stream.of(value.split(",", -1))
+                        .mapToInt(Integer::parseInt)
+                        .toArray());
             case HEADER -> Boolean.parseBoolean(value) ? options : options.withoutHeader();
             case MULTILINE -> Boolean.parseBoolean(value) ? options.withMultiline() : options;
             default -> options.with(option, value);
         };
+    }
+
+    /** Whether a setting says outright that there is a header, which is otherwise only the default. */
+    static boolean assertsHeader(String setting) {
+        return OPTION.matcher(setting)
+                .results()
+                .anyMatch(option -> option.group().matches("header(=true)?"));
     }
 
     /** The calls with which a program gives the same options for an input, as Java source. */
@@ -92,7 +110,14 @@ final class CsvSetting {
     private static String call(CsvOption option, CsvOptions options) {
         String value = options.text(option);
         return switch (option) {
-            case DELIMITER -> CsvSyntax.of(options).delimiterCall();
+            case DELIMITER ->
+                options.delimiterText().equals(String.valueOf(options.delimiter()))
+                        ? CsvSyntax.of(options).delimiterCall()
+                        : null;
+            case LONG_DELIMITER -> "withDelimiter(" + literal(value, '"') + ")";
+            case WIDTHS -> "withFieldWidths(" + value.replace(",", ", ") + ")";
+            case FOOTER -> "withFooterLines(" + options.footerLines() + ")";
+            case LONG_ROWS -> options.isOn(option) ? "withLongRows()" : null;
             case NULL ->
                 options.nullTexts().stream()
                         .map(text -> literal(text, '"'))

@@ -12,6 +12,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -60,7 +61,11 @@ final class CsvSource implements Closeable {
             first = peek(in);
         }
         returnsEndLines = ReturnsAsFeeds.areNeeded(first, options);
-        text = new CsvText(returnsEndLines ? new ReturnsAsFeeds(in) : in, 0, Math.max(1024, first.length + 1));
+        in = returnsEndLines ? new ReturnsAsFeeds(in) : in;
+        text = new CsvText(
+                RewrittenText.of(in, options, recoded || known == null ? StandardCharsets.UTF_8 : known),
+                0,
+                Math.max(1024, first.length + 1));
         return text;
     }
 
@@ -104,6 +109,7 @@ final class CsvSource implements Closeable {
     CsvText rows(CsvDialect dialect) throws IOException {
         // A later slice of a compressed file knows neither its position in the text nor the lines before it.
         whole = dialect.options().multiline()
+                || dialect.options().rewritesText()
                 || recoded
                 || returnsEndLines
                 || (compression.isPresent() && dialect.needsEarlierLines());

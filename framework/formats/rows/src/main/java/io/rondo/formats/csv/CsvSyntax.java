@@ -71,6 +71,7 @@ record CsvSyntax(char delimiter, int quote, int comment, boolean escapes, boolea
             case ';' -> "semicolons";
             case '\t' -> "tabs";
             case '|' -> "bars";
+            case RewrittenText.SEPARATOR -> "the given delimiter";
             default -> "'" + delimiter + "'";
         };
     }

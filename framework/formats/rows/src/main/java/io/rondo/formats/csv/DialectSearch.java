@@ -54,14 +54,24 @@ final class DialectSearch {
 
     /** Completes the dialect of a table by its first rows. */
     static CsvDialect complete(CsvHead head, CsvOptions options, CsvTable table) throws IOException {
-        return new DialectSearch(head, options, table).dialect();
+        return new DialectSearch(head, options, options.isOn(CsvOption.LONG_ROWS) ? widened(head, table) : table)
+                .dialect();
+    }
+
+    /** With nameless columns for the fields that the first rows have beyond the header, so that they count as evidence. */
+    private static CsvTable widened(CsvHead head, CsvTable table) throws IOException {
+        int widest = head.sample(table.syntax(), table.firstRow()).stream()
+                .mapToInt(Row::width)
+                .max()
+                .orElse(0);
+        return new CsvTable(table.syntax(), table.header().widenedTo(widest), table.names(), table.firstRow());
     }
 
     private CsvDialect dialect() throws IOException {
         if (!options.gives(CsvOption.TRIM) && !syntax.trims()) {
             findPadding();
         }
-        if (!options.gives(CsvOption.QUOTE) && syntax.quote() == '"' && !hasQuotedField()) {
+        if (options.leavesQuoteOpen() && syntax.quote() == '"' && !hasQuotedField()) {
             findOtherQuotes();
         }
         return new CsvDialect(
@@ -255,6 +265,12 @@ final class DialectSearch {
                 && table.names().start() > head.start()
                 && head.line(head.start()).startsWith("#")) {
             habits.add(Habit.COMMENTS);
+        }
+        if (rows.stream().anyMatch(row -> row.beginsWith('#') && row.fits(header))) {
+            habits.add(Habit.HASH_ROWS);
+        }
+        if (2 * rows.stream().filter(row -> row.filledWidth() > header.width()).count() > rows.size()) {
+            habits.add(Habit.LONG_ROWS);
         }
         if (hasSeveralLines(rows)) {
             habits.add(Habit.SEVERAL_LINES);

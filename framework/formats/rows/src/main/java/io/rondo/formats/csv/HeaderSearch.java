@@ -6,6 +6,7 @@ import io.rondo.formats.row.RowType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Finds the table of a record in the head of a file: the line that names the record's columns, and the delimiter with
@@ -153,7 +154,7 @@ final class HeaderSearch {
             return null;
         }
         Candidate found = candidate(padded(plain, at, line), at);
-        if (found == null && line.contains("'") && !options.gives(CsvOption.QUOTE)) {
+        if (found == null && line.contains("'") && options.leavesQuoteOpen()) {
             found = candidate(padded(plain.withQuote('\''), at, line), at);
         }
         return found;
@@ -216,8 +217,12 @@ final class HeaderSearch {
         return row.filledFields() > closest.filledFields() && head.linesBefore(closest.start()) < RIVAL_LINES;
     }
 
-    /** Instruments and NumPy write the header as a comment. */
     private List<String> names(Row row) {
+        return ColumnNames.askedFor(withoutCommentMark(row), type);
+    }
+
+    /** Instruments and NumPy write the header as a comment. */
+    private List<String> withoutCommentMark(Row row) {
         String first = row.values().get(0);
         if (!row.beginsWith('#') || type.fieldOf(first) >= 0 || type.fieldOf(first.substring(1)) < 0) {
             return row.values();
@@ -262,7 +267,18 @@ final class HeaderSearch {
         try {
             return CsvHeader.of(names(row), type);
         } catch (BadValue e) {
-            throw new BadValue(inHeader(row) + e.getMessage());
+            List<String> names = names(row);
+            List<String> numbered = ColumnNames.numbered(names);
+            throw new BadValue(inHeader(row)
+                    + e.getMessage()
+                    + IntStream.range(0, names.size())
+                            .filter(i -> !names.get(i).isBlank()
+                                    && !names.get(i).equals(numbered.get(i))
+                                    && type.fieldOf(names.get(i)) >= 0)
+                            .mapToObj(i -> ". To tell them apart, add a component with @Column("
+                                    + CsvSetting.literal(numbered.get(i), '"') + ")")
+                            .findFirst()
+                            .orElse(""));
         }
     }
 
@@ -288,7 +304,10 @@ final class HeaderSearch {
         } catch (BadValue e) {
             problem = e.getMessage();
         }
-        if (closest.fault() != null) {
+        if (closest.fault() == RowParser.Fault.TOO_MANY_FIELDS) {
+            problem = inHeader(closest) + "there are more than " + RowParser.MAX_FIELDS
+                    + " fields. Check the file's line ends";
+        } else if (closest.fault() != null) {
             problem += ". The quotes of that line are wrong. If they are text, use " + RowParser.NO_QUOTES;
         } else if (closestMatches == 0) {
             problem +=

@@ -12,6 +12,9 @@ final class RowCheck {
     /** DOS ended its files with this byte. */
     static final byte END_OF_FILE = 0x1A;
 
+    /** More lines than these are not suspected of being a footer. */
+    static final int MAX_FOOTER_LINES = 10;
+
     private final CsvScanner scanner;
     private final CsvText text;
     private final CsvCharset charset;
@@ -61,7 +64,7 @@ final class RowCheck {
         int start = scanner.start(row);
         int end = scanner.end(row);
         boolean wellShaped = scanner.fault(row) == null && scanner.fields(row) == header.width();
-        if (bytes[start] == syntax.comment() || (bytes[start] == '#' && dialect.has(Habit.COMMENTS) && !wellShaped)) {
+        if (bytes[start] == syntax.comment() || (bytes[start] == '#' && !wellShaped && isComment(row))) {
             return true;
         } else if (wellShaped && keepsEmptyRows) {
             // An empty line is a row only where that is how a null in the file's only column is written.
@@ -75,6 +78,10 @@ final class RowCheck {
                 && end - start >= headerLine.length
                 && Arrays.equals(
                         bytes, Math.min(end, CsvHead.afterMark(bytes, start)), end, headerLine, 0, headerLine.length);
+    }
+
+    private boolean isComment(int row) {
+        return dialect.isComment(charset.decode(text.bytes(), scanner.start(row), scanner.end(row)));
     }
 
     private boolean isEmpty(byte[] bytes, int start, int end) {
@@ -106,13 +113,16 @@ final class RowCheck {
         int fields = scanner.fields(row);
         return dialect.options().isOn(CsvOption.SHORT_ROWS)
                 || (fields >= header.namedWidth()
-                        && (fields == dialect.usualWidth() || scanner.start(row, fields - 1) < scanner.end(row)));
+                        && (fields == dialect.usualWidth()
+                                || dialect.options().isOn(CsvOption.LONG_ROWS)
+                                || scanner.start(row, fields - 1) < scanner.end(row)));
     }
 
     /** A row may have delimiters at its end, unless one within a value may have pushed an empty field there. */
     private boolean mayBeLong(int row) {
-        return isEmpty(text.bytes(), scanner.start(row, header.width()), scanner.end(row))
-                && (scanner.fields(row) == dialect.usualWidth() || dialect.has(Habit.FILLS_LAST_COLUMN));
+        return dialect.options().isOn(CsvOption.LONG_ROWS)
+                || (isEmpty(text.bytes(), scanner.start(row, header.width()), scanner.end(row))
+                        && (scanner.fields(row) == dialect.usualWidth() || dialect.has(Habit.FILLS_LAST_COLUMN)));
     }
 
     private String advice(int row) {
@@ -121,10 +131,11 @@ final class RowCheck {
         int end = scanner.end(row);
         if (bytes[start] == '#') {
             return ". If it is a comment, use " + CsvOption.advice("withComments('#')", "comment=#");
-        } else if (scanner.hasSeveralLines(row)) {
+        } else if (scanner.hasSeveralLines(row) && !dialect.has(Habit.QUOTES) && !dialect.has(Habit.LONG_ROWS)) {
             return ". Its quotes span several lines. If quotes are text in this file, use " + RowParser.NO_QUOTES;
         } else if (scanner.fields(row) < header.width()) {
-            return ". To read the missing fields as nulls, use " + CsvOption.advice("withShortRows()", "short-rows");
+            return footerAdvice(start) + ". To read the missing fields as nulls, use "
+                    + CsvOption.advice("withShortRows()", "short-rows");
         }
         String line = charset.decode(bytes, start, end);
         BadValue foreign = charset.isUtf8(bytes, start, end) ? null : charset.problem(bytes, start, end);
@@ -140,8 +151,34 @@ final class RowCheck {
             return ". If fields stand in single quotes, use " + CsvOption.advice("withQuote('\\'')", "quote=single");
         } else if (header.width() == 1 && header.isNumber(0) && syntax.delimiter() == ',') {
             return ". If that is a decimal comma, use " + CsvOption.advice("withDecimalMark(',')", "decimal=,");
+        } else if (dialect.has(Habit.LONG_ROWS) && dialect.options().header()) {
+            return ". Most rows are that long. To ignore their last fields, use "
+                    + CsvOption.advice("withLongRows()", "long-rows")
+                    + ". If the header lacks a name for the first field, as R writes it, add the component "
+                    + ColumnNames.OF_ROW_NAMES;
         }
         return "";
+    }
+
+    /** Empty unless only a few narrow lines are left of the file. */
+    private String footerAdvice(int start) {
+        int lines = 0;
+        for (int at = start; at < text.end(); at = text.nextLine(at)) {
+            String line = charset.decode(text.bytes(), at, text.nextLine(at));
+            lines += line.chars().allMatch(WithoutFooter::isBlank) ? 0 : 1;
+            long fields =
+                    1 + line.chars().filter(each -> each == syntax.delimiter()).count();
+            if (!text.exhausted() || lines > MAX_FOOTER_LINES || !mayBeFooter(fields, header.width())) {
+                return "";
+            }
+        }
+        lines += dialect.options().footerLines();
+        return ". If the file ends with a footer from here on, use "
+                + CsvOption.advice("withFooterLines(" + lines + ")", "footer=" + lines);
+    }
+
+    static boolean mayBeFooter(long fields, int width) {
+        return 2 * fields <= width + 1 && fields < width;
     }
 
     /** Whether a row of several lines would be several rows if quotes were text. */

@@ -124,7 +124,7 @@ final class RowParser {
             }
         }
         int closing = at++;
-        while (syntax.isSpace(bytes[at])) {
+        while (syntax.isSpace(bytes[at]) || (bytes[at] == '\t' && syntax.delimiter() != '\t')) {
             at++;
         }
         if (bytes[at] == '\r' && bytes[at + 1] == '\n') {

@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Guesses the table of a file from its shape, where no record names its columns. That is good enough to show it to a
@@ -51,33 +53,130 @@ final class TableGuess {
 
     /** A header may call its first column #. */
     private static boolean isComment(Row row) {
-        return row.beginsWith('#') && row.values().get(0).strip().length() > 1;
+        return row.beginsWith('#')
+                && row.values().get(0).strip().length() > 1
+                && !row.values().get(0).matches("#\\d\\S*");
     }
 
-    static CsvTable of(CsvHead head, CsvOptions options, List<CsvSyntax> syntaxes) throws IOException {
+    /**
+     * @param hasHeader whether the user has said so
+     * @param notes is told, in clauses, what is in doubt or left out
+     */
+    static CsvTable of(
+            CsvHead head, CsvOptions options, List<CsvSyntax> syntaxes, boolean hasHeader, Consumer<String> notes)
+            throws IOException {
+        Shape best = bestShape(head, syntaxes);
+        CsvTable table = table(head, options, syntaxes.size() > 1, best, hasHeader);
+        if (best.rows().isEmpty()) {
+            return table;
+        }
+        int start = table.names() == null ? table.firstRow() : table.names().start();
+        long line = head.linesBefore(start) + 1;
+        if (best.rows().get(0).start() < start) {
+            notes.accept(
+                    "the lines above line " + line + " are left out as a title. If the table begins earlier, give the"
+                            + " number of lines above it, as in -D rondo.csv=skip=0");
+        }
+        if (options.header() && table.names() == null) {
+            notes.accept(
+                    "line " + line
+                            + " is taken for a row, and not for a header. If it names the columns, use -D rondo.csv=header=true");
+        } else if (options.header() && !hasHeader && isInDoubt(head.row(best.syntax(), start), best.rows())) {
+            notes.accept(
+                    "line " + line
+                            + " is taken for the header, although little sets it apart. If it is a row, use -D rondo.csv=header=false");
+        }
+        return table.names() == null || options.isOn(CsvOption.LONG_ROWS)
+                ? table
+                : withUnnamedFields(head, table, notes);
+    }
+
+    private static boolean isInDoubt(Row names, List<Row> rows) {
+        return !namesNumbers(names, rows) || hasNumbers(names, rows);
+    }
+
+    /** Adds the columns that most rows have beyond the header, if any of those rows has a value there. */
+    private static CsvTable withUnnamedFields(CsvHead head, CsvTable table, Consumer<String> notes) throws IOException {
+        List<Row> rows = head.sample(table.syntax(), table.firstRow());
+        int named = table.header().width();
+        int width = rows.isEmpty()
+                ? 0
+                : rows.stream().map(Row::width).sorted().toList().get(rows.size() / 2);
+        List<Row> usual = rows.stream().filter(row -> row.width() == width).toList();
+        if (named == 1
+                || 2 * usual.size() <= rows.size()
+                || usual.stream().noneMatch(row -> row.filledWidth() > named)) {
+            return table;
+        }
+        List<String> names = new ArrayList<>(table.header().names());
+        String last = ColumnNames.atPlace(named + 1);
+        if (width == named + 1 && hasNamesOfRows(table.names(), usual)) {
+            names = ColumnNames.numbered(names);
+            names.add(0, ColumnNames.OF_ROW_NAMES);
+            notes.accept(
+                    "the rows have one field more than the header. It is taken to be the first, as R writes it. If it is"
+                            + " the last, rename " + ColumnNames.OF_ROW_NAMES + " to " + last
+                            + ", and check the types");
+        } else {
+            IntStream.rangeClosed(named + 1, width)
+                    .mapToObj(ColumnNames::atPlace)
+                    .forEach(names::add);
+            notes.accept("the rows have more fields than the header, and " + last
+                    + " is the first without a name. If the" + " header lacks its first name instead, rename it to "
+                    + ColumnNames.OF_ROW_NAMES + ", and check the types");
+        }
+        return new CsvTable(table.syntax(), CsvHeader.of(names), table.names(), table.firstRow());
+    }
+
+    /** R quotes the header and the names of the rows, which all differ, but no numbers. */
+    private static boolean hasNamesOfRows(Row header, List<Row> rows) {
+        return header.beginsWith('"')
+                && rows.stream()
+                        .allMatch(row ->
+                                row.beginsWith('"') && row.raw().stream().anyMatch(NUMBER_OR_TIME.asMatchPredicate()))
+                && rows.stream().map(row -> row.values().get(0)).distinct().count() == rows.size();
+    }
+
+    private static Shape bestShape(CsvHead head, List<CsvSyntax> syntaxes) throws IOException {
         Shape best = null;
         for (CsvSyntax syntax : syntaxes) {
             Shape shape = Shape.of(head, syntax);
             best = best == null || shape.beats(best) ? shape : best;
         }
-        if (best == null || best.rows().isEmpty()) {
-            return new CsvTable(syntaxes.get(0), CsvHeader.of(List.of()), null, head.start());
-        } else if (syntaxes.size() > 1 && options.header() && isColumnWithDecimalCommas(best)) {
+        Shape usual = Shape.of(head, syntaxes.get(0));
+        // In a list of words, one may have a semicolon. A header above no rows is less likely.
+        boolean onlyLast = best.alike() == 1
+                && best.rows().size() > 1
+                && best.rows().get(best.rows().size() - 1).width() > 1;
+        return usual.alike() == 0 && (onlyLast || isOfSentences(best)) ? usual : best;
+    }
+
+    private static boolean isOfSentences(Shape shape) {
+        return shape.rows().stream().filter(row -> !isComment(row)).count() > 4L * shape.alike();
+    }
+
+    private static CsvTable table(
+            CsvHead head, CsvOptions options, boolean delimiterIsOpen, Shape best, boolean hasHeader)
+            throws IOException {
+        if (best.rows().isEmpty()) {
+            return new CsvTable(best.syntax(), CsvHeader.of(List.of()), null, head.start());
+        } else if (delimiterIsOpen && options.header() && isColumnWithDecimalCommas(best)) {
             Row name = best.rows().get(0);
             return new CsvTable(best.syntax().withDelimiter(';'), CsvHeader.of(name.values()), name, name.next());
         }
-        long others = best.rows().stream().filter(row -> !isComment(row)).count() - best.alike();
-        int width = others > 3L * best.alike() ? 1 : best.width(); // as in a list of sentences
-        Row first = options.gives(CsvOption.SKIP) ? best.rows().get(0) : firstOfTable(belowFacts(best.rows()), width);
+        int width = isOfSentences(best) ? 1 : best.width();
+        Row first = options.gives(CsvOption.SKIP)
+                ? best.rows().get(0)
+                : withRowsAbove(firstOfTable(belowFacts(best.rows()), width), best.rows());
         CsvSyntax syntax = best.syntax();
-        if (!options.header() || first.fault() != null || isData(first, best.rows())) {
+        if (!options.header() || first.fault() != null || (!hasHeader && isData(first, best.rows()))) {
             List<String> names = new ArrayList<>();
             while (names.size() < (first.fault() == null ? first.width() : width)) {
-                names.add("column" + (names.size() + 1));
+                names.add(ColumnNames.atPlace(names.size() + 1));
             }
             return new CsvTable(syntax, CsvHeader.of(names), null, first.start());
         }
-        if (!options.gives(CsvOption.QUOTE) && first.beginsWith('\'')) {
+        if (options.leavesQuoteOpen() && first.beginsWith('\'')) {
             syntax = syntax.withQuote('\'');
         }
         if (!options.gives(CsvOption.TRIM) && HeaderSearch.isPadded(head.row(syntax.trimming(), first.start()))) {
@@ -129,6 +228,18 @@ final class TableGuess {
                 : rows.subList(1, index).stream().anyMatch(row -> row.width() == width && !namesNumbers(row, rows));
     }
 
+    /** In a table without a header, the first rows may have few values. */
+    private static Row withRowsAbove(Row first, List<Row> rows) {
+        int top = rows.indexOf(first);
+        while (top > 0
+                && isData(rows.get(top), rows)
+                && isData(rows.get(top - 1), rows)
+                && rows.get(top - 1).width() == first.width()) {
+            top--;
+        }
+        return rows.get(top);
+    }
+
     /** The first row that is as wide as most, and nearly as full as the fullest. Titles and groups of names are not. */
     private static Row firstOfTable(List<Row> rows, int width) {
         int fullest = rows.stream()
@@ -163,31 +274,37 @@ final class TableGuess {
         return before.fault() != null || before.filledFields() > 1 ? before : data;
     }
 
-    /** A row is data if it has numbers, and has no word above any column of numbers. Years may be names. */
+    /** A row is data if it has numbers, and has no word above any column of numbers. A code such as CR2 is no word. */
     private static boolean isData(Row first, List<Row> rows) {
+        return hasNumbers(first, rows)
+                && wordsAboveNumbers(first, rows).allMatch(word -> word.chars().anyMatch(Character::isDigit));
+    }
+
+    /** Years may be names. */
+    private static boolean hasNumbers(Row first, List<Row> rows) {
         List<Row> below = rows.subList(rows.indexOf(first) + 1, rows.size());
         for (int column = 0; column < first.width(); column++) {
             String value = first.values().get(column);
             if (NUMBER_OR_TIME.matcher(value).matches()
                     && (!YEAR.matcher(value).matches() || holdsMostly(YEAR, below, column))) {
-                return !namesNumbers(first, rows);
+                return true;
             }
         }
         return false;
     }
 
-    /** Whether a row has a word above a column of numbers. */
     private static boolean namesNumbers(Row row, List<Row> rows) {
+        return wordsAboveNumbers(row, rows).findAny().isPresent();
+    }
+
+    private static Stream<String> wordsAboveNumbers(Row row, List<Row> rows) {
         List<Row> below = rows.subList(rows.indexOf(row) + 1, rows.size());
-        for (int column = 0; column < row.width(); column++) {
-            String value = row.values().get(column);
-            if (!NUMBER_OR_TIME.matcher(value).matches()
-                    && !NO_VALUE.matcher(value).matches()
-                    && holdsMostly(NUMBER_OR_TIME, below, column)) {
-                return true;
-            }
-        }
-        return false;
+        return IntStream.range(0, row.width())
+                .filter(column ->
+                        !NUMBER_OR_TIME.matcher(row.values().get(column)).matches()
+                                && !NO_VALUE.matcher(row.values().get(column)).matches()
+                                && holdsMostly(NUMBER_OR_TIME, below, column))
+                .mapToObj(row.values()::get);
     }
 
     private static boolean holdsMostly(Pattern pattern, List<Row> rows, int column) {

@@ -22,6 +22,18 @@ final class DocumentRows extends JsonRows {
     private static final int BATCH_BYTES = 1 << 20;
 
     private final List<String> members;
+    private final RowShape shape;
+
+    /** Of the elements of rows that are arrays. */
+    private final List<String> columns;
+
+    /** How many objects lie around a row. */
+    private final int depth;
+
+    /** Whether an array at the top is a row, and does not hold rows. */
+    private final boolean arraysAreRows;
+
+    private final JsonFactory parsers;
     private final JsonText text;
     private final RecordedText recorded;
     private final JsonParser parser;
@@ -35,6 +47,9 @@ final class DocumentRows extends JsonRows {
     /** How many objects around the rows are open. */
     private int level;
 
+    /** The name of the member that holds the current row, if rows are members. */
+    private String key = "";
+
     private boolean foundPath;
     private boolean keepsText = true;
     private boolean ended;
@@ -42,12 +57,34 @@ final class DocumentRows extends JsonRows {
     /** What is thrown after the rows before it. */
     private IOException broken;
 
-    DocumentRows(InputFile file, FileSlice slice, List<String> members, JsonFactory parsers) throws IOException {
+    DocumentRows(
+            InputFile file,
+            FileSlice slice,
+            List<String> members,
+            RowShape shape,
+            List<String> columns,
+            JsonFactory parsers)
+            throws IOException {
         this.members = members;
+        this.shape = shape;
+        this.columns = columns;
+        this.parsers = parsers;
+        depth = members.size() + (shape == RowShape.MEMBERS ? 1 : 0);
+        arraysAreRows = shape == RowShape.ARRAYS && members.isEmpty() && !beginsWithList(file, slice, parsers);
         text = new JsonText(file, slice);
         recorded = new RecordedText(text);
         parser = parsers.createParser(recorded);
         foundPath = members.isEmpty();
+    }
+
+    /** Whether the file begins with an array that is empty or has an array first. */
+    private static boolean beginsWithList(InputFile file, FileSlice slice, JsonFactory parsers) throws IOException {
+        try (JsonParser first = parsers.createParser(new RecordedText(new JsonText(file, slice)))) {
+            return first.nextToken() == JsonToken.START_ARRAY
+                    && (first.nextToken() == JsonToken.START_ARRAY || first.currentToken() == JsonToken.END_ARRAY);
+        } catch (JsonProcessingException e) {
+            return false; // the reader of the rows says what is wrong
+        }
     }
 
     /** For a search of names, in which an object may be as large as the file. */
@@ -118,9 +155,19 @@ final class DocumentRows extends JsonRows {
     /** Returns the problem of the row, or null. */
     private BadValue read(int row, ObjectReader reader) throws IOException {
         JsonToken token = parser.currentToken();
-        if (token == JsonToken.START_OBJECT) {
+        if (token == (shape == RowShape.ARRAYS ? JsonToken.START_ARRAY : JsonToken.START_OBJECT)) {
             try {
-                reader.read(parser, row);
+                if (shape == RowShape.OBJECTS || !keepsText) {
+                    reader.read(parser, row);
+                    return null;
+                }
+                try (JsonParser object = parsers.createParser(
+                        shape == RowShape.ARRAYS
+                                ? RowShape.withNames(parser, columns)
+                                : RowShape.withKey(parser, key))) {
+                    object.nextToken();
+                    reader.read(object, row);
+                }
                 return null;
             } catch (BadValue e) {
                 return e;
@@ -130,21 +177,26 @@ final class DocumentRows extends JsonRows {
         if (keepsText) {
             parser.finishToken();
         }
-        return new BadValue(
-                "the row is " + (token.isScalarValue() ? "a single value" : "an array") + ", and no object");
+        String found =
+                token.isScalarValue() ? "a single value" : token == JsonToken.START_ARRAY ? "an array" : "an object";
+        return new BadValue("the row is " + found + (shape == RowShape.ARRAYS ? ", and no array" : ", and no object"));
     }
 
     /** Moves to the first token of the next row; false at the end of the file. */
     private boolean findRow() throws IOException {
         for (JsonToken token; (token = parser.nextToken()) != null; ) {
-            boolean amongRows = level == members.size();
+            boolean amongRows = level == depth;
             if (token == JsonToken.FIELD_NAME) {
                 followOrSkip(parser.currentName());
             } else if (token == JsonToken.END_OBJECT) {
                 level--;
             } else if (token == JsonToken.START_OBJECT && !amongRows) {
                 level++;
-            } else if (amongRows && isRow(token)) {
+            } else if ((amongRows && isRow(token))
+                    || (level == members.size()
+                            && !amongRows
+                            && token.isScalarValue()
+                            && token != JsonToken.VALUE_NULL)) {
                 return true;
             }
         }
@@ -153,7 +205,10 @@ final class DocumentRows extends JsonRows {
     }
 
     private void followOrSkip(String name) throws IOException {
-        if (name.equals(members.get(level - 1))) {
+        if (level > members.size()) {
+            key = name;
+            return;
+        } else if (name.equals(members.get(level - 1))) {
             foundPath |= level == members.size();
             return;
         }
@@ -167,7 +222,8 @@ final class DocumentRows extends JsonRows {
     /** An array holds rows, and a null in its place none. Within that array, each value is meant to be a row. */
     private boolean isRow(JsonToken token) {
         return switch (token) {
-            case START_ARRAY -> parser.getParsingContext().getParent().inArray();
+            case START_ARRAY ->
+                arraysAreRows || parser.getParsingContext().getParent().inArray();
             case VALUE_NULL -> parser.getParsingContext().inArray();
             default -> token != JsonToken.END_ARRAY;
         };

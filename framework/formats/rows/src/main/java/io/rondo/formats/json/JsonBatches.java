@@ -11,6 +11,7 @@ import io.rondo.formats.row.RowType;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Reads a slice of a JSON file. Lines belong to the slice in which they begin. In a document, nothing tells where a row
@@ -29,24 +30,30 @@ final class JsonBatches implements SliceBatches {
     private BadRows badRows;
 
     /** @param members the path to the rows; empty if they are at the top */
-    JsonBatches(InputFile file, FileSlice slice, RowType<?> type, List<String> members) throws IOException {
+    JsonBatches(InputFile file, FileSlice slice, RowType<?> type, List<String> members, RowShape shape)
+            throws IOException {
         this.type = type;
         fromStart = slice.start() == 0;
-        JsonHead head = members.isEmpty() ? new JsonHead(file, slice, parsers) : null;
+        List<String> columns = IntStream.range(0, type.fields().size())
+                .filter(field -> !type.hasDefault(field))
+                .mapToObj(field -> type.fields().get(field).name())
+                .toList();
+        JsonHead head = members.isEmpty() && shape == RowShape.OBJECTS ? new JsonHead(file, slice, parsers) : null;
         boolean hasLines = head != null && head.hasLines();
-        if (fromStart) {
+        boolean onlyKey = shape == RowShape.MEMBERS && columns.equals(List.of(RowShape.KEY));
+        if (fromStart && shape != RowShape.ARRAYS && !onlyKey) {
             MemberSearch search = new MemberSearch(type, members);
             if (head == null || !search.matchesIn(head)) {
                 try (JsonRows all = hasLines
                         ? new LineRows(file, JsonText.whole(slice), parsers)
-                        : new DocumentRows(file, slice, members, parsers).withoutTexts()) {
+                        : new DocumentRows(file, slice, members, shape, columns, parsers).withoutTexts()) {
                     search.requireMatchIn(all);
                 }
             }
         }
         source = hasLines
                 ? new LineRows(file, slice, parsers)
-                : fromStart ? new DocumentRows(file, slice, members, parsers) : null;
+                : fromStart ? new DocumentRows(file, slice, members, shape, columns, parsers) : null;
     }
 
     @Override

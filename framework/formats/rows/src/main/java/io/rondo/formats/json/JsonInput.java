@@ -11,26 +11,34 @@ import java.util.List;
 /** Reads JSON objects as records. */
 public final class JsonInput<R> extends RowInput<R> {
     private final List<String> members;
+    private final RowShape shape;
 
     /** @param members the path to the rows; empty if they are at the top */
     public JsonInput(Class<R> rows, List<String> members) {
+        this(rows, members, RowShape.OBJECTS);
+    }
+
+    public JsonInput(Class<R> rows, List<String> members, RowShape shape) {
         super("JSON", rows);
+        this.shape = shape;
         this.members = List.copyOf(members);
     }
 
     @Override
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        return new JsonBatches(file, slice, columns, members);
+        return new JsonBatches(file, slice, columns, members, shape);
     }
 
     @Override
     public boolean splittable() {
-        return members.isEmpty();
+        return members.isEmpty() && shape == RowShape.OBJECTS;
     }
 
     @Override
     public String name() {
-        return super.name() + (members.isEmpty() ? "" : " below " + members);
+        return super.name()
+                + (shape == RowShape.OBJECTS ? "" : " as " + shape.method())
+                + (members.isEmpty() ? "" : " below " + members);
     }
 
     @Override

@@ -245,16 +245,25 @@ final class JsonObjects {
     private static String asText(JsonParser parser) throws IOException {
         StringWriter text = new StringWriter();
         try (JsonGenerator copy = GENERATORS.createGenerator(text)) {
-            copy.copyCurrentEvent(parser);
-            while (!copy.getOutputContext().inRoot()) {
-                if (parser.nextToken().isNumeric()) {
-                    copy.writeNumber(parser.getText());
-                } else {
-                    copy.copyCurrentEvent(parser);
-                }
-            }
+            copy(parser, copy);
         }
         return text.toString();
+    }
+
+    /** Copies the value that begins with the current token. Numbers keep their digits. */
+    static void copy(JsonParser parser, JsonGenerator out) throws IOException {
+        int open = 0;
+        for (JsonToken token = parser.currentToken(); ; token = parser.nextToken()) {
+            if (token.isNumeric()) {
+                out.writeNumber(parser.getText());
+            } else {
+                out.copyCurrentEvent(parser);
+            }
+            open += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+            if (open == 0) {
+                return;
+            }
+        }
     }
 
     /** Reads the records of a type within these objects, each into its only row. */

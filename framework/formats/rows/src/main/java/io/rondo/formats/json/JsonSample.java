@@ -9,46 +9,111 @@ import io.rondo.api.io.InputFile;
 import io.rondo.formats.row.BadValue;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The first rows of a JSON file, read without a record class.
  *
  * @param shape in words, such as "an array"
+ * @param rowShape what its rows are
  * @param members the path to the rows, if the file is one object around an array of objects; otherwise empty
  * @param rows their values are null, Boolean, Long, BigInteger, BigDecimal, a Double that is not finite, String, List
  *     and Map
  * @param badRows how many rows among them were left out
  */
-public record JsonSample(String shape, List<String> members, List<Map<String, Object>> rows, int badRows) {
+public record JsonSample(
+        String shape, RowShape rowShape, List<String> members, List<Map<String, Object>> rows, int badRows) {
     /** An object that is longer than this is taken for the only one of its file. */
     private static final long ENVELOPE_BYTES = 1 << 22;
 
     private static final int MAX_DEPTH = 4;
     private static final int MAX_BAD_ROWS = 1000;
 
+    /** Of rows that are objects. */
+    public JsonSample(String shape, List<String> members, List<Map<String, Object>> rows, int badRows) {
+        this(shape, RowShape.OBJECTS, members, rows, badRows);
+    }
+
     /** Leaves bad rows out. Throws {@link BadValue} if there are only such rows. */
     public static JsonSample of(InputFile file, FileSlice slice, int maxRows) throws IOException {
         JsonFactory parsers = JsonText.parsers();
+        RowShape rowShape;
+        try (JsonParser parser = parsers.createParser(new RecordedText(new JsonText(file, slice)))) {
+            rowShape = rowShape(parser);
+        }
         List<String> members;
         boolean array;
         try (JsonParser parser = parsers.createParser(new RecordedText(new JsonText(file, slice)))) {
             array = begins(parser, JsonToken.START_ARRAY);
-            members = parser.currentToken() == JsonToken.START_OBJECT ? envelope(parser) : List.of();
+            members = rowShape == RowShape.OBJECTS && parser.currentToken() == JsonToken.START_OBJECT
+                    ? envelope(parser)
+                    : List.of();
         }
-        boolean lines = members.isEmpty() && new JsonHead(file, slice, parsers).hasLines();
-        String shape = !members.isEmpty()
-                ? "an array below " + String.join(".", members)
-                : lines ? "one object a line" : array ? "an array" : "objects one after the other";
+        boolean lines =
+                rowShape == RowShape.OBJECTS && members.isEmpty() && new JsonHead(file, slice, parsers).hasLines();
+        String shape =
+                switch (rowShape) {
+                    case MEMBERS -> "an object with a row for each member";
+                    case ARRAYS -> "an array for each row";
+                    case OBJECTS ->
+                        !members.isEmpty()
+                                ? "an array below " + String.join(".", members)
+                                : lines ? "one object a line" : array ? "an array" : "objects one after the other";
+                };
         try (JsonRows source = lines
                 ? new LineRows(file, JsonText.whole(slice), parsers)
-                : new DocumentRows(file, slice, members, parsers)) {
+                : new DocumentRows(file, slice, members, rowShape, List.of(), parsers)) {
             List<BadValue> problems = new ArrayList<>();
             List<Map<String, Object>> rows = firstRows(source, maxRows, problems);
-            return new JsonSample(shape, members, rows, problems.size());
+            return new JsonSample(shape, rowShape, members, rows, problems.size());
         }
+    }
+
+    private static RowShape rowShape(JsonParser parser) throws IOException {
+        try {
+            if (parser.nextToken() == JsonToken.START_OBJECT) {
+                return hasLikeMembers(parser) ? RowShape.MEMBERS : RowShape.OBJECTS;
+            } else if (parser.currentToken() != JsonToken.START_ARRAY || parser.nextToken() == JsonToken.START_OBJECT) {
+                return RowShape.OBJECTS;
+            }
+            boolean nested = parser.currentToken() == JsonToken.START_ARRAY;
+            while (!nested && isNearStart(parser) && !parser.getParsingContext().inRoot()) {
+                parser.nextToken();
+            }
+            return nested || parser.nextToken() == JsonToken.START_ARRAY ? RowShape.ARRAYS : RowShape.OBJECTS;
+        } catch (JsonProcessingException e) {
+            return RowShape.OBJECTS; // the reader of the rows says what is wrong
+        }
+    }
+
+    /**
+     * Whether the object that has just begun is the file's only one, and has several members that are all objects with
+     * much the same names. Those of pandas, which are numbers from 0, stand for columns.
+     */
+    private static boolean hasLikeMembers(JsonParser parser) throws IOException {
+        Set<String> known = new HashSet<>();
+        int count = 0;
+        for (; isNearStart(parser) && parser.nextFieldName() != null; count++) {
+            if (parser.nextToken() != JsonToken.START_OBJECT) {
+                return false;
+            }
+            List<String> names = new ArrayList<>();
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                names.add(name);
+                parser.nextToken();
+                parser.skipChildren();
+            }
+            if (names.indexOf("0") == 0
+                    || (count > 0 && 2 * names.stream().filter(known::contains).count() < names.size())) {
+                return false;
+            }
+            known.addAll(names);
+        }
+        return count > 1 && !known.isEmpty() && (!isNearStart(parser) || parser.nextToken() == null);
     }
 
     private static boolean begins(JsonParser parser, JsonToken token) throws IOException {

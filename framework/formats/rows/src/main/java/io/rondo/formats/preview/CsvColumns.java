@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The columns of CSV files. */
@@ -25,6 +26,8 @@ final class CsvColumns extends GuessedSample<List<String>> {
     private List<String> warnings = List.of();
     private CsvPreview first;
     private CsvPreview current;
+    private String currentUri;
+    private Optional<String> otherOptions = Optional.empty();
 
     /** @param options as the setting {@code rondo.csv} has them */
     CsvColumns(Preview.Request request, String options) {
@@ -35,7 +38,8 @@ final class CsvColumns extends GuessedSample<List<String>> {
     @Override
     List<List<String>> read(InputFile file, FileSlice slice, int maxRows) throws IOException {
         current = CsvPreview.of(file, slice, options, maxRows);
-        if (warnings.isEmpty()) {
+        currentUri = slice.uri();
+        if (warnings.isEmpty() || first == null) {
             warnings = current.warnings().stream()
                     .map(clause -> "In " + slice.uri() + ", " + clause + ".")
                     .toList();
@@ -59,13 +63,17 @@ final class CsvColumns extends GuessedSample<List<String>> {
             return;
         }
         first = first == null ? current : first;
+        if (otherOptions.isEmpty() && !essential(current).equals(essential(first))) {
+            otherOptions = Optional.of("The file " + currentUri + " needs other options than the first: "
+                    + (current.options().isEmpty() ? "none" : current.options()) + ". Read it as an input of its own.");
+        }
         files++;
         List<String> header = current.names().stream().map(this::asKnown).toList();
         names.addAll(header.stream().filter(name -> !guesses.containsKey(name)).toList());
         new HashSet<>(header).forEach(name -> filesWith.merge(name, 1, Integer::sum));
         NumberStyle numbers = numbers(rows);
         for (int i = 0; i < header.size(); i++) {
-            TypeGuess guess = guesses.computeIfAbsent(header.get(i), name -> new TypeGuess());
+            TypeGuess guess = guesses.computeIfAbsent(header.get(i), name -> new TypeGuess(hasDecimalCommas()));
             for (List<String> row : rows) {
                 guess.add(row.get(i), numbers);
             }
@@ -77,6 +85,15 @@ final class CsvColumns extends GuessedSample<List<String>> {
             }
             shown.add(values);
         }
+    }
+
+    /** The options without which a job would lose rows, or with which it would lose those of another file. */
+    private static String essential(CsvPreview file) {
+        return file.options().replace(".withoutEmptyRows()", "").replace("CsvOptions.DEFAULT", "");
+    }
+
+    private boolean hasDecimalCommas() {
+        return current.delimiter() == ';' || current.options().contains("withDecimalMark(',')");
     }
 
     /** Another file may spell a name otherwise, and one component reads both. */
@@ -97,7 +114,7 @@ final class CsvColumns extends GuessedSample<List<String>> {
                 current.numbers() == NumberStyle.SEMICOLONS
                         && i < current.names().size();
                 i++) {
-            TypeGuess alone = new TypeGuess();
+            TypeGuess alone = new TypeGuess(true);
             List<String> texts = new ArrayList<>();
             for (List<String> row : rows) {
                 texts.add(row.get(i));
@@ -113,6 +130,7 @@ final class CsvColumns extends GuessedSample<List<String>> {
     @Override
     Shape.Struct guess(boolean allRows, Consumer<String> notes) {
         warnings.forEach(notes);
+        otherOptions.ifPresent(notes);
         List<Shape.Member> members = new ArrayList<>();
         for (String name : names) {
             boolean optional = filesWith.get(name) < files;

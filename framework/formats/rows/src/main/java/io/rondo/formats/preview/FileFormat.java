@@ -27,7 +27,7 @@ public enum FileFormat {
     /** The dialect of {@code Text.table}, as the setting {@code rondo.csv} says it. */
     static final String TEXT_TABLE = "delimiter=tab header=false quote=none";
 
-    private static final int HEAD_BYTES = 256;
+    private static final int HEAD_BYTES = 1024;
     private static final int TRIED_ROWS = 100;
 
     /** A text is taken for CSV only if it has this many good rows for each bad one. */
@@ -57,16 +57,22 @@ public enum FileFormat {
             return AVRO;
         } else if (magic.equals("PAR1\25") || name.endsWith(".parquet")) {
             return PARQUET;
+        }
+        String head = head(file, slice);
+        if (csvOptions.isEmpty() && isBinary(head)) {
+            throw new UnreadableInput(
+                    "The file " + slice.uri() + " is binary, in a format that cannot be read here. Convert it"
+                            + " to CSV, JSON, Avro or Parquet. If it is text after all, name its format with --format.");
         } else if (name.matches(".*\\.(json|jsonl|ndjson|geojson)(\\.\\w+)?")) {
             return JSON;
         } else if (name.matches(".*\\.(csv|tsv|psv)(\\.\\w+)?") || !csvOptions.isEmpty()) {
             return CSV;
-        } else if (isJson(file, slice)) {
+        } else if (isJson(file, slice, head)) {
             return JSON;
         } else if (isTextOutput(slice)) {
             return hasEvenTabs(LineColumn.firstLines(file, slice, TRIED_ROWS)) ? CSV : TEXT;
         }
-        return isCsv(file, slice) ? CSV : TEXT;
+        return !hasCommaInTime(head) && isCsv(file, slice, name.matches(".*\\.log(\\..*)?")) ? CSV : TEXT;
     }
 
     private static String name(FileSlice slice) {
@@ -86,12 +92,31 @@ public enum FileFormat {
         return tabs.size() == 1 && tabs.get(0) > 0;
     }
 
-    private static boolean isJson(InputFile file, FileSlice slice) throws IOException {
+    /** The first bytes after any decompression, as characters. */
+    private static String head(InputFile file, FileSlice slice) throws IOException {
         Optional<Decompression> compression = Compressions.of(file, slice);
-        String head;
         try (InputFile text = compression.isEmpty() ? file : new DecompressedSlice(compression.get(), file, slice)) {
-            head = new String(FileStreams.bytes(text, 0, HEAD_BYTES), StandardCharsets.ISO_8859_1);
+            return new String(FileStreams.bytes(text, 0, HEAD_BYTES), StandardCharsets.ISO_8859_1);
         }
+    }
+
+    /** UTF-16 and UTF-32 have zeros too, but a byte order mark, or a character of ASCII at even distances. Hive's delimiters are below 4. */
+    private static boolean isBinary(String head) {
+        boolean wide = head.matches("(?s)(\\xff\\xfe|\\xfe\\xff|\\x00\\x00\\xfe\\xff|\\x00?([\\t -~]\\x00){4}).*");
+        long controls = head.chars()
+                .filter(each -> each == 0 || (each > 3 && each < 8) || (each > 13 && each < 26))
+                .count();
+        return !wide && controls > 2 && 20 * controls > head.length();
+    }
+
+    /** Log4j and Python's logging write a comma before the milliseconds. */
+    private static boolean hasCommaInTime(String head) {
+        return head.lines()
+                .limit(3)
+                .anyMatch(line -> line.matches("[^,]{0,40}\\d\\d:\\d\\d:\\d\\d,\\d{3}[\\s\\]|:].*"));
+    }
+
+    private static boolean isJson(InputFile file, FileSlice slice, String head) throws IOException {
         try { // white space, the bytes of a byte order mark and the zeros of UTF-16 may come first
             return head.matches("(?s)[\\s\\x00\\xbb\\xbf\\xef\\xfe\\xff]*+[{\\[].*")
                     && !JsonSample.of(file, slice, 1).rows().isEmpty();
@@ -100,10 +125,13 @@ public enum FileFormat {
         }
     }
 
-    private static boolean isCsv(InputFile file, FileSlice slice) throws IOException {
+    /** @param namedAsLog whether only a table with a header and without a bad row counts */
+    private static boolean isCsv(InputFile file, FileSlice slice, boolean namedAsLog) throws IOException {
         try {
             CsvPreview sample = CsvPreview.of(file, slice, "", TRIED_ROWS);
-            return sample.names().size() > 1 && sample.rows().size() > GOOD_PER_BAD * sample.badRows();
+            return sample.names().size() > 1
+                    && sample.rows().size() > GOOD_PER_BAD * sample.badRows()
+                    && (!namedAsLog || (sample.header() && sample.badRows() == 0));
         } catch (UnreadableInput | BadValue notCsv) {
             return false;
         }

@@ -19,6 +19,7 @@ abstract class GuessedSample<T> extends Sample {
     private int rows;
     private long badRows;
     private boolean cut;
+    private boolean partial;
 
     GuessedSample(Preview.Request request) {
         super(request.rowsToShow());
@@ -68,14 +69,23 @@ abstract class GuessedSample<T> extends Sample {
 
     @Override
     final Shape.Struct columns(boolean allFiles, Consumer<String> notes) {
-        if (cut || !allFiles) {
-            notes.accept(String.format(Locale.ROOT, "The types are guessed from the first %,d rows.", rows));
+        partial = cut || !allFiles;
+        if (partial) {
+            notes.accept(String.format(
+                    Locale.ROOT,
+                    "The types are guessed from the first %,d rows. A job fails at a later value that does not fit.",
+                    rows));
         }
         if (badRows > 0) {
             notes.accept((badRows == 1 ? "A row does" : badRows + " rows do") + " not fit the columns. A job fails"
                     + " there, unless it sets such rows aside, as with --rejects.");
         }
         return guess(allFiles && !cut, notes);
+    }
+
+    @Override
+    final boolean isPartial() {
+        return partial;
     }
 
     static Consumer<String> doubtsAbout(String column, Consumer<String> notes) {

@@ -4,13 +4,14 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.Json;
 import io.rondo.formats.json.JsonSample;
-import io.rondo.formats.row.NumberStyle;
+import io.rondo.formats.json.RowShape;
 import io.rondo.formats.shape.Shape;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -54,7 +55,28 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
 
     @Override
     Shape.Struct guess(boolean allRows, Consumer<String> notes) {
+        doubt().ifPresent(notes);
         return rows.struct("", allRows, notes);
+    }
+
+    private Optional<String> doubt() {
+        if (first.rowShape() == RowShape.MEMBERS) {
+            return Optional.of(
+                    "There is a row for each member, and _key has its name. Json.rows reads the whole object as one row.");
+        } else if (first.rowShape() == RowShape.ARRAYS) {
+            return Optional.of("There is a row for each array, also for a first one that names the columns.");
+        } else if (!first.members().isEmpty()) {
+            return Optional.of(
+                    "The rows are the objects below " + RecordSource.literal(String.join(".", first.members()))
+                            + ", and the rest of the file is left out. Without that name, Json.rows reads the whole object as one row.");
+        }
+        boolean byColumn = first.rows().size() == 1
+                && first.rows().get(0).values().stream()
+                        .allMatch(value -> value instanceof Map<?, ?> column && column.containsKey("0"));
+        return Optional.of(
+                        "The file is one row. It seems to have an object for each column, as pandas writes by default. Write it"
+                                + " with orient=\"records\" instead.")
+                .filter(any -> byColumn);
     }
 
     @Override
@@ -66,7 +88,7 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
     String input(String path) {
         return first.members().stream()
                 .map(member -> ", " + RecordSource.literal(member))
-                .collect(Collectors.joining("", "Json.rows(" + path + ", Row.class", ")"));
+                .collect(Collectors.joining("", "Json." + first.rowShape().method() + "(" + path + ", Row.class", ")"));
     }
 
     @Override
@@ -76,7 +98,7 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
 
     /** The values at one place of all rows, such as those of a member, or all elements of its arrays. */
     private static final class Place {
-        private final TypeGuess scalar = new TypeGuess();
+        private final TypeGuess scalar = new TypeGuess(false);
         private final Map<String, Place> members = new LinkedHashMap<>();
         private Place elements;
         private long objects;
@@ -97,7 +119,7 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
                 scalar.addQuoted(text);
             } else if (value != null) {
                 scalars++;
-                scalar.add(value.toString(), NumberStyle.POINT);
+                scalar.addTyped(value);
             }
         }
 

@@ -85,7 +85,7 @@ public record Preview(
         int firstOfDirectories = members.size();
         members.addAll(ofDirectories);
 
-        RecordSource record = new RecordSource(new Shape.Struct(members), notes::add);
+        RecordSource record = new RecordSource(new Shape.Struct(members), sample.isPartial(), notes::add);
         List<Column> columns = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
             columns.add(new Column(members.get(i).name(), record.types().get(i), i >= firstOfDirectories));
@@ -178,7 +178,7 @@ public record Preview(
         List<Shape.Member> members = new ArrayList<>();
         values.forEach((name, texts) -> {
             if (taken.add(RecordSource.loose(name))) {
-                TypeGuess guess = new TypeGuess();
+                TypeGuess guess = new TypeGuess(false);
                 texts.stream().distinct().forEach(text -> guess.add(text, NumberStyle.USUAL));
                 boolean optional = texts.size() < files.size();
                 members.add(new Shape.Member(

@@ -6,7 +6,6 @@ import io.rondo.formats.shape.Shape;
 import io.rondo.formats.shape.Shape.Member;
 import java.text.Normalizer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -38,13 +37,16 @@ final class RecordSource {
     private final List<String> records = new ArrayList<>();
     private final Set<String> recordNames = new HashSet<>();
     private final List<String> types = new ArrayList<>();
+    private final boolean strict;
     private final Consumer<String> notes;
 
     /**
      * @param columns all readable; see {@link ReadableColumns}
+     * @param strict whether numbers are to refuse codes
      * @param notes is told of columns for which a record has no room
      */
-    RecordSource(Shape.Struct columns, Consumer<String> notes) {
+    RecordSource(Shape.Struct columns, boolean strict, Consumer<String> notes) {
+        this.strict = strict;
         this.notes = notes;
         record("Row", columns, types);
     }
@@ -69,15 +71,12 @@ final class RecordSource {
         records.add("");
         List<Member> members = struct.members();
         boolean boxed = 2 * members.size() > MAX_WORDS;
-        Map<String, Integer> looseNames = new HashMap<>();
-        members.forEach(member -> looseNames.merge(loose(member.name()), 1, Integer::sum));
         Set<String> taken = new HashSet<>();
         List<String> components = new ArrayList<>();
         for (Member member : members) {
             String component = unique(identifier(member.name()), taken);
             String type = type(boxed ? member.shape().nullable() : member.shape(), component);
-            boolean matches = component.equals(member.name())
-                    || (loose(component).equals(loose(member.name())) && looseNames.get(loose(component)) == 1);
+            boolean matches = component.equals(member.name());
             memberTypes.add(type);
             components.add(annotations(member, matches) + type + " " + component);
         }
@@ -115,7 +114,7 @@ final class RecordSource {
         return type.getSimpleName();
     }
 
-    /** @param matches whether a reader finds the column by the component's name */
+    /** @param matches whether the component has the column's name, which a copy must keep */
     private String annotations(Member member, boolean matches) {
         Shape inner = member.shape();
         while (inner instanceof Shape.ListOf list) {
@@ -128,6 +127,9 @@ final class RecordSource {
         }
         if (!scalar.pattern().isEmpty()) {
             elements.add("pattern = " + literal(scalar.pattern()));
+        }
+        if (strict && Number.class.isAssignableFrom(scalar.nullable().type())) {
+            elements.add("strict = true");
         }
         if (!matches) { // the empty name means the component's, and spaces are ignored in matching
             elements.add(

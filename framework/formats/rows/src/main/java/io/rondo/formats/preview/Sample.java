@@ -28,6 +28,11 @@ abstract class Sample {
     /** @param allFiles whether each file was added */
     abstract Shape.Struct columns(boolean allFiles, Consumer<String> notes);
 
+    /** Whether {@link #columns} has guessed the types from only some of the rows. */
+    boolean isPartial() {
+        return false;
+    }
+
     /** How the first file is laid out, in words; empty if the format has one way only. */
     String dialect() {
         return "";

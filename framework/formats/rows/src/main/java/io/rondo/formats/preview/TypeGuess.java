@@ -13,8 +13,12 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -25,10 +29,10 @@ import java.util.regex.Pattern;
 final class TypeGuess {
     /** The candidates, in order. */
     private record Candidates(
-            Long whole,
-            Double real,
-            Long grouped,
-            BigDecimal exact,
+            @Column(strict = true) Long whole,
+            @Column(strict = true) Double real,
+            @Column(strict = true) Long grouped,
+            @Column(strict = true) BigDecimal exact,
             Boolean flag,
             LocalDate date,
             Instant instant,
@@ -43,24 +47,18 @@ final class TypeGuess {
             @Column(pattern = "d/M/yyyy h:mm[:ss] a") LocalDateTime dayFirstWithHalves,
             @Column(pattern = "M/d/yyyy h:mm[:ss] a") LocalDateTime monthFirstWithHalves) {}
 
-    /** A plus or a zero in front marks a code, such as a telephone number, which a number would not keep. */
-    private static final String NO_CODE = "(?!\\+|-?0[\\dxX])";
-
-    /** More than the 17 digits that a double has. */
-    private static final String TOO_PRECISE = "[-0.,]*+(?:[^\\deE]?\\d){18}";
-
     private static final Pattern GROUPED_BY_POINTS = Pattern.compile("-?[1-9]\\d{0,2}(?:\\.\\d{3})++");
 
     /** The usual texts of the candidates whose parsers take more. */
     private static final Map<String, String> USUAL = Map.of(
             "whole",
-            NO_CODE + "-?\\d+",
+            "-?\\d+",
             "real",
-            NO_CODE + "(?!" + TOO_PRECISE + ").*",
+            "(?!\\d+e\\d+$).*",
             "grouped",
-            NO_CODE + "[^eE]*",
+            "[^eE]*",
             "exact",
-            NO_CODE + "[^eE]*",
+            "[^eE]*",
             "flag",
             "(?i)true|false|yes|no",
             "date",
@@ -84,15 +82,30 @@ final class TypeGuess {
     private final List<Candidate> left = new ArrayList<>(ALL);
     private boolean anyValue;
     private boolean anyNull;
+    private boolean typed;
 
     /** A text such as 12.500 from a file with semicolons, where the point may group digits; or null. */
     private String withPoint;
 
     private boolean anyFraction;
 
+    private final NumberDoubts numberDoubts;
+    private final Set<String> flags = new HashSet<>();
+
+    /** @param commaIsUsual whether the file is of a kind that has decimal commas */
+    TypeGuess(boolean commaIsUsual) {
+        numberDoubts = new NumberDoubts(commaIsUsual);
+    }
+
     /** Takes a cell of CSV or the like, which may be null. */
     void add(String text, NumberStyle style) {
         add(text, style, false);
+    }
+
+    /** Takes a number or a boolean of a format that has such types. It is no version, however it is spelled. */
+    void addTyped(Object value) {
+        typed = true;
+        add(value.toString(), NumberStyle.POINT);
     }
 
     /** Takes a string of a format that has numbers and booleans of its own. */
@@ -113,6 +126,11 @@ final class TypeGuess {
         // NaN is a double and no whole number, and so counts as both.
         anyNull |= values.contains(null);
         anyValue |= values.stream().anyMatch(value -> value != null);
+        if (values.stream().anyMatch(Number.class::isInstance)) {
+            numberDoubts.add(text.strip());
+        } else if (values.stream().anyMatch(Boolean.class::isInstance)) {
+            flags.add(text.strip().toLowerCase(Locale.ROOT));
+        }
         if (inDoubt) {
             withPoint = text;
         } else {
@@ -156,6 +174,12 @@ final class TypeGuess {
         if (first.javaClass() == Double.class && withPoint != null && !anyFraction) {
             doubts.accept(withPoint + " may have a fraction or grouped digits. Declare it as Double with"
                     + " @Column(pattern = \"#,##0.00\") or @Column(pattern = \"#.##0,00\")");
+            return new Shape.Scalar(String.class);
+        }
+        Optional<String> doubt =
+                !typed && Number.class.isAssignableFrom(first.javaClass()) ? numberDoubts.doubt() : Optional.empty();
+        doubt.ifPresent(doubts);
+        if (doubt.isPresent() || flags.equals(Set.of("no"))) { // NO is also Norway, and a compound
             return new Shape.Scalar(String.class);
         }
         Class<?> primitive = MethodType.methodType(first.javaClass()).unwrap().returnType();

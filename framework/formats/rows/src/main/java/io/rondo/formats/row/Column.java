@@ -35,4 +35,10 @@ public @interface Column {
      * stands for none.
      */
     ChronoUnit unit() default ChronoUnit.FOREVER;
+
+    /**
+     * Whether a text makes a bad row if reading it as a number would change it: a code such as {@code 01234}, {@code
+     * +4930} or {@code 12E3}, or more digits than a double has. {@code rondo show} sets this where it has seen only some rows.
+     */
+    boolean strict() default false;
 }

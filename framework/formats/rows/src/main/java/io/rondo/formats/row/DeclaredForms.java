@@ -4,6 +4,7 @@ import static io.rondo.formats.row.UnfitText.require;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -34,6 +35,7 @@ final class DeclaredForms {
     private static final Pattern NUMBER_PATTERN = Pattern.compile("(?<prefix>" + AFFIX + ")(?:#+(?<separator>[.,"
             + NumberTexts.SPACERS + "])##)?0(?:(?<mark>[.,])[0#]+)?(?<suffix>" + AFFIX + ")");
     private static final Pattern NUMBER = Pattern.compile("[+-]?[\\d.,]++(?:[eE][+-]?\\d{1,2})?");
+    private static final Pattern CODE = Pattern.compile("\\+.*|-?0[\\dxX].*|\\d+E\\d+");
     private static final ZonedDateTime SAMPLE = ZonedDateTime.of(2024, 11, 23, 15, 45, 56, 0, ZoneOffset.UTC);
 
     private DeclaredForms() {}
@@ -53,6 +55,37 @@ final class DeclaredForms {
         String prefix = TextParsers.stripped(parts.group("prefix"));
         String suffix = TextParsers.stripped(parts.group("suffix"));
         return (text, style) -> usual.parse(without(prefix, text, suffix), declared != null ? declared : style);
+    }
+
+    /** For {@link Column#strict}. */
+    static TextParser withoutCodes(Class<?> type, TextParser usual) {
+        if (!Number.class.isAssignableFrom(type)) {
+            throw new IllegalArgumentException("is strict, which only numbers can be.");
+        }
+        return (text, style) -> {
+            Object value = usual.parse(text, style);
+            UnfitText.require(
+                    !CODE.matcher(text).matches(),
+                    "It looks like a code, which a number would change. Declare it as String, or drop strict from its @Column");
+            UnfitText.require(
+                    !(value instanceof Double real) || keepsDigits(real, NumberTexts.plain(text, style, false)),
+                    "A double would change its digits. Declare it as BigDecimal, or drop strict from its @Column");
+            return value;
+        };
+    }
+
+    /** Programs print doubles with up to 17 digits, of which the last need not be the nearest. */
+    private static boolean keepsDigits(double value, String text) {
+        if (!Double.isFinite(value)) {
+            return true;
+        }
+        BigDecimal written = new BigDecimal(text).stripTrailingZeros();
+        return (written.precision() <= 17 && Math.abs(value) < 1e15 && (value != 0 || written.signum() == 0))
+                || new BigDecimal(value)
+                                .round(new MathContext(written.precision()))
+                                .compareTo(written)
+                        == 0
+                || BigDecimal.valueOf(value).compareTo(written) == 0;
     }
 
     /** The decimal mark that a pattern of numbers gives, as a style. */

@@ -78,6 +78,7 @@ public final class ScalarType implements ColumnType {
     private final TextParser typedParser;
 
     private final boolean isKey;
+    private final boolean strict;
     private final int precision;
     private final int scale;
     private final boolean hasDeclaredDigits;
@@ -95,11 +96,13 @@ public final class ScalarType implements ColumnType {
         this.kind = KINDS.getOrDefault(javaClass, Kind.FORMATTED);
         this.pattern = column == null ? "" : column.pattern();
         this.isKey = isKey;
-        TextParser patterned = pattern.isEmpty() ? usual : DeclaredForms.withPattern(javaClass, pattern, usual);
+        this.strict = column != null && column.strict();
+        TextParser checked = strict ? DeclaredForms.withoutCodes(javaClass, usual) : usual;
+        TextParser patterned = pattern.isEmpty() ? checked : DeclaredForms.withPattern(javaClass, pattern, checked);
         this.parser = column == null || column.unit() == ChronoUnit.FOREVER
                 ? patterned
                 : DeclaredForms.withUnit(javaClass, column.unit(), patterned);
-        this.typedParser = Number.class.isAssignableFrom(javaClass) ? usual : parser;
+        this.typedParser = Number.class.isAssignableFrom(javaClass) ? checked : parser;
         this.hasDeclaredDigits = digits != null;
         this.precision = digits == null ? DEFAULT_PRECISION : digits.precision();
         this.scale = digits != null ? digits.scale() : javaClass == BigDecimal.class ? DEFAULT_SCALE : 0;
@@ -111,6 +114,7 @@ public final class ScalarType implements ColumnType {
         this.kind = other.kind;
         this.pattern = other.pattern;
         this.isKey = other.isKey;
+        this.strict = other.strict;
         this.parser = other.parser;
         this.typedParser = other.typedParser;
         this.precision = precision;
@@ -150,6 +154,11 @@ public final class ScalarType implements ColumnType {
     /** That of {@link Column#pattern}; empty if there is none. */
     public String pattern() {
         return pattern;
+    }
+
+    /** That of {@link Column#strict}. */
+    public boolean isStrict() {
+        return strict;
     }
 
     /** The style of the values as text: that which the {@link #pattern} gives, or else that of their file. */
@@ -249,7 +258,7 @@ public final class ScalarType implements ColumnType {
                 || switch (kind) {
                     case STRING -> true;
                     case LONG, FLOAT, DECIMAL -> whole;
-                    case DOUBLE -> Number.class.isAssignableFrom(stored);
+                    case DOUBLE -> !strict && Number.class.isAssignableFrom(stored);
                     case BYTES -> stored == String.class;
                     case INSTANT -> stored == LocalDateTime.class;
                     case LOCAL_DATE_TIME -> stored == Instant.class;
@@ -263,7 +272,7 @@ public final class ScalarType implements ColumnType {
             return number;
         } else if (kind == Kind.INT && number == (int) number) {
             return (int) number;
-        } else if (kind == Kind.DOUBLE) {
+        } else if (kind == Kind.DOUBLE && (!strict || number == (int) number)) {
             return (double) number;
         }
         return throughText(number);

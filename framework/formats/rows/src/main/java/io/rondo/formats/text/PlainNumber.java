@@ -27,13 +27,18 @@ final class PlainNumber {
     };
 
     private final char mark;
+    private final boolean takesCodes;
     private boolean negative;
     private long digits;
     private int scale;
 
-    /** @param mark what is read as the point: a point or a comma */
-    PlainNumber(char mark) {
+    /**
+     * @param mark what is read as the point: a point or a comma
+     * @param takesCodes whether a zero may stand before another digit
+     */
+    PlainNumber(char mark, boolean takesCodes) {
         this.mark = mark;
+        this.takesCodes = takesCodes;
     }
 
     /** Whether a text is one to eight digits. The array must go on for eight bytes after the text. */
@@ -53,6 +58,9 @@ final class PlainNumber {
         negative = bytes[start] == '-';
         int first = negative ? start + 1 : start;
         int length = end - first;
+        if (!takesCodes && bytes[first] == '0' && length > 1 && bytes[first + 1] != mark) {
+            return false;
+        }
         return length <= Long.BYTES
                 ? length > 0 && readWord(ByteScan.word(bytes, first), length)
                 : readBytes(bytes, first, end);
@@ -103,6 +111,11 @@ final class PlainNumber {
     /** Whether the number has no decimals, and a magnitude of at most {@code max}. */
     boolean isWhole(long max) {
         return scale == 0 && digits <= max;
+    }
+
+    /** Whether a double surely keeps the digits: there are at most 17, and at most 15 before the point. */
+    boolean suitsDouble() {
+        return digits < (scale == 0 ? 1e15 : scale == 1 ? 1e16 : 1e17);
     }
 
     boolean hasDecimals() {

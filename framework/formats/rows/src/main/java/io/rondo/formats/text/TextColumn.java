@@ -56,7 +56,7 @@ public final class TextColumn {
         this.openMark =
                 Number.class.isAssignableFrom(type.javaClass()) && type.numberStyle(style) == style ? openMark : null;
         pointInDoubt = this.openMark != null || style == NumberStyle.SEMICOLONS;
-        number = new PlainNumber(style == NumberStyle.COMMA ? ',' : '.');
+        number = new PlainNumber(style == NumberStyle.COMMA ? ',' : '.', !type.isStrict());
         route = hasPattern() ? Route.CACHED : route(type);
         maxWhole = switch (type.kind()) {
             case BYTE -> Byte.MAX_VALUE;
@@ -135,7 +135,7 @@ public final class TextColumn {
     }
 
     private int checkNumbers(byte[] bytes, int[] bounds, int[] rows, int count, int[] others) {
-        boolean takesFewDigits = route == Route.WHOLE && maxWhole >= Integer.MAX_VALUE;
+        boolean takesFewDigits = route == Route.WHOLE && maxWhole >= Integer.MAX_VALUE && !type.isStrict();
         int left = 0;
         for (int i = 0; i < count; i++) {
             int start = bounds[2 * i];
@@ -193,7 +193,7 @@ public final class TextColumn {
         } else if (route == Route.DOUBLE) {
             double value = number.toDouble();
             column.setNumber(row, Double.doubleToRawLongBits(value));
-            return !Double.isNaN(value);
+            return !Double.isNaN(value) && (!type.isStrict() || number.suitsDouble());
         } else if (route == Route.WHOLE && number.isWhole(maxWhole)) {
             column.setNumber(row, number.unscaled());
         } else if (route == Route.DECIMAL) {

@@ -1,0 +1,197 @@
+package io.rondo.formats.csv;
+
+import io.rondo.formats.csv.CsvHead.Row;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Sorts the first rows of a file as a job would, and tells a person what was left out and which option might help. */
+final class SampledRows {
+    /** Those that are found without an option, the longest first. */
+    private static final List<String> LONG_DELIMITERS = List.of("|~|", "~|~", "|||", "::", "||", "~~", "^^");
+
+    private static final String NAME_CHARSET =
+            "Name it with -D rondo.csv=charset=NAME, such as windows-1250 for Central"
+                    + " Europe, windows-1251 for Cyrillic, windows-1254 for Turkish, GB18030, Big5, Shift_JIS or EUC-KR";
+
+    private static final int LINES_FOR_DELIMITER = 100;
+
+    private final CsvHead head;
+    private final CsvTable table;
+    private final CsvDialect dialect;
+    private final List<Row> all;
+    private final List<Row> good = new ArrayList<>();
+    private final List<Row> bad = new ArrayList<>();
+    private final List<Row> comments = new ArrayList<>();
+    private final List<Row> repeatedHeaders = new ArrayList<>();
+    private final int width;
+
+    /** Options with which the file is worth another look, and a clause on why. */
+    record Remedy(CsvOptions options, String note) {}
+
+    SampledRows(CsvHead head, CsvTable table, CsvDialect dialect, List<Row> all) {
+        this.head = head;
+        this.table = table;
+        this.dialect = dialect;
+        this.all = all;
+        CsvHeader header = table.header();
+        // A nameless column at the end counts if it has values.
+        width = all.stream()
+                .filter(row -> row.fits(header))
+                .mapToInt(Row::filledWidth)
+                .reduce(header.namedWidth(), Math::max);
+        all.forEach(this::sort);
+    }
+
+    private void sort(Row row) {
+        CsvOptions options = dialect.options();
+        boolean fits = row.fault() == null
+                && (row.filledWidth() <= table.header().width() || options.isOn(CsvOption.LONG_ROWS))
+                && (row.width() >= width || options.isOn(CsvOption.SHORT_ROWS));
+        if (table.names() != null && width > 1 && repeats(row, table.names())) {
+            repeatedHeaders.add(row);
+        } else if (fits) {
+            good.add(row);
+        } else if (dialect.isComment(head.line(row.start()))) {
+            comments.add(row);
+        } else if (!row.beginsWith(RowCheck.END_OF_FILE)) {
+            bad.add(row);
+        }
+    }
+
+    /** In files that were joined, a byte order mark may precede the header. */
+    private static boolean repeats(Row row, Row names) {
+        return row.raw().get(0).replace("\uFEFF", "").equals(names.raw().get(0))
+                && row.raw().subList(1, row.width()).equals(names.raw().subList(1, names.width()));
+    }
+
+    int width() {
+        return width;
+    }
+
+    List<String> names() {
+        return ColumnNames.numbered(table.header().names()).subList(0, width);
+    }
+
+    List<Row> good() {
+        return good;
+    }
+
+    int badRows() {
+        return bad.size();
+    }
+
+    /** @param complete whether these are all rows of the file */
+    Optional<Remedy> remedy(boolean complete) throws IOException {
+        CsvOptions options = dialect.options();
+        Optional<String> delimiter = options.gives(CsvOption.DELIMITER) ? Optional.empty() : longDelimiter();
+        if (delimiter.isPresent()) {
+            return Optional.of(
+                    new Remedy(
+                            options.withDelimiter(delimiter.get()),
+                            "each line has " + delimiter.get()
+                                    + " equally often, so that is taken for the delimiter. Name another as in -D rondo.csv=delimiter=comma"));
+        }
+        int lines = complete && !options.gives(CsvOption.FOOTER) ? footerLines() : 0;
+        if (lines == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Remedy(
+                        options.withFooterLines(lines),
+                        lineOf(bad.get(0))
+                                + " and what follows it are left out as a footer. If those are rows, use -D rondo.csv='footer=0 short-rows'"));
+    }
+
+    private Optional<String> longDelimiter() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (int at = head.start();
+                lines.size() < LINES_FOR_DELIMITER && at < CsvText.SAMPLE_BYTES && head.hasLine(at);
+                at = head.nextLine(at)) {
+            if (!head.line(at).isBlank()) {
+                lines.add(head.line(at));
+            }
+        }
+        String own = String.valueOf(dialect.syntax().delimiter());
+        boolean fits = width > 1 && bad.isEmpty() && head.linesBefore(table.firstRow()) <= 1;
+        return LONG_DELIMITERS.stream()
+                .filter(delimiter -> lines.size() > 1 && isEven(lines, delimiter))
+                .filter(delimiter -> !fits
+                        || lines.stream()
+                                .noneMatch(line -> line.replace(delimiter, "").contains(own)))
+                .findFirst();
+    }
+
+    private static boolean isEven(List<String> lines, String delimiter) {
+        return lines.get(0).contains(delimiter)
+                && lines.stream()
+                                .map(line -> line.length()
+                                        - line.replace(delimiter, "").length())
+                                .distinct()
+                                .count()
+                        == 1;
+    }
+
+    /** The lines from the first bad row on, if they are few and narrow, and follow all good ones. Else 0. */
+    private int footerLines() throws IOException {
+        if (good.isEmpty()
+                || bad.isEmpty()
+                || bad.get(0).start() < good.get(good.size() - 1).start()
+                || !bad.stream().allMatch(row -> row.fault() == null && RowCheck.mayBeFooter(row.width(), width))) {
+            return 0;
+        }
+        int lines = 0;
+        for (int at = bad.get(0).start(); head.hasLine(at); at = head.nextLine(at)) {
+            lines += head.line(at).chars().allMatch(WithoutFooter::isBlank) ? 0 : 1;
+        }
+        return lines <= RowCheck.MAX_FOOTER_LINES ? lines : 0;
+    }
+
+    /** Gives clauses on what is renamed or left out, and on the first lines that a job would fail at. */
+    void explain(Consumer<String> notes) {
+        List<String> given = table.header().names();
+        List<String> names = names();
+        List<String> numbered = IntStream.range(0, width)
+                .filter(column -> !names.get(column).equals(given.get(column)))
+                .mapToObj(names::get)
+                .toList();
+        if (!numbered.isEmpty()) {
+            notes.accept("columns with a repeated name or none are numbered, as "
+                    + CsvSetting.literal(numbered.get(0), '"') + " is");
+        }
+        comments.stream().limit(1).forEach(row -> notes.accept("comments such as " + lineOf(row) + " are left out"));
+        repeatedHeaders.stream()
+                .limit(1)
+                .forEach(row -> notes.accept("repeats of the header, such as " + lineOf(row) + ", are left out"));
+        bad.stream().limit(1).forEach(row -> notes.accept(lineOf(row) + " " + problemOf(row)));
+        Optional<Row> undecodable = all.stream().filter(head::isUndecodable).findFirst();
+        if (undecodable.isPresent()) {
+            notes.accept(lineOf(undecodable.get())
+                    + " is damaged or in another character set, so a job cannot read it. " + NAME_CHARSET);
+        } else if (!dialect.options().gives(CsvOption.CHARSET)
+                && head.charsetName().equals("Windows-1252")) {
+            notes.accept(
+                    "the text is not UTF-8, and is read as Windows-1252. If letters look wrong, it is in another character set. "
+                            + NAME_CHARSET);
+        }
+    }
+
+    private String problemOf(Row row) {
+        if (row.fault() != null) {
+            return "has wrong quotes. See whether -D rondo.csv="
+                    + (row.fault() == RowParser.Fault.BACKSLASH_BEFORE_QUOTE ? "backslash-escapes" : "quote=none")
+                    + " fits";
+        }
+        String problem = "does not have " + table.header().width() + " fields, but " + row.width();
+        return row.width() < width
+                ? problem + ". To read missing fields as nulls, use -D rondo.csv=short-rows"
+                : problem;
+    }
+
+    private String lineOf(Row row) {
+        return "line " + (head.linesBefore(row.start()) + 1);
+    }
+}
