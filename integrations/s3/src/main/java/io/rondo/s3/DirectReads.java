@@ -10,6 +10,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,7 +47,19 @@ final class DirectReads implements Reads {
     /** By object. A signature need not cover the range, so all reads within a second share one. */
     private final Map<String, Signature> signatures = new ConcurrentHashMap<>();
 
-    private record Signature(long second, RequestHead request) {}
+    private record Signature(long second, Signed request) {}
+
+    private record Signed(String method, String target, Map<String, String> headers) {
+        /** A null value adds nothing. */
+        Signed with(String name, String value) {
+            if (value == null) {
+                return this;
+            }
+            Map<String, String> more = new LinkedHashMap<>(headers);
+            more.put(name, value);
+            return new Signed(method, target, more);
+        }
+    }
 
     private DirectReads(Access access) {
         this.access = access;
@@ -169,7 +182,7 @@ final class DirectReads implements Reads {
                 .putHeader("User-Agent", "rondo");
     }
 
-    private RequestHead signedGet(Location object) {
+    private Signed signedGet(Location object) {
         long second = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis());
         String name = object.toString();
         Signature known = signatures.get(name);
@@ -183,7 +196,7 @@ final class DirectReads implements Reads {
         return known.request;
     }
 
-    private RequestHead sign(SdkHttpRequest.Builder request, AwsCredentials key) {
+    private Signed sign(SdkHttpRequest.Builder request, AwsCredentials key) {
         SdkHttpRequest signed = SIGNER.sign(SignRequest.builder(key)
                         .request(request.build())
                         .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
@@ -196,22 +209,20 @@ final class DirectReads implements Reads {
         String path =
                 signed.encodedPath().replace("//", "/%2F"); // as the SDK's client does, since relays merge slashes
         String query = signed.encodedQueryParameters().map(text -> "?" + text).orElse("");
-        RequestHead head = RequestHead.of(signed.method().name(), path + query);
-        for (Map.Entry<String, List<String>> header : signed.headers().entrySet()) {
-            head = head.with(header.getKey(), String.join(",", header.getValue()));
-        }
-        return head;
+        Map<String, String> headers = new LinkedHashMap<>();
+        signed.forEachHeader((name, values) -> headers.put(name, String.join(",", values)));
+        return new Signed(signed.method().name(), path + query, headers);
     }
 
     private Body send(SdkHttpRequest.Builder request) throws IOException {
         return send(sign(request, access.key()));
     }
 
-    private Body send(RequestHead request) throws IOException {
+    private Body send(Signed request) throws IOException {
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException();
         }
-        Body answer = connections.send(request);
+        Body answer = connections.send(request.method, request.target, request.headers);
         if (answer.status() / 100 != 2) {
             throw refusal(answer);
         }

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -47,6 +48,7 @@ class ConnectionsTest {
     private final ThreadFactory threads = new DaemonThreads("server");
     private final Queue<String> answers = new ConcurrentLinkedQueue<>();
     private final List<Socket> accepted = new CopyOnWriteArrayList<>();
+    private final List<String> received = new CopyOnWriteArrayList<>();
     private ServerSocket listener;
 
     private URI serve(String scheme, ServerSocketFactory sockets) throws IOException {
@@ -79,6 +81,7 @@ class ConnectionsTest {
         try (socket) {
             var lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                received.add(line);
                 if (line.isEmpty()) {
                     String answer = answers.isEmpty() ? WHOLE : answers.remove();
                     socket.getOutputStream().write(answer.getBytes(US_ASCII));
@@ -105,7 +108,7 @@ class ConnectionsTest {
     }
 
     private static Reads.Body send(Connections connections, String method) throws IOException {
-        return connections.send(RequestHead.of(method, "/"));
+        return connections.send(method, "/", Map.of());
     }
 
     private static String get(Connections connections) throws IOException {
@@ -153,6 +156,7 @@ class ConnectionsTest {
                 "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Hints\r\nContent-Length: 1\r\n\r\n" + OK
                         + "Content-Length: 4\r\n\r\nbody",
                 OK + "Content-Length: 4\r\ncontent-length: \t4 \r\n\r\nbody",
+                OK + "Content-Length: x\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n",
                 OK + "Folded: a\r\n Content-Length: 1\r\n \r\nContent-Length: 4\r\n\r\nbody",
                 OK + "Content-Length: 1\r\nTransfer-Encoding: Chunked\r\n\r\n4;a=b\r\nbody\r\n0\r\nTrailer: c\r\n\r\n",
                 "HTTP/1.0 200 OK\r\nConnection: Keep-Alive\r\nContent-Length: 4\r\n\r\nbody"
@@ -190,13 +194,19 @@ class ConnectionsTest {
                 OK + "Content-Length:\r\n\r\n",
                 OK + "Content-Length: 99999999999999999999\r\n\r\n",
                 OK + "Content-Length: 1\r\nContent-Length: 2\r\n\r\nab",
-                OK + "Content-Length: x\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
                 OK + "Transfer-Encoding: gzip, chunked\r\n\r\n0\r\n\r\n"
             })
     void aHeadThatLeavesItsBodyInDoubtFails(String answer) throws IOException {
         Connections connections = plain(answer);
         assertThrows(IOException.class, () -> send(connections, "GET"));
         assertEquals("whole", get(connections));
+    }
+
+    @Test
+    void aValueStaysInItsHeader() throws IOException {
+        plain().send("GET", "/a/../b?c", Map.of("If-Match", "x\r\n\r\nDELETE /"))
+                .close();
+        assertEquals(List.of("GET /a/../b?c HTTP/1.1", "If-Match: x    DELETE /", ""), received);
     }
 
     @Test
@@ -220,7 +230,7 @@ class ConnectionsTest {
         for (String headers : List.of(
                 "Long: " + "x".repeat(80_000) + "\r\n",
                 "Many: x\r\n".repeat(1001),
-                "A: x\r\n" + " x\r\n".repeat(1001))) {
+                "A: x\r\n" + " x\r\n".repeat(40_000))) {
             answers.add(OK + headers + "Content-Length: 0\r\n\r\n");
             assertThrows(IOException.class, () -> send(connections, "GET"));
         }
