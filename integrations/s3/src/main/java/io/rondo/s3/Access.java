@@ -1,8 +1,9 @@
 package io.rondo.s3;
 
-import io.rondo.base.error.RondoException;
+import io.rondo.engine.data.storage.BucketOptions;
 import java.net.URI;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -14,7 +15,16 @@ import software.amazon.awssdk.core.exception.SdkException;
  * @param region empty if none is configured
  * @param credentials asked before each signature, so it can renew them
  */
-record Access(Optional<URI> endpoint, Optional<String> region, AwsCredentialsProvider credentials) {
+record Access(
+        Optional<URI> endpoint, Optional<String> region, AwsCredentialsProvider credentials, BucketOptions options) {
+    /** Amazon's FIPS endpoints, Alibaba's OSS and Tencent's COS refuse a bucket in the path. */
+    private static final Pattern NAMES_BUCKET_IN_HOST =
+            Pattern.compile("(?i)s3-fips\\..*\\.amazonaws\\.com|.*\\.(aliyuncs|myqcloud)\\.com");
+
+    Access(Optional<URI> endpoint, Optional<String> region, AwsCredentialsProvider credentials) {
+        this(endpoint, region, credentials, BucketOptions.NONE);
+    }
+
     /** Buckets with equal answers share a client. It is called for each use of a path, so it must keep its answers. */
     interface Source {
         Access to(String bucket);
@@ -28,15 +38,38 @@ record Access(Optional<URI> endpoint, Optional<String> region, AwsCredentialsPro
         }
     }
 
-    /** Adds where to follow a refusal's advice, if that is not in the user's own settings. */
-    RondoException advised(RondoException refusal) {
+    Access with(BucketOptions other) {
+        return new Access(endpoint, region, credentials, other);
+    }
+
+    boolean isAmazon() {
+        return endpoint.isEmpty();
+    }
+
+    boolean namesBucketInPath() {
+        return switch (options.addressing()) {
+            case PATH -> true;
+            case VIRTUAL -> false;
+            case AUTO ->
+                endpoint.filter(uri ->
+                                !NAMES_BUCKET_IN_HOST.matcher(uri.getHost()).matches())
+                        .isPresent();
+        };
+    }
+
+    boolean isFromCatalog() {
+        return credentials instanceof GrantedKey key && key.isFromCatalog();
+    }
+
+    /** The last sentences of a refusal, given what to do if the user's own settings count. */
+    String advice(String own) {
+        if (isFromCatalog()) {
+            return "The table's catalog, or its properties s3.* and client.region, set the endpoint, the region and the"
+                    + " key. Check them, and the key's rights.";
+        }
         return credentials instanceof GrantedKey
-                ? new RondoException(
-                        refusal.kind(),
-                        refusal.code(),
-                        refusal.getMessage()
-                                + " On this cluster, the workers' file rondo.buckets sets the endpoint, the region and the key.")
-                : refusal;
+                ? own + " On this cluster, the workers' file rondo.buckets sets the endpoint, the region and the key."
+                : own;
     }
 
     /** For messages. */

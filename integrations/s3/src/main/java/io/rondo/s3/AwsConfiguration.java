@@ -2,15 +2,18 @@ package io.rondo.s3;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.ShellWords;
+import io.rondo.engine.data.storage.BucketOptions;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
@@ -44,14 +47,70 @@ record AwsConfiguration(UnaryOperator<String> properties, UnaryOperator<String> 
             "aws_secret_access_key");
 
     /** By the values of {@link #PROPERTIES}, which an application may change between jobs. */
-    private static final Map<List<String>, Access> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<List<String>, Access.Source> KNOWN = new ConcurrentHashMap<>();
 
-    static Access ofThisProcess() {
+    private static final AwsCredentialsProvider NOBODY = AnonymousCredentialsProvider.create();
+
+    /** @param bucket empty for what all buckets have in common */
+    static Access ofThisProcess(String bucket) {
         return KNOWN.computeIfAbsent(
-                PROPERTIES.stream().map(name -> System.getProperty(name, "")).toList(), values -> {
-                    var configuration = new AwsConfiguration(System::getProperty, System::getenv, readProfiles());
-                    return new Access(configuration.endpoint(), configuration.region(), configuration.credentials());
-                });
+                        PROPERTIES.stream()
+                                .map(name -> System.getProperty(name, ""))
+                                .toList(),
+                        values -> new AwsConfiguration(System::getProperty, System::getenv, readProfiles()).buckets())
+                .to(bucket);
+    }
+
+    /** Empty also if the settings are unusable, which need not stop a job that has its keys from elsewhere. */
+    static Optional<String> regionOfThisProcess() {
+        try {
+            return ofThisProcess("").region();
+        } catch (RondoException e) {
+            return Optional.empty();
+        }
+    }
+
+    Access.Source buckets() {
+        Access common = new Access(endpoint(), region(), credentials());
+        Map<String, Access> byBucket = new ConcurrentHashMap<>();
+        return bucket -> byBucket.computeIfAbsent(
+                bucket,
+                name -> new Access(
+                        common.endpoint(),
+                        common.region(),
+                        isPublic(name) ? NOBODY : common.credentials(),
+                        options(name)));
+    }
+
+    private boolean isPublic(String bucket) {
+        String value = option("no_sign_request", bucket).orElse("false");
+        if (!value.matches("(?i)true|yes|false|no")) {
+            throw badOption(bucket, "no_sign_request is not one of true, false");
+        }
+        return value.matches("(?i)true|yes");
+    }
+
+    private BucketOptions options(String bucket) {
+        try {
+            return BucketOptions.parse(name -> option(name, bucket).orElse(null));
+        } catch (IllegalArgumentException e) {
+            throw badOption(bucket, e.getMessage());
+        }
+    }
+
+    private Optional<String> option(String name, String bucket) {
+        String variable = "AWS_" + name.toUpperCase(Locale.ROOT);
+        return first(
+                environment.apply(
+                        variable + "_" + bucket.toUpperCase(Locale.ROOT).replaceAll("\\W", "_")),
+                environment.apply(variable),
+                ofProfile("s3." + name));
+    }
+
+    private static RondoException badOption(String bucket, String fault) {
+        return unusable("The option " + fault + (bucket.isEmpty() ? "" : ", for the bucket " + bucket)
+                + ". Correct its variable, which is AWS_ and its name in capitals, or its line below s3 in the AWS"
+                + " profile.");
     }
 
     private static ProfileFile readProfiles() {

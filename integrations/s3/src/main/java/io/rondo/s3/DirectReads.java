@@ -12,7 +12,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,7 +23,6 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
-import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -68,18 +66,14 @@ final class DirectReads implements Reads {
         this.connections = Connections.to(endpoint);
     }
 
-    /** Empty for Amazon's own service, and for an endpoint behind a proxy. */
+    /** Empty for Amazon's own service, for buckets in the host name, and for an endpoint behind a proxy. */
     static Optional<DirectReads> of(Access access) {
-        return access.endpoint().isPresent() && !isBehindProxy(access.endpoint().get())
-                ? Optional.of(new DirectReads(access))
-                : Optional.empty();
-    }
-
-    /** By the settings that the SDK's client follows. */
-    private static boolean isBehindProxy(URI endpoint) {
-        ProxyConfiguration proxy = ProxyConfiguration.builder().build();
-        String host = endpoint.getHost().toLowerCase(Locale.ROOT);
-        return proxy.host() != null && proxy.nonProxyHosts().stream().noneMatch(host::matches);
+        return access.endpoint()
+                .filter(uri -> access.namesBucketInPath()
+                        && Proxies.OF_THIS_PROCESS
+                                .to(uri.getScheme(), uri.getHost(), uri.getPort())
+                                .isEmpty())
+                .map(uri -> new DirectReads(access));
     }
 
     /** Amazon reserves suffixes such as {@code --x-s3} for kinds of buckets that are addressed and signed in other ways. */
@@ -172,7 +166,7 @@ final class DirectReads implements Reads {
         String bucket = SdkHttpUtils.appendUri(endpoint.getRawPath(), location.bucket());
         String key = location.key();
         boolean usualPort = SdkHttpUtils.isUsingStandardPort(endpoint.getScheme(), endpoint.getPort());
-        return SdkHttpRequest.builder()
+        SdkHttpRequest.Builder request = SdkHttpRequest.builder()
                 .method(method)
                 .protocol(endpoint.getScheme())
                 .host(endpoint.getHost())
@@ -180,6 +174,7 @@ final class DirectReads implements Reads {
                 .encodedPath(key.isEmpty() ? bucket : bucket + "/" + SdkHttpUtils.urlEncodeIgnoreSlashes(key))
                 .putHeader("Host", usualPort ? endpoint.getHost() : endpoint.getRawAuthority())
                 .putHeader("User-Agent", "rondo");
+        return access.options().requesterPays() ? request.putHeader(Clients.PAYER, Clients.REQUESTER) : request;
     }
 
     private Signed signedGet(Location object) {

@@ -2,8 +2,11 @@ package io.rondo.s3;
 
 import io.rondo.engine.data.storage.BucketGrant;
 import java.net.URI;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -11,6 +14,9 @@ import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 
 /** The key of a bucket's grant, which is asked for again when the grant says so. */
 final class GrantedKey implements AwsCredentialsProvider {
+    /** They end with the key, of which each load of a table makes a new one. */
+    final Map<Access, Server> servers = new ConcurrentHashMap<>();
+
     private final BucketGrant.Source grants;
     private final String bucket;
     private BucketGrant grant;
@@ -26,8 +32,13 @@ final class GrantedKey implements AwsCredentialsProvider {
         BucketGrant first = key.current();
         return new Access(
                 Optional.of(first.endpoint()).filter(text -> !text.isEmpty()).map(URI::create),
-                Optional.of(first.region()),
-                key);
+                Optional.of(first.region()).filter(text -> !text.isEmpty()).or(AwsConfiguration::regionOfThisProcess),
+                key,
+                first.options());
+    }
+
+    boolean isFromCatalog() {
+        return grants.isCatalog();
     }
 
     private synchronized BucketGrant current() {
@@ -42,6 +53,9 @@ final class GrantedKey implements AwsCredentialsProvider {
     @Override
     public AwsCredentials resolveCredentials() {
         BucketGrant key = current();
+        if (key.keyId().isEmpty()) {
+            return AnonymousCredentialsProvider.create().resolveCredentials();
+        }
         return key.sessionToken().isEmpty()
                 ? AwsBasicCredentials.create(key.keyId(), key.secret())
                 : AwsSessionCredentials.create(key.keyId(), key.secret(), key.sessionToken());

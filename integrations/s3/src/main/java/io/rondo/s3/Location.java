@@ -25,6 +25,11 @@ record Location(Access.Source access, String scheme, String bucket, String key) 
         return new Location(access, scheme, bucket, other);
     }
 
+    /** Amazon's directory buckets and their access points lack Content-MD5, and prefixes that end within a name. */
+    boolean isInDirectoryBucket() {
+        return bucket.endsWith("--x-s3") || bucket.endsWith("--xa-s3");
+    }
+
     /** What the keys below this directory begin with. */
     String prefix() {
         return key.isEmpty() || key.endsWith("/") ? key : key + "/";

@@ -14,6 +14,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.zip.CRC32;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /**
@@ -24,6 +25,7 @@ final class PartBuffer implements Closeable {
     private static final int IN_MEMORY = 1 << 18;
 
     private final MessageDigest digest = newDigest();
+    private final CRC32 crc = new CRC32();
     private byte[] tail = new byte[0];
     private int tailLength;
     private FileChannel scratch;
@@ -32,6 +34,7 @@ final class PartBuffer implements Closeable {
     static PartBuffer of(byte[] content) {
         PartBuffer buffer = new PartBuffer();
         buffer.digest.update(content);
+        buffer.crc.update(content);
         buffer.tail = content;
         buffer.tailLength = content.length;
         return buffer;
@@ -51,6 +54,7 @@ final class PartBuffer implements Closeable {
 
     void write(byte[] source, int offset, int length) throws IOException {
         digest.update(source, offset, length);
+        crc.update(source, offset, length);
         for (int done = 0; done < length; ) {
             if (tailLength == IN_MEMORY) {
                 spill();
@@ -86,6 +90,14 @@ final class PartBuffer implements Closeable {
         return Base64.getEncoder().encodeToString(digest.digest());
     }
 
+    /** For the header x-amz-checksum-crc32. */
+    String crc32() {
+        return Base64.getEncoder()
+                .encodeToString(ByteBuffer.allocate(Integer.BYTES)
+                        .putInt((int) crc.getValue())
+                        .array());
+    }
+
     RequestBody body() {
         return RequestBody.fromContentProvider(
                 () -> new SequenceInputStream(new ScratchStream(), new ByteArrayInputStream(tail, 0, tailLength)),
@@ -95,6 +107,8 @@ final class PartBuffer implements Closeable {
 
     /** Begins the next part. */
     void clear() {
+        digest.reset();
+        crc.reset();
         scratchLength = 0;
         tailLength = 0;
     }

@@ -27,6 +27,13 @@ final class Refusals {
             "BadDigest",
             "OperationAborted",
             "ConditionalRequestConflict");
+    private static final Set<String> EXPIRED =
+            Set.of("ExpiredToken", "InvalidToken", "InvalidTokenId", "TokenRefreshRequired");
+
+    /** Of Alibaba's OSS and Tencent's COS. */
+    private static final Set<String> HOST_STYLE_DEMANDED =
+            Set.of("SecondLevelDomainForbidden", "PathStyleDomainForbidden");
+
     private static final Pattern EXPECTED_REGION = Pattern.compile("expecting '([\\w-]+)'");
 
     private static final String DATE = "Date";
@@ -87,7 +94,8 @@ final class Refusals {
                         + "). Check the host's name, and add"
                         + " the issuer to Java's trust store, or name another with -Djavax.net.ssl.trustStore=FILE in"
                         + " RONDO_JAVA_OPTS."
-                : " does not answer (" + reason(failure) + "). Check AWS_ENDPOINT_URL and the network.";
+                : " does not answer (" + reason(failure) + "). "
+                        + access.advice("Check AWS_ENDPOINT_URL and the network.");
         return RondoException.user(
                 "bucket-unreachable", location + " cannot be " + verb + ": " + access.server() + trouble);
     }
@@ -96,17 +104,18 @@ final class Refusals {
         return RondoException.user(
                 "bucket-credentials-missing",
                 "There are no credentials for " + access.server() + ". Set AWS_ACCESS_KEY_ID and"
-                        + " AWS_SECRET_ACCESS_KEY, or name a profile in AWS_PROFILE and sign in if it needs that.");
+                        + " AWS_SECRET_ACCESS_KEY, or name a profile in AWS_PROFILE and sign in if it needs that. For a public"
+                        + " bucket, set AWS_NO_SIGN_REQUEST=true.");
     }
 
     /** Some web servers have a page for every path. A page that is stored in a bucket has an ETag. */
     static void requireNoWebPage(String contentType, String eTag, Location location) {
         if (eTag == null && contentType != null && contentType.startsWith("text/html")) {
             Access access = location.access().to(location.bucket());
-            throw access.advised(RondoException.user(
+            throw RondoException.user(
                     "bucket-refused",
-                    location + " cannot be read: " + access.server()
-                            + " answers with a web page. Set AWS_ENDPOINT_URL to a server for S3."));
+                    location + " cannot be read: " + access.server() + " answers with a web page. "
+                            + access.advice("Set AWS_ENDPOINT_URL to a server for S3."));
         }
     }
 
@@ -117,8 +126,8 @@ final class Refusals {
         if (code.equals("NoSuchBucket")) {
             return RondoException.user(
                     "no-such-bucket",
-                    start + "there is no bucket " + location.bucket() + " at " + server
-                            + ". Check its name and AWS_ENDPOINT_URL.");
+                    start + "there is no bucket " + location.bucket() + " at " + server + ". "
+                            + access.advice("Check its name and AWS_ENDPOINT_URL."));
         } else if (code.equals("RequestTimeTooSkewed")) {
             return RondoException.user(
                     "bucket-clock-skew",
@@ -130,34 +139,67 @@ final class Refusals {
         } else if (redirect(e).isPresent()) {
             return RondoException.user(
                     "bucket-refused",
-                    start + server + " redirects to " + redirect(e).get()
-                            + ". Set AWS_ENDPOINT_URL to the server for S3 itself.");
+                    start + server + " redirects to " + redirect(e).get() + ". "
+                            + access.advice("Set AWS_ENDPOINT_URL to the server for S3 itself."));
         } else if (isWrongRegion(e)) {
             return RondoException.user(
                     "bucket-wrong-region",
                     start + "the bucket is not in the region " + access.region().orElse("us-east-1")
-                            + ". Set AWS_REGION to " + rightRegion(e).orElse("its region") + ".");
+                            + rightRegion(e).map(region -> ", but in " + region).orElse("") + ". "
+                            + access.advice(
+                                    "Set AWS_REGION to " + rightRegion(e).orElse("its region") + "."));
         }
-        String wrongKey =
-                switch (code) {
-                    case "InvalidAccessKeyId" -> " does not know the access key. Check AWS_ACCESS_KEY_ID";
-                    case "SignatureDoesNotMatch" -> " says that the secret key is wrong. Check AWS_SECRET_ACCESS_KEY";
-                    case "ExpiredToken", "InvalidToken", "InvalidTokenId", "TokenRefreshRequired" ->
-                        " says that the session has expired or is not valid. Renew AWS_SESSION_TOKEN";
-                    default -> null;
-                };
-        if (wrongKey != null) {
-            return RondoException.user("bucket-credentials-wrong", start + server + wrongKey + " or the profile.");
-        } else if (code.equals("InvalidObjectState")) {
+        if (access.isFromCatalog() && EXPIRED.contains(code)) { // the next attempt asks for a new one
+            return RondoException.retryable(
+                    "bucket-key-unavailable",
+                    start + server + " says that the key from the table's catalog has expired or is not valid.");
+        }
+        return ofKey(code)
+                .map(wrong -> RondoException.user(
+                        "bucket-credentials-wrong",
+                        start + server + wrong.fault + access.advice(wrong.advice + " or the profile.")))
+                .orElseGet(() -> ofRequest(e, access, start));
+    }
+
+    private record WrongKey(String fault, String advice) {}
+
+    private static Optional<WrongKey> ofKey(String answer) {
+        if (answer.equals("InvalidAccessKeyId")) {
+            return Optional.of(new WrongKey(" does not know the access key. ", "Check AWS_ACCESS_KEY_ID"));
+        } else if (answer.equals("SignatureDoesNotMatch")) {
+            return Optional.of(new WrongKey(" says that the secret key is wrong. ", "Check AWS_SECRET_ACCESS_KEY"));
+        }
+        return EXPIRED.contains(answer)
+                ? Optional.of(
+                        new WrongKey(" says that the session has expired or is not valid. ", "Renew AWS_SESSION_TOKEN"))
+                : Optional.empty();
+    }
+
+    private static RondoException ofRequest(S3Exception e, Access access, String start) {
+        String server = access.server();
+        if (code(e).equals("InvalidObjectState")) {
             return RondoException.user("bucket-refused", start + "it is archived. Restore it first.");
+        } else if (HOST_STYLE_DEMANDED.contains(code(e))) {
+            return RondoException.user(
+                    "bucket-refused",
+                    start + server + " wants the bucket in the host name. "
+                            + access.advice("Set AWS_ADDRESSING_STYLE=virtual."));
+        } else if (e.statusCode() == 407) {
+            return RondoException.user(
+                    "bucket-unreachable",
+                    start + "the proxy wants another user or password. Give them in HTTPS_PROXY or HTTP_PROXY, as in"
+                            + " http://USER:PASSWORD@HOST:PORT.");
         } else if (e.statusCode() == 403 || e.statusCode() == 401) {
             return RondoException.user(
                     "access-denied",
-                    start + server + " denies access. Check the bucket's policy, and whose credentials are in use.");
+                    start + server + " denies access. "
+                            + access.advice("Check the bucket's policy, and whose credentials are in use. Some buckets"
+                                    + " need AWS_SERVER_SIDE_ENCRYPTION or AWS_REQUEST_PAYER."));
         }
         return RondoException.user(
                 "bucket-refused",
-                start + server + " answers " + reason(e) + ". Check the path, and that this is a server for S3.");
+                start + server + " answers " + reason(e) + ". "
+                        + access.advice("Check the path, and that this is a server for S3."));
     }
 
     /** That of a web server. S3's own have a code or a region. */

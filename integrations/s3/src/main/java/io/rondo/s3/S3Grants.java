@@ -35,7 +35,8 @@ public final class S3Grants implements BucketGrants {
 
     @Override
     public BucketStorage likeS3a(String scheme, UnaryOperator<String> hadoop) {
-        return remembering(scheme, bucket -> new S3aSettings(hadoop, bucket).over(AwsConfiguration.ofThisProcess()));
+        return remembering(
+                scheme, bucket -> new S3aSettings(hadoop, bucket).over(AwsConfiguration.ofThisProcess(bucket)));
     }
 
     static BucketStorage remembering(String scheme, Access.Source access) {
@@ -94,11 +95,21 @@ public final class S3Grants implements BucketGrants {
         return grant(endpoint, region, key);
     }
 
-    private static BucketGrant grant(String endpoint, String region, AwsCredentials key) throws IOException {
-        // Without an endpoint the SDK takes that of its process, and would send the requests there.
-        if (endpoint.isEmpty() && AwsConfiguration.ofThisProcess().endpoint().isPresent()) {
+    @Override
+    public BucketGrant withoutKey(String endpoint, String region) throws IOException {
+        requireOwnEndpoint(endpoint);
+        return new BucketGrant(endpoint, region, "", "", "", Long.MAX_VALUE);
+    }
+
+    /** Without an endpoint the SDK takes that of its process, and would send the requests there. */
+    private static void requireOwnEndpoint(String endpoint) throws IOException {
+        if (endpoint.isEmpty() && AwsConfiguration.ofThisProcess("").endpoint().isPresent()) {
             throw new IOException("the bucket has no endpoint, while the worker's own settings for AWS name one");
         }
+    }
+
+    private static BucketGrant grant(String endpoint, String region, AwsCredentials key) throws IOException {
+        requireOwnEndpoint(endpoint);
         Duration renewal = key.expirationTime()
                 .map(end -> Duration.between(Instant.now(), end).dividedBy(2))
                 .filter(half -> half.compareTo(LONGEST) < 0)

@@ -151,9 +151,27 @@ final class S3Object {
     }
 
     boolean putIfMatch(String identity, PartBuffer content) throws IOException {
-        // MinIO would create a missing object in spite of the condition.
-        return new Listing(location).isObject()
-                && putIf(putting(content).ifMatch(ETags.quoted(identity)).build(), content);
+        Listing listing = new Listing(location);
+        if (!listing.isObject()) { // MinIO would create it in spite of the condition
+            return false;
+        }
+        PutObjectRequest.Builder request = putting(content);
+        if (!server.wantsBareETags) {
+            if (putIf(request.ifMatch(ETags.quoted(identity)).build(), content)) {
+                return true;
+            }
+            // Ceph's gateway refuses all quoted ETags. No other server gets a bare one, which it might ignore.
+            if (listing.stat()
+                    .filter(object -> object.identity().equals(identity))
+                    .isEmpty()) {
+                return false;
+            }
+        }
+        boolean written = putIf(request.ifMatch(identity).build(), content);
+        if (written) {
+            server.wantsBareETags = true;
+        }
+        return written;
     }
 
     private boolean putIf(PutObjectRequest request, PartBuffer content) throws IOException {
@@ -171,9 +189,13 @@ final class S3Object {
     }
 
     private PutObjectRequest.Builder putting(PartBuffer content) {
-        return PutObjectRequest.builder()
+        PutObjectRequest.Builder request = PutObjectRequest.builder()
                 .bucket(location.bucket())
                 .key(location.key())
-                .contentMD5(content.md5());
+                .serverSideEncryption(server.encryption())
+                .ssekmsKeyId(server.kmsKey());
+        return location.isInDirectoryBucket()
+                ? request.checksumCRC32(content.crc32())
+                : request.contentMD5(content.md5());
     }
 }

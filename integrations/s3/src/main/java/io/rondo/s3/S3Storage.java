@@ -7,6 +7,7 @@ import io.rondo.api.io.OutputFile;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.BucketStorage.PendingFile;
 import io.rondo.engine.data.storage.BucketStorage.Upload;
+import io.rondo.engine.data.storage.RequestSigner;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ public class S3Storage implements BucketStorage {
 
     /** With the endpoint, the region and the credentials of this process. */
     public S3Storage() {
-        this(bucket -> AwsConfiguration.ofThisProcess());
+        this(AwsConfiguration::ofThisProcess);
     }
 
     S3Storage(Access.Source access) {
@@ -44,6 +45,19 @@ public class S3Storage implements BucketStorage {
     @Override
     public BucketStorage withS3aSettings(UnaryOperator<String> hadoop) {
         return S3Grants.remembering(scheme(), bucket -> new S3aSettings(hadoop, bucket).over(access.to(bucket)));
+    }
+
+    @Override
+    public BucketStorage encrypting(String algorithm, String kmsKey) {
+        return S3Grants.remembering(scheme(), bucket -> {
+            Access plain = access.to(bucket);
+            return plain.with(plain.options().encrypted(algorithm, kmsKey));
+        });
+    }
+
+    @Override
+    public RequestSigner signer(String service, String region) {
+        return ServiceSigner.of(access.to(""), service, region);
     }
 
     @Override

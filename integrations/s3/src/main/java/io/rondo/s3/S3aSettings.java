@@ -1,8 +1,11 @@
 package io.rondo.s3;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.data.storage.BucketOptions;
 import java.net.URI;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -19,8 +22,10 @@ import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
  */
 record S3aSettings(UnaryOperator<String> hadoop, String bucket) {
     /** To go on without one of these would write as somebody else, or less protected than was asked. */
-    private static final List<String> UNSUPPORTED =
-            List.of("assumed.role.arn", "encryption.algorithm", "server-side-encryption-algorithm", "acl.default");
+    private static final List<String> UNSUPPORTED = List.of("assumed.role.arn", "encryption.context", "acl.default");
+
+    private static final Map<String, String> ENCRYPTIONS =
+            Map.of("AES256", "AES256", "SSE-KMS", "aws:kms", "DSSE-KMS", "aws:kms:dsse");
 
     /** Amazon's global endpoint, which Spark fills in when there is none. */
     private static final String DEFAULT_ENDPOINT = "s3.amazonaws.com";
@@ -39,7 +44,26 @@ record S3aSettings(UnaryOperator<String> hadoop, String bucket) {
         return new Access(
                 endpoint().or(otherwise::endpoint),
                 get("endpoint.region").or(otherwise::region),
-                credentials().orElse(otherwise.credentials()));
+                credentials().orElse(otherwise.credentials()),
+                options(otherwise.options()));
+    }
+
+    /** Without {@code path.style.access}, whose default in Hadoop would put each bucket into the host name. */
+    private BucketOptions options(BucketOptions otherwise) {
+        BucketOptions options = otherwise.paid(otherwise.requesterPays()
+                || get("requester.pays.enabled").filter(Boolean::parseBoolean).isPresent());
+        Optional<String> algorithm = get("encryption.algorithm").or(() -> get("server-side-encryption-algorithm"));
+        if (algorithm.isEmpty()) {
+            return options;
+        }
+        String header = ENCRYPTIONS.get(algorithm.get().toUpperCase(Locale.ROOT));
+        if (header == null) {
+            throw unusable("Rondo uses its own client for the bucket " + bucket + ", for which"
+                    + " fs.s3a.encryption.algorithm must be AES256, SSE-KMS or DSSE-KMS. Choose one, or unset it.");
+        }
+        Optional<String> key = get("encryption.key").or(() -> get("server-side-encryption.key"));
+        return options.encrypted(
+                header, key.filter(any -> header.startsWith("aws:kms")).orElse(""));
     }
 
     private Optional<URI> endpoint() {

@@ -4,26 +4,16 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.BoundedWait;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
-import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
-import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Lazy;
 
 /** Sends requests with one {@link Access}, repeats them while they may yet succeed, and words their failure. */
 final class Server {
-    /** The socket's timeout does not cover writing. This is enough for 16 MiB at 30 kB/s. */
-    private static final Duration LONGEST_TRY = Duration.ofMinutes(10);
-
     private static final Map<Access, Server> KNOWN = new ConcurrentHashMap<>();
 
     /** It may be sent several times. */
@@ -33,11 +23,17 @@ final class Server {
 
     private final Access access;
     private final Optional<DirectReads> direct;
-    private final Lazy<S3Client> client = new Lazy<>(this::newClient);
+    private final Lazy<S3Client> client = new Lazy<>(() -> newClient(false));
+    private final Lazy<S3Client> ofDirectoryBuckets = new Lazy<>(() -> newClient(true));
     private volatile boolean hasAnswered;
 
+    /** Whether it has refused a write whose If-Match was right but quoted, and taken it without the quotes. */
+    volatile boolean wantsBareETags;
+
     static Server of(Location location) {
-        return KNOWN.computeIfAbsent(location.access().to(location.bucket()), Server::new);
+        Access access = location.access().to(location.bucket());
+        return (access.credentials() instanceof GrantedKey key ? key.servers : KNOWN)
+                .computeIfAbsent(access, Server::new);
     }
 
     private Server(Access access) {
@@ -48,30 +44,35 @@ final class Server {
     private Reads reads(Location location) {
         return direct.isPresent() && DirectReads.canName(location.bucket())
                 ? direct.get()
-                : new ClientReads(client.getValue());
+                : new ClientReads(client(location));
     }
 
-    private S3Client newClient() {
-        S3ClientBuilder builder = S3Client.builder()
+    private S3Client client(Location location) {
+        return (location.isInDirectoryBucket() ? ofDirectoryBuckets : client).getValue();
+    }
+
+    private S3Client newClient(boolean directoryBuckets) {
+        return Clients.builder(access, directoryBuckets)
                 .httpClient(SharedHttpClient.to(access))
-                .credentialsProvider(access::key)
-                .region(access.region().map(Region::of).orElse(Region.US_EAST_1))
-                .crossRegionAccessEnabled(isAmazon() && access.region().isEmpty())
-                // Other servers lack the SDK's newer checksums and its chunked bodies. All know Content-MD5.
-                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
-                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
-                .addPlugin(LegacyMd5Plugin.create())
-                .overrideConfiguration(all -> all.retryStrategy(AwsRetryStrategy.doNotRetry())
-                        .apiCallAttemptTimeout(LONGEST_TRY)
-                        .addExecutionInterceptor(new WithoutEchoedPrefix()));
-        access.endpoint()
-                .ifPresent(endpoint -> builder.endpointOverride(endpoint).forcePathStyle(true));
-        return builder.build();
+                .build();
     }
 
     boolean isAmazon() {
-        return access.endpoint().isEmpty();
+        return access.isAmazon();
+    }
+
+    /** For a new object; null for the bucket's default. */
+    String encryption() {
+        return orNull(access.options().encryption());
+    }
+
+    /** Null for the default key. */
+    String kmsKey() {
+        return orNull(access.options().kmsKey());
+    }
+
+    private static String orNull(String text) {
+        return text.isEmpty() ? null : text;
     }
 
     /**
@@ -81,12 +82,12 @@ final class Server {
      * @param verb completes "cannot be", such as "listed"
      */
     <T> T ask(Location location, String verb, Request<S3Client, T> request) throws IOException {
-        return send(location, verb, client.getValue(), request, true);
+        return send(location, verb, client(location), request, true);
     }
 
     /** For a request of a running job, whose endpoint is known to be right. */
     <T> T call(Location location, String verb, Request<S3Client, T> request) throws IOException {
-        return send(location, verb, client.getValue(), request, false);
+        return send(location, verb, client(location), request, false);
     }
 
     <T> T askToRead(Location location, String verb, Request<Reads, T> request) throws IOException {
@@ -125,14 +126,14 @@ final class Server {
                 if (e instanceof S3Exception answer) {
                     hasAnswered = true;
                     if (!Refusals.isTemporary(answer)) {
-                        throw access.advised(Refusals.of(answer, access, location, verb));
+                        throw Refusals.of(answer, access, location, verb);
                     }
                 }
                 if (mayBeFirst
                         && !hasAnswered
                         && (Refusals.isTimeout(e) || Refusals.isUnreachable(e))
                         && retries.hasLasted(RetryPolicy.AT_FIRST)) {
-                    throw access.advised(Refusals.unreachable(e, access, location, verb));
+                    throw Refusals.unreachable(e, access, location, verb);
                 }
                 if (retries.hasLasted(RetryPolicy.LONGEST)) {
                     throw new IOException(location + " cannot be " + verb + ": " + access.server() + " has failed for "

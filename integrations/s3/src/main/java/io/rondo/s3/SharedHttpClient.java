@@ -3,51 +3,68 @@ package io.rondo.s3;
 import io.rondo.base.lifecycle.DaemonThreads;
 import java.net.URI;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.utils.Lazy;
 
 /** The connections of the SDK's clients. They are set up while the caller prepares its first request. */
 final class SharedHttpClient implements SdkHttpClient {
-    private static final Map<Boolean, SharedHttpClient> BY_USE_OF_TLS = new ConcurrentHashMap<>();
+    private static final SharedHttpClient INSTANCE = new SharedHttpClient();
 
-    private final Lazy<SdkHttpClient> client;
+    private final Map<Route, Lazy<SdkHttpClient>> byRoute = new ConcurrentHashMap<>();
 
-    private SharedHttpClient(Access first) {
-        client = new Lazy<>(() -> newClient(first));
-        new DaemonThreads("bucket-start").newThread(this::makeEarly).start();
-    }
+    private record Route(boolean tls, Optional<Proxies.Proxy> proxy) {}
+
+    private SharedHttpClient() {}
 
     static SdkHttpClient to(Access access) {
-        return BY_USE_OF_TLS.computeIfAbsent(usesTls(access), tls -> new SharedHttpClient(access));
+        Lazy<SdkHttpClient> likely = INSTANCE.client(new Route(usesTls(access), Optional.empty()));
+        if (!likely.hasValue()) {
+            new DaemonThreads("bucket-start").newThread(() -> makeEarly(likely)).start();
+        }
+        return INSTANCE;
     }
 
-    /** Loads the classes. It keeps no client, since a program may yet set the properties for proxies and certificates. */
+    /** Loads the classes. It keeps no client, since a program may yet set the properties for certificates. */
     static void warmUp(Access access) {
-        newClient(access).close();
+        newClient(new Route(usesTls(access), Optional.empty())).close();
+    }
+
+    private Lazy<SdkHttpClient> client(Route route) {
+        return byRoute.computeIfAbsent(route, any -> new Lazy<>(() -> newClient(route)));
     }
 
     private static boolean usesTls(Access access) {
         return access.endpoint().map(URI::getScheme).orElse("https").equalsIgnoreCase("https");
     }
 
-    private static SdkHttpClient newClient(Access access) {
+    private static SdkHttpClient newClient(Route route) {
+        ProxyConfiguration.Builder proxy =
+                ProxyConfiguration.builder().useSystemPropertyValues(false).useEnvironmentVariableValues(false);
+        route.proxy.ifPresent(chosen -> proxy.endpoint(chosen.address())
+                .username(chosen.user())
+                .password(chosen.password())
+                .preemptiveBasicAuthenticationEnabled(chosen.password() != null));
         Apache5HttpClient.Builder builder = Apache5HttpClient.builder()
+                .proxyConfiguration(proxy.build())
                 .maxConnections(512)
                 .connectionTimeout(Connections.CONNECT_TIMEOUT)
                 .socketTimeout(Connections.READ_TIMEOUT);
-        if (!usesTls(access)) { // setting it up takes a tenth of a second, so that waits until a proxy needs it
+        if (!route.tls) { // setting it up takes a tenth of a second, so that waits until a proxy needs it
             builder.tlsSocketStrategy((socket, host, port, attachment, context) ->
                     DefaultClientTlsStrategy.createSystemDefault().upgrade(socket, host, port, attachment, context));
         }
         return builder.build();
     }
 
-    private void makeEarly() {
+    private static void makeEarly(Lazy<SdkHttpClient> client) {
         try {
             client.getValue();
         } catch (RuntimeException e) {
@@ -57,7 +74,10 @@ final class SharedHttpClient implements SdkHttpClient {
 
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
-        return client.getValue().prepareRequest(request);
+        SdkHttpRequest http = request.httpRequest();
+        Route route = new Route(
+                http.protocol().equals("https"), Proxies.OF_THIS_PROCESS.to(http.protocol(), http.host(), http.port()));
+        return client(route).getValue().prepareRequest(request);
     }
 
     @Override

@@ -12,11 +12,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.ChecksumAlgorithm;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.ListMultipartUploadsRequest;
 import software.amazon.awssdk.services.s3.model.ListMultipartUploadsResponse;
 import software.amazon.awssdk.services.s3.model.ListPartsRequest;
 import software.amazon.awssdk.services.s3.model.ListPartsResponse;
+import software.amazon.awssdk.services.s3.model.Part;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
@@ -35,8 +37,11 @@ final class Uploads {
         return server.call(
                 location,
                 "written",
-                client -> Answers.present(client.createMultipartUpload(
-                                request -> request.bucket(location.bucket()).key(location.key()))
+                client -> Answers.present(client.createMultipartUpload(request -> request.bucket(location.bucket())
+                                .key(location.key())
+                                .serverSideEncryption(server.encryption())
+                                .ssekmsKeyId(server.kmsKey())
+                                .checksumAlgorithm(location.isInDirectoryBucket() ? ChecksumAlgorithm.CRC32 : null))
                         .uploadId()));
     }
 
@@ -47,7 +52,8 @@ final class Uploads {
                 .key(location.key())
                 .uploadId(id)
                 .partNumber(number)
-                .contentMD5(part.md5())
+                .contentMD5(location.isInDirectoryBucket() ? null : part.md5())
+                .checksumCRC32(location.isInDirectoryBucket() ? part.crc32() : null)
                 .build();
         return whilePending(client ->
                         Answers.eTag(client.uploadPart(request, part.body()).eTag()))
@@ -55,7 +61,15 @@ final class Uploads {
     }
 
     Optional<List<String>> parts(String id) throws IOException {
-        SortedMap<Integer, String> tags = new TreeMap<>();
+        return listParts(id)
+                .map(parts -> parts.values().stream()
+                        .map(part -> ETags.bare(part.eTag()))
+                        .toList());
+    }
+
+    /** By their numbers. */
+    private Optional<SortedMap<Integer, Part>> listParts(String id) throws IOException {
+        SortedMap<Integer, Part> parts = new TreeMap<>();
         Integer marker = null;
         do {
             ListPartsRequest request = ListPartsRequest.builder()
@@ -72,23 +86,33 @@ final class Uploads {
             if (page.isEmpty()) {
                 return Optional.empty();
             }
-            page.get().parts().forEach(part -> tags.put(part.partNumber(), ETags.bare(part.eTag())));
-            marker = page.get().isTruncated() ? tags.lastKey() : null;
+            page.get().parts().forEach(part -> parts.put(part.partNumber(), part));
+            marker = page.get().isTruncated() ? parts.lastKey() : null;
         } while (marker != null);
         // SeaweedFS lists no parts, instead of an error, for an upload that is gone.
-        if (tags.isEmpty() && !pending(location.key(), location.key()).contains(new Upload(location.toString(), id))) {
+        if (parts.isEmpty()
+                && !location.isInDirectoryBucket()
+                && !pending(location.key(), location.key()).contains(new Upload(location.toString(), id))) {
             return Optional.empty();
         }
-        return Optional.of(List.copyOf(tags.values()));
+        return Optional.of(parts);
     }
 
     /** Returns true only for an ETag, and false if the upload is not pending. */
     boolean complete(String id, List<String> tags) throws IOException {
+        // A directory bucket wants the parts' checksums again, which a job does not keep.
+        Optional<SortedMap<Integer, Part>> listed =
+                location.isInDirectoryBucket() ? listParts(id) : Optional.of(new TreeMap<>());
+        if (listed.isEmpty()) {
+            return false;
+        }
         List<CompletedPart> parts = new ArrayList<>();
         for (String tag : tags) {
+            Part known = listed.get().get(parts.size() + 1);
             parts.add(CompletedPart.builder()
                     .partNumber(parts.size() + 1)
                     .eTag(ETags.quoted(tag))
+                    .checksumCRC32(known == null ? null : known.checksumCRC32())
                     .build());
         }
         return whilePending(client -> {
@@ -142,7 +166,7 @@ final class Uploads {
 
     List<Upload> pendingBelow() throws IOException {
         List<Upload> uploads = pending(location.prefix(), location.prefix());
-        if (!uploads.isEmpty() || server.isAmazon()) {
+        if (!uploads.isEmpty() || server.isAmazon() || location.isInDirectoryBucket()) {
             return uploads;
         }
         // MinIO finds uploads only by their whole key, or without any prefix, and then also those of other buckets.

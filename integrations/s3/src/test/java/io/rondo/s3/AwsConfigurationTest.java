@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.data.storage.BucketOptions;
+import io.rondo.engine.data.storage.BucketOptions.Addressing;
 import java.net.URI;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -27,6 +30,10 @@ class AwsConfigurationTest {
                     [profile split]
                     endpoint_url = http://plain
                     services = own
+                    [profile strict]
+                    s3 =
+                      addressing_style = virtual
+                      server_side_encryption = AES256
                     [services own]
                     s3 =
                       endpoint_url = http://own
@@ -62,6 +69,44 @@ class AwsConfigurationTest {
         RondoException refusal = assertThrows(RondoException.class, () -> host(Map.of(name, value)));
         assertTrue(refusal.getMessage().contains(name));
         assertFalse(refusal.getMessage().contains("hush"));
+    }
+
+    @Test
+    void anOptionOfOneBucketComesBeforeThatOfAllAndThatOfTheProfile() {
+        Access.Source buckets = with(Map.of(
+                        "AWS_PROFILE", "strict",
+                        "AWS_REQUEST_PAYER", "requester",
+                        "AWS_REQUEST_PAYER_MY_SALES", "false",
+                        "AWS_SERVER_SIDE_ENCRYPTION_MY_SALES", "aws:kms",
+                        "AWS_SSE_KMS_KEY_ID_MY_SALES", "alias/sales",
+                        "AWS_NO_SIGN_REQUEST_OPEN_DATA", "YES"))
+                .buckets();
+        assertEquals(
+                new BucketOptions(Addressing.VIRTUAL, "aws:kms", "alias/sales", false),
+                buckets.to("my-sales").options());
+        assertEquals(
+                new BucketOptions(Addressing.VIRTUAL, "AES256", "", true),
+                buckets.to("other").options());
+        assertEquals(null, buckets.to("open.data").key().accessKeyId());
+        assertEquals(buckets.to("other"), buckets.to("another"));
+        assertFalse(buckets.to("other").equals(buckets.to("open.data")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "addressing_style",
+                "server_side_encryption",
+                "sse_kms_key_id",
+                "request_payer",
+                "no_sign_request"
+            })
+    void aBadOptionIsNamed(String name) {
+        Access.Source buckets =
+                with(Map.of("AWS_" + name.toUpperCase(Locale.ROOT), "hush")).buckets();
+        String message =
+                assertThrows(RondoException.class, () -> buckets.to("sales")).getMessage();
+        assertTrue(message.contains(name) && message.contains("sales") && !message.contains("hush"), message);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.data.storage.BucketOptions;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -41,10 +42,25 @@ class S3aSettingsTest {
         assertEquals(access(hadoop, "a"), access(hadoop, "c"));
     }
 
+    @Test
+    void encryptionAndThePayerAreFollowed() {
+        Map<String, String> hadoop = Map.of(
+                "fs.s3a.encryption.algorithm", "SSE-KMS",
+                "fs.s3a.encryption.key", "alias/all",
+                "fs.s3a.bucket.b.encryption.algorithm", "AES256",
+                "fs.s3a.bucket.b.requester.pays.enabled", "true");
+        assertEquals(
+                BucketOptions.NONE.encrypted("aws:kms", "alias/all"),
+                access(hadoop, "a").options());
+        assertEquals(
+                BucketOptions.NONE.encrypted("AES256", "").paid(true),
+                access(hadoop, "b").options());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "fs.s3a.endpoint, key:hush@host",
-        "fs.s3a.encryption.algorithm, SSE-KMS",
+        "fs.s3a.encryption.algorithm, SSE-C",
         "fs.s3a.access.key, hush",
         "fs.s3a.secret.key, hush",
         "fs.s3a.assumed.role.arn, hush"

@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -244,7 +245,11 @@ public final class FaultyProxy implements Endpoint, AutoCloseable {
 
         /** Answers in the server's stead. */
         public Rule answer(Reply reply) {
-            return add(before, exchange -> exchange.reply = reply);
+            return answer(request -> reply);
+        }
+
+        public Rule answer(Function<Request, Reply> replies) {
+            return add(before, exchange -> exchange.reply = replies.apply(exchange.request));
         }
 
         public Rule slowDown() {
@@ -287,7 +292,12 @@ public final class FaultyProxy implements Endpoint, AutoCloseable {
 
         /** Acts like a server that ignores {@code If-Match} and {@code If-None-Match}. */
         public Rule dropConditions() {
-            return add(before, exchange -> exchange.request = exchange.request.withoutConditions());
+            return dropHeaders("if-.*");
+        }
+
+        /** The server gets the request without the headers whose names match, signed with its own key and region. */
+        public Rule dropHeaders(String names) {
+            return add(before, exchange -> exchange.request = exchange.request.without(names));
         }
 
         private Rule add(List<Fault> faults, Fault fault) {

@@ -52,10 +52,10 @@ public final class Request {
         }
     }
 
-    /** The conditions are signed, so the request is signed anew, and its body without the chunks' signatures. */
-    Request withoutConditions() throws IOException {
+    /** Headers are signed, so the request is signed anew, and its body without the chunks' signatures. */
+    Request without(String names) throws IOException {
         SortedMap<String, String> kept = Http.copy(headers);
-        kept.keySet().removeIf(name -> name.matches("(?i)if-.*|authorization|x-amz-decoded-content-length"));
+        kept.keySet().removeIf(name -> name.matches("(?i)authorization|x-amz-decoded-content-length|" + names));
         kept.remove("Content-Encoding", "aws-chunked");
         return Signer.sign(method, target, kept, content());
     }

@@ -6,7 +6,7 @@ import java.util.function.UnaryOperator;
 
 /** Makes and uses {@link BucketGrant}s. A service of the integration for buckets. Thread-safe. */
 public interface BucketGrants {
-    /** A storage that takes endpoints, regions and keys from the grants, and nothing from its surroundings. */
+    /** A storage that takes all from the grants, and from its surroundings only a region that they lack. */
     BucketStorage storage(String scheme, BucketGrant.Source grants);
 
     /**
@@ -21,4 +21,7 @@ public interface BucketGrants {
 
     /** A grant with the present key of the default profile in a file of credentials. */
     BucketGrant ofFile(String endpoint, String region, Path file) throws IOException;
+
+    /** A grant for a public bucket. */
+    BucketGrant withoutKey(String endpoint, String region) throws IOException;
 }

@@ -38,6 +38,16 @@ public interface BucketStorage extends Storage {
         return this;
     }
 
+    /** This storage with the {@link BucketOptions#encryption} and the key for new objects. */
+    BucketStorage encrypting(String algorithm, String kmsKey);
+
+    /**
+     * Signs with the key that this storage has for any bucket. A worker's grants have none, and refuse.
+     *
+     * @param region empty for that of the storage
+     */
+    RequestSigner signer(String service, String region);
+
     /** Whether a path has a bucket's scheme. It loads no integration. */
     static boolean isInBucket(String path) {
         return path.startsWith("s3:/") || path.startsWith("s3a:/");
