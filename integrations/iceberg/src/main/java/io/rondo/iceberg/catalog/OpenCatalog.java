@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.SupportsNamespaces;
+import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.exceptions.BadRequestException;
 import org.apache.iceberg.exceptions.ForbiddenException;
 import org.apache.iceberg.exceptions.NoSuchNamespaceException;
@@ -98,8 +100,18 @@ public final class OpenCatalog implements Closeable {
         properties.putIfAbsent("token-refresh-enabled", "false");
         properties.putIfAbsent("rest.client.connection-timeout-ms", "20000");
         properties.putIfAbsent("rest.client.socket-timeout-ms", "120000");
+        SignedRequests.useIfAskedFor(properties);
         Function<String, Storage> storages = JobStorages.current();
         catalog = new RESTCatalog() {
+            @Override
+            public Table loadTable(TableIdentifier name) {
+                Table table = super.loadTable(name);
+                if (table.io() instanceof StorageIo files) {
+                    files.keys().renewBy(renewal(address, name, storages));
+                }
+                return table;
+            }
+
             /** Not by the property io-impl, which servers replace with a class of their own choice. */
             @Override
             protected RESTSessionCatalog newSessionCatalog(Function<Map<String, String>, RESTClient> clients) {
@@ -111,6 +123,27 @@ public final class OpenCatalog implements Closeable {
             }
         };
         catalog.initialize(address.name(), properties);
+    }
+
+    /** On a connection of its own, since a task reads on in other threads and after its catalog is closed. */
+    private static Callable<VendedKeys> renewal(
+            CatalogAddress address, TableIdentifier name, Function<String, Storage> storages) {
+        ClassLoader ofJob = Thread.currentThread().getContextClassLoader();
+        return () -> {
+            ClassLoader before = Thread.currentThread().getContextClassLoader();
+            Thread.currentThread().setContextClassLoader(ofJob);
+            JobStorages.Use use = JobStorages.use(storages);
+            try (use;
+                    OpenCatalog open = toRead(address)) {
+                try {
+                    return StorageIo.of(open.catalog.loadTable(name)).keys();
+                } catch (RuntimeException e) {
+                    throw open.worded(e);
+                }
+            } finally {
+                Thread.currentThread().setContextClassLoader(before);
+            }
+        };
     }
 
     public Catalog catalog() {
@@ -163,8 +196,11 @@ public final class OpenCatalog implements Closeable {
             } else if (cause instanceof RondoException e) {
                 return e.kind() == ErrorKind.USER ? new IllegalPlan(e.getMessage()) : new IOException(e.getMessage());
             } else if (cause instanceof NotAuthorizedException || cause instanceof ForbiddenException) {
-                return new IllegalPlan("The catalog denies access (" + said(cause)
-                        + "). Check the secret token or credential, and its rights.");
+                return new IllegalPlan("The catalog denies access (" + said(cause) + "). Check the "
+                        + (SignedRequests.isUsed(properties)
+                                ? "AWS key, rest.signing-name and rest.signing-region, and the key's"
+                                : "secret token or credential, and its")
+                        + " rights.");
             } else if (cause instanceof BadRequestException
                     || cause instanceof NoSuchWarehouseException
                     || cause instanceof SQLException e && isLasting(e)) {

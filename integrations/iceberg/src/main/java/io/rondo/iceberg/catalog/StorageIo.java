@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,6 +26,10 @@ import org.apache.iceberg.io.SupportsStorageCredentials;
 /** The files of tables, in the storages of a job. All its methods take Iceberg's {@link Locations}. Thread-safe. */
 public final class StorageIo implements FileIO, SupportsStorageCredentials {
     private static final long serialVersionUID = 1L;
+
+    /** The values of the header, by those of {@code s3.sse.type}. */
+    private static final Map<String, String> ENCRYPTIONS =
+            Map.of("s3", "AES256", "kms", "aws:kms", "dsse-kms", "aws:kms:dsse");
 
     private final transient Function<String, Storage> storages;
     private transient volatile Map<String, String> properties = Map.of();
@@ -78,17 +83,36 @@ public final class StorageIo implements FileIO, SupportsStorageCredentials {
         return keys.grant(location).isPresent();
     }
 
+    VendedKeys keys() {
+        return keys;
+    }
+
     /** Throws {@link IllegalPlan} if the catalog asks for an encryption that new files would not get. */
     public void requireWritesAsAsked() {
-        String encryption = properties.getOrDefault("s3.sse.type", "none");
-        if (!encryption.equalsIgnoreCase("none")) {
-            throw new IllegalPlan("The catalog's property s3.sse.type is " + encryption + ", which Rondo does not"
-                    + " support. Make that encryption the bucket's default, and remove the property.");
+        String type = encryptionType(properties);
+        if (!type.equals("none") && !ENCRYPTIONS.containsKey(type)) {
+            throw new IllegalPlan("The catalog's property s3.sse.type is " + type + ", which Rondo does not support."
+                    + " Choose s3, kms or dsse-kms, or remove it for the bucket's default.");
         }
     }
 
+    private static String encryptionType(Map<String, String> config) {
+        return config.getOrDefault("s3.sse.type", "none").toLowerCase(Locale.ROOT);
+    }
+
     public Storage storage(String location) {
-        return keys.storage(location).orElseGet(() -> storages.apply(Locations.uri(location)));
+        Storage storage = keys.storage(location)
+                .map(Storage.class::cast)
+                .orElseGet(() -> storages.apply(Locations.uri(location)));
+        if (storage instanceof BucketStorage bucket) {
+            Map<String, String> config = keys.config(location);
+            String algorithm = ENCRYPTIONS.get(encryptionType(config));
+            if (algorithm != null) {
+                return bucket.encrypting(
+                        algorithm, algorithm.startsWith("aws:kms") ? config.getOrDefault("s3.sse.key", "") : "");
+            }
+        }
+        return storage;
     }
 
     public Optional<Storage.Entry> stat(String location) throws IOException {
