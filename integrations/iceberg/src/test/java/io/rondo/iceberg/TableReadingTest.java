@@ -443,7 +443,7 @@ class TableReadingTest {
                         .read(Id.class)));
         refused(
                 "s3.sse.type",
-                () -> lake.property("s3.sse.type", "kms")
+                () -> lake.property("s3.sse.type", "custom")
                         .table("db.t")
                         .append(Item.class)
                         .check(List.of()));

@@ -1,5 +1,6 @@
 package io.rondo.iceberg.write;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.iceberg.catalog.StorageIo;
 import java.io.IOException;
@@ -94,12 +95,21 @@ record JobFiles(StorageIo storage, String directory) {
         }
     }
 
-    /** A large file is an upload until it is closed. */
+    /**
+     * A large file is an upload until it is closed. Polaris's keys may neither list nor abort uploads, which are then
+     * left to the bucket's lifecycle rule.
+     */
     void abortUploads(Predicate<String> locations) throws IOException {
         if (storage.storage(directory) instanceof BucketStorage bucket) {
-            for (BucketStorage.Upload upload : bucket.uploadsIn(directory)) {
-                if (locations.test(upload.uri())) {
-                    bucket.abort(upload);
+            try {
+                for (BucketStorage.Upload upload : bucket.uploadsIn(directory)) {
+                    if (locations.test(upload.uri())) {
+                        bucket.abort(upload);
+                    }
+                }
+            } catch (RondoException e) {
+                if (!e.code().equals("access-denied")) {
+                    throw e;
                 }
             }
         }
