@@ -46,11 +46,17 @@ final class BucketRehearsal {
         String first = identity(uri, FIRST, "ignores the condition If-None-Match");
         bucket.putIfMatch(uri, first, SECOND);
         bucket.putIfMatch(uri, first, REFUSED);
-        identity(uri, SECOND, "ignores the condition If-Match");
+        byte[] last = content(uri).bytes();
+        require(!Arrays.equals(last, FIRST), "refuses a write whose If-Match is right, with and without quotes");
+        require(Arrays.equals(last, SECOND), "ignores the condition If-Match");
+    }
+
+    private BucketStorage.Content content(String uri) throws IOException {
+        return bucket.get(uri).orElseThrow(() -> new IOException(uri + " has vanished"));
     }
 
     private String identity(String uri, byte[] expected, String otherwise) throws IOException {
-        BucketStorage.Content content = bucket.get(uri).orElseThrow(() -> new IOException(uri + " has vanished"));
+        BucketStorage.Content content = content(uri);
         require(Arrays.equals(content.bytes(), expected), otherwise);
         return content.identity();
     }

@@ -1,5 +1,6 @@
 package io.rondo.commit.run;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Clock;
 import io.rondo.commit.output.DirectoryOutput;
 import io.rondo.engine.data.storage.BucketLayout;
@@ -41,6 +42,18 @@ final class BucketPlace implements RunPlace {
             throw new IOException(place.entry(ALIVE) + " cannot be written");
         }
         return place;
+    }
+
+    /** Says of a denial beside an output why a job goes there at all. */
+    static RondoException explained(RondoException refusal, String output) {
+        return refusal.code().equals("access-denied")
+                ? new RondoException(
+                        refusal.kind(),
+                        refusal.code(),
+                        refusal.getMessage()
+                                + " A run without a cluster keeps its record one directory above its output " + output
+                                + ". Grant the rights there too, or write deeper, as to " + output + "/out.")
+                : refusal;
     }
 
     /** The places in a directory, of all outputs. */

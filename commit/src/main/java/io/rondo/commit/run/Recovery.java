@@ -173,7 +173,11 @@ public final class Recovery {
         }
         // No reservation names a run that died before its first one, or after its last one.
         Predicate<RunPlace> ofOutput = place -> place.isOf(output);
-        findIn(uri.substring(0, uri.lastIndexOf('/') + 1), ofOutput.or(related), ofOutput);
+        try {
+            findIn(uri.substring(0, uri.lastIndexOf('/') + 1), ofOutput.or(related), ofOutput);
+        } catch (RondoException e) {
+            throw sites.isInBucket(uri) ? BucketPlace.explained(e, uri) : e;
+        }
     }
 
     private void findIn(String directory, Predicate<RunPlace> wanted, Predicate<RunPlace> inTheWay) throws IOException {

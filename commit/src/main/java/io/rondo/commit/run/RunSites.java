@@ -66,7 +66,11 @@ public final class RunSites {
                 .findFirst()
                 .orElseGet(() -> runDirectory() + "/sinks");
         if (storages.apply(beside) instanceof BucketStorage bucket) {
-            return BucketPlace.makeBeside(output(beside), bucket, clock);
+            try {
+                return BucketPlace.makeBeside(output(beside), bucket, clock);
+            } catch (RondoException e) {
+                throw BucketPlace.explained(e, beside);
+            }
         }
         OutputStorage storage = storage(beside);
         return DirectoryPlace.makeBeside(
