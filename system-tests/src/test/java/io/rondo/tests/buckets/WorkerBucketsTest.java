@@ -14,6 +14,7 @@ import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import io.rondo.testing.s3.FaultyProxy;
 import io.rondo.testing.s3.ObjectServer;
+import io.rondo.testing.s3.Request;
 import io.rondo.tests.faults.machines.QuickStarting;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,6 +45,8 @@ class WorkerBucketsTest {
     private static ProcessCluster cluster;
     private static String allowed;
     private static String unnamed;
+    private static String open;
+    private static FaultyProxy ofOpen;
 
     @BeforeAll
     static void start() throws Exception {
@@ -54,6 +57,10 @@ class WorkerBucketsTest {
         unnamed = server.newBucket();
         server.put(allowed, "in", "one two two\n");
         server.put(unnamed, "in", "three\n");
+        open = server.newBucket();
+        server.put(open, "in", "four\n");
+        ofOpen = CLOSER.add(new FaultyProxy(server));
+        ofOpen.on(request -> true).dropHeaders("x-amz-request-payer");
         Path key = directory.resolve("key");
         PrivateFiles.write(
                 key,
@@ -62,7 +69,9 @@ class WorkerBucketsTest {
         Path buckets = Files.writeString(
                 directory.resolve("buckets"),
                 "[" + allowed + "]\nendpoint = " + server.endpoint() + "\nregion = " + ObjectServer.REGION
-                        + "\ncredentials = file " + key + "\nusers = ann, carl\n");
+                        + "\ncredentials = file " + key + "\nusers = ann, carl\n[" + open + "]\nendpoint = "
+                        + ofOpen.endpoint() + "\nregion = " + ObjectServer.REGION
+                        + "\ncredentials = none\nrequest_payer = requester\nusers = *\n");
         Settings settings = Settings.of(Map.of(
                 "rondo.buckets", buckets.toString(),
                 "rondo.session-timeout", "20s",
@@ -151,6 +160,16 @@ class WorkerBucketsTest {
                 "one two two\tvariable null\n",
                 Printed.by("Fs", "-cat", "s3://" + allowed + "/out/part-*").is(0));
         assertEquals(List.of(), server.pendingUploads(allowed));
+    }
+
+    @Test
+    void tasksFollowTheOptionsOfAGrantWithoutAKey() throws Exception {
+        submit("bob", "s3://" + open + "/in", local("open")).is(0);
+        assertFalse(ofOpen.requests().isEmpty());
+        for (Request request : ofOpen.requests()) {
+            assertEquals(null, request.header("Authorization"));
+            assertEquals("requester", request.header("x-amz-request-payer"));
+        }
     }
 
     @Test

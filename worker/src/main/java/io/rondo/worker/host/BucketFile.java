@@ -3,6 +3,8 @@ package io.rondo.worker.host;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.data.storage.BucketGrant;
+import io.rondo.engine.data.storage.BucketGrants;
+import io.rondo.engine.data.storage.BucketOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -21,12 +23,15 @@ import java.util.regex.Pattern;
  */
 public final class BucketFile {
     private static final Pattern SECTION = Pattern.compile("\\[\\s*([\\w.-]+)\\s*]");
-    private static final Pattern PROPERTY = Pattern.compile("(endpoint|region|credentials|users)\\s*=\\s*(\\S.*)");
-    private static final Pattern CREDENTIALS = Pattern.compile("profile\\s+(\\S+)|file\\s+(/.+)");
+    private static final Pattern PROPERTY =
+            Pattern.compile("(endpoint|region|credentials|users|addressing_style|server_side_encryption"
+                    + "|sse_kms_key_id|request_payer)\\s*=\\s*(\\S.*)");
+    private static final Pattern CREDENTIALS = Pattern.compile("profile\\s+(\\S+)|file\\s+(/.+)|none");
     private static final String EVERYBODY = "*";
 
-    /** The credentials are either a profile or a file; the other is null. */
-    private record Entry(String endpoint, String region, String profile, String file, List<String> users) {}
+    /** The credentials are a profile, a file or none; what they are not is null. */
+    private record Entry(
+            String endpoint, String region, String profile, String file, List<String> users, BucketOptions options) {}
 
     private final Map<String, Entry> byBucket;
 
@@ -73,8 +78,8 @@ public final class BucketFile {
             } else {
                 require(
                         line.isEmpty(),
-                        "line " + number + " is neither [BUCKET] nor, below one, endpoint, region, credentials or users"
-                                + " with = and a value");
+                        "line " + number + " is neither [BUCKET] nor, below one, endpoint, region, credentials, users"
+                                + " or an option of buckets with = and a value");
             }
         }
         Map<String, Entry> entries = new HashMap<>();
@@ -87,7 +92,7 @@ public final class BucketFile {
             require(properties.containsKey(needed), section + " lacks " + needed);
         }
         Matcher credentials = CREDENTIALS.matcher(properties.get("credentials"));
-        require(credentials.matches(), "the credentials of " + section + " are neither profile NAME nor file /PATH");
+        require(credentials.matches(), "the credentials of " + section + " are not profile NAME, file /PATH or none");
         String endpoint = properties.getOrDefault("endpoint", "");
         require(
                 endpoint.isEmpty() || isEndpoint(endpoint),
@@ -97,7 +102,26 @@ public final class BucketFile {
                 properties.get("region"),
                 credentials.group(1),
                 credentials.group(2),
-                List.of(properties.get("users").split("\\s*,\\s*")));
+                List.of(properties.get("users").split("\\s*,\\s*")),
+                options(section, properties));
+    }
+
+    private static BucketOptions options(String section, Map<String, String> properties) {
+        try {
+            return BucketOptions.parse(properties::get);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("in " + section + ", " + e.getMessage(), e);
+        }
+    }
+
+    private static BucketGrant key(Entry entry) throws IOException {
+        BucketGrants grants = Storages.bucketGrants();
+        if (entry.file() != null) {
+            return grants.ofFile(entry.endpoint(), entry.region(), Path.of(entry.file()));
+        }
+        return entry.profile() == null
+                ? grants.withoutKey(entry.endpoint(), entry.region())
+                : grants.ofProfile(entry.endpoint(), entry.region(), entry.profile());
     }
 
     private static boolean isEndpoint(String text) {
@@ -131,9 +155,7 @@ public final class BucketFile {
                             + " in the workers' file rondo.buckets.");
         }
         try {
-            return entry.file() == null
-                    ? Storages.bucketGrants().ofProfile(entry.endpoint(), entry.region(), entry.profile())
-                    : Storages.bucketGrants().ofFile(entry.endpoint(), entry.region(), Path.of(entry.file()));
+            return key(entry).with(entry.options());
         } catch (IOException e) {
             throw RondoException.retryable(
                     "bucket-key-unavailable",

@@ -53,6 +53,7 @@ class BucketFileTest {
         assertRefused(GOOD + GOOD, "line 5 repeats a bucket");
         assertRefused(GOOD + "endpoint = https://id:swordfish@host\n", "the endpoint of [sales]");
         assertRefused(GOOD.replace("profile sales", "swordfish"), "the credentials of [sales]");
+        assertRefused(GOOD + "server_side_encryption = swordfish\n", "in [sales], server_side_encryption");
         assertRefused(GOOD.replace("users", "#"), "[sales] lacks users");
         assertRefused("users = swordfish\n" + GOOD, "line 1");
     }
