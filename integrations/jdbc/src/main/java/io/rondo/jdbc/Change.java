@@ -15,20 +15,42 @@ import java.util.stream.Stream;
  * @param key the quoted columns of an upsert's key
  * @param added the quoted columns to which an upsert adds
  * @param definition the columns and constraints with which a missing table is created; empty if it is not
+ * @param version the quoted column by which an upsert keeps the newer row; empty if there is none
+ * @param deletesMarked whether the staging table has the column {@link StagingTable#MARKED}
  */
-record Change(String replaced, List<String> key, List<String> added, String definition) {
-    static final Change APPEND = new Change("", List.of(), List.of(), "");
+record Change(
+        String replaced,
+        List<String> key,
+        List<String> added,
+        String definition,
+        String version,
+        boolean deletesMarked) {
+    static final Change APPEND = new Change("", List.of(), List.of(), "", "", false);
 
     /** Tells stored changes from the receipts beside them. */
     static final String PREFIX = "change ";
 
     static Change parse(String line) {
         String[] words = line.substring(PREFIX.length()).split(" ", -1);
-        return new Change(decoded(words[0]), list(words[1]), list(words[2]), decoded(words[3]));
+        boolean more = words.length > 4;
+        return new Change(
+                decoded(words[0]),
+                list(words[1]),
+                list(words[2]),
+                decoded(words[3]),
+                more ? decoded(words[4]) : "",
+                more && Boolean.parseBoolean(words[5]));
     }
 
+    /** A stored digest vouches for it, so the last two words are there only if they count. */
     String line() {
-        return PREFIX + String.join(" ", encoded(replaced), word(key), word(added), encoded(definition));
+        return PREFIX
+                + String.join(" ", encoded(replaced), word(key), word(added), encoded(definition))
+                + (writesAllRows() ? "" : " " + encoded(version) + " " + deletesMarked);
+    }
+
+    boolean writesAllRows() {
+        return version.isEmpty() && !deletesMarked;
     }
 
     private static String word(List<String> texts) {

@@ -15,13 +15,18 @@ import java.util.stream.Collectors;
  * inserted, and MariaDB's would update a row that matches in any unique index, not only in the key.
  */
 final class Load {
+    private static final String UNMARKED = StagingTable.MARKED + " IS NOT TRUE";
+
     private final Server server;
     private final StagingTable staging;
     private final Change change;
     private final Map<String, SqlType> types;
     private final List<String> columns;
     private final String chosen;
-    private final long rows;
+    private final long staged;
+
+    /** Negative until they are counted. */
+    private long rows = -1;
 
     /** @param receipts of this table and others */
     Load(Server server, StagingTable staging, Change change, List<String> receipts) throws SQLException {
@@ -34,7 +39,7 @@ final class Load {
                 .filter(line -> line.startsWith(staging.name() + " "))
                 .map(StagingTable.Receipt::parse)
                 .toList();
-        this.rows = own.stream().mapToLong(StagingTable.Receipt::rows).sum();
+        this.staged = own.stream().mapToLong(StagingTable.Receipt::rows).sum();
         this.chosen = own.stream()
                 .map(receipt -> Long.toString(receipt.attempt()))
                 .collect(Collectors.joining(", ", own.isEmpty() ? "rondo_attempt IN (-1" : "rondo_attempt IN (", ")"));
@@ -52,7 +57,11 @@ final class Load {
         return change;
     }
 
-    long rows() {
+    /** How many rows the {@link #source} has. */
+    long rows() throws SQLException {
+        if (rows < 0) {
+            rows = change.writesAllRows() ? staged : server.number("SELECT count(*) FROM " + source());
+        }
         return rows;
     }
 
@@ -69,9 +78,27 @@ final class Load {
         return change.replaced().isEmpty() && change.key().isEmpty();
     }
 
-    /** A query for the rows. */
+    private String allRows() throws SQLException {
+        return server.stagedRows(staging.name()) + " WHERE " + chosen;
+    }
+
+    /** A query for the rows of which the job has no newer version, with their marks if they have any. */
+    String newest() throws SQLException {
+        String select = "SELECT " + columnList() + (change.deletesMarked() ? ", " + StagingTable.MARKED : "");
+        return change.version().isEmpty()
+                ? select + " FROM " + allRows()
+                : select + " FROM (" + select + ", rank() OVER (PARTITION BY " + String.join(", ", change.key())
+                        + " ORDER BY " + change.version() + " DESC) AS rondo_rank FROM " + allRows()
+                        + ") AS rondo_ranked WHERE rondo_rank = 1";
+    }
+
+    /** A query for the rows that are written. */
     String select() throws SQLException {
-        return "SELECT " + columnList() + " FROM " + server.stagedRows(staging.name()) + " WHERE " + chosen;
+        return newest() + (change.deletesMarked() ? " AND " + UNMARKED : "");
+    }
+
+    private String marked() throws SQLException {
+        return "(" + newest() + " AND " + StagingTable.MARKED + " IS TRUE) AS rondo_new";
     }
 
     /** The rows as an item of FROM. */
@@ -82,7 +109,7 @@ final class Load {
     /** Has the database check names, types and rights. */
     void explain() throws SQLException {
         checkRows();
-        if (!change.replaced().isEmpty()) {
+        if (deletes()) {
             server.run("EXPLAIN " + delete());
         }
         for (String statement : change.key().isEmpty() ? List.of(insert(source())) : server.upsert(this, source())) {
@@ -125,10 +152,18 @@ final class Load {
                 change.key(),
                 source + " WHERE " + each(change.key(), column -> column + " IS NULL", " OR "),
                 "A row for %s has a null in its key: %s. Filter such rows out, or give them a key.");
+        if (!change.version().isEmpty()) {
+            refuseAny(
+                    change.key(),
+                    allRows() + " AND " + change.version() + " IS NULL",
+                    "A row for %s has no version: %s. Filter such rows out, or give them one.");
+        }
         refuseAny(
                 change.key(),
-                source + " GROUP BY " + String.join(", ", change.key()) + " HAVING count(*) > 1",
-                "Several rows for %s have the same key, as the database compares it: %s."
+                source + " GROUP BY " + String.join(", ", change.key()) + " HAVING count(*) > 1"
+                        + (change.deletesMarked() ? " AND count(CASE WHEN " + UNMARKED + " THEN 1 END) > 0" : ""),
+                "Several rows for %s have the same key" + (change.version().isEmpty() ? "" : " and version")
+                        + ", as the database compares it: %s."
                         + " Group the rows by their key, so that one is left of each.");
     }
 
@@ -145,9 +180,9 @@ final class Load {
     }
 
     void requireAllRows() throws SQLException {
-        long found = server.number("SELECT count(*) FROM " + server.stagedRows(staging.name()) + " WHERE " + chosen);
-        if (found != rows) {
-            throw new IllegalPlan("The staging table " + staging.name() + " has " + found + " of the " + rows
+        long found = server.number("SELECT count(*) FROM " + allRows());
+        if (found != staged) {
+            throw new IllegalPlan("The staging table " + staging.name() + " has " + found + " of the " + staged
                     + " rows that tasks wrote. It was changed, or the database has lost data.");
         }
     }
@@ -157,27 +192,37 @@ final class Load {
         return "(" + change.replaced() + "\n)";
     }
 
-    private String delete() {
-        return "DELETE FROM " + table() + " WHERE " + condition();
+    private boolean deletes() {
+        return !change.replaced().isEmpty() || change.deletesMarked();
+    }
+
+    private String delete() throws SQLException {
+        return change.deletesMarked()
+                ? server.deleteSuperseded(this, marked())
+                : "DELETE FROM " + table() + " WHERE " + condition();
     }
 
     /** Evidence: as many rows are deleted as met the condition, unless nothing can keep a row from it. */
     void deleteOldRows() throws SQLException {
-        if (change.replaced().isEmpty()) {
+        if (!deletes()) {
             return;
         }
         if (staging.mode().allowsSkippedRows() || !server.mayDivert(table())) {
             server.run(delete());
             return;
         }
-        String count = "SELECT count(*) FROM " + table() + " WHERE " + condition();
+        String count = "SELECT count(*) FROM "
+                + (change.deletesMarked()
+                        ? marked() + " JOIN " + table() + " AS rondo_old ON " + supersedes()
+                        : table() + " WHERE " + condition());
         long old = server.number(count);
         long before = server.rowsChanged();
         long missing = new Written(server.run(delete()), 0, before).missing(old, server);
         // Other transactions may have deleted some of the rows, and added others.
         long kept = missing == 0 ? 0 : Math.min(missing, server.number(count));
         if (kept > 0 && server.run(delete()) < kept && server.number(count) > 0) {
-            throw skipped("kept " + kept + " of the " + old + " rows that the job replaces");
+            throw skipped("kept " + kept + " of the " + old + " rows that the job "
+                    + (change.deletesMarked() ? "deletes" : "replaces"));
         }
     }
 
@@ -187,16 +232,16 @@ final class Load {
         if (change.key().isEmpty()) {
             long before = server.rowsChanged();
             written = new Written(server.run(insert(source())), 0, before);
-            if (written.changed() != rows) {
+            if (written.changed() != staged) {
                 requireAllRows();
             }
         } else {
             requireAllRows();
             written = server.runUpsert(this);
         }
-        long missing = staging.mode().allowsSkippedRows() ? 0 : written.missing(rows, server);
+        long missing = staging.mode().allowsSkippedRows() ? 0 : written.missing(rows(), server);
         if (missing > 0) {
-            throw skipped("skipped " + missing + " of the job's " + rows + " rows");
+            throw skipped("skipped " + missing + " of the job's " + rows() + " rows");
         }
     }
 
@@ -218,10 +263,20 @@ final class Load {
      * @param sums as in {@link #assignments}
      */
     String changesNothing(String equal, boolean sums) {
-        return each(
+        String same = each(
                 updatedColumns(),
                 column -> String.format(equal, "rondo_old." + column, newValue(column, sums)),
                 " AND ");
+        return change.version().isEmpty() ? same : "(" + same + " OR " + oldIsNewer() + ")";
+    }
+
+    private String oldIsNewer() {
+        return "rondo_old." + change.version() + " > rondo_new." + change.version();
+    }
+
+    /** The condition under which a new row replaces or deletes an old one. Null is older than any version. */
+    String supersedes() {
+        return sameKey() + (change.version().isEmpty() ? "" : " AND (" + oldIsNewer() + ") IS NOT TRUE");
     }
 
     String insert(String source) {

@@ -221,9 +221,15 @@ final class MariaDbServer extends Server {
         return assignments.isEmpty()
                 ? List.of(load.insertMissing(source))
                 : List.of(
-                        "UPDATE " + source + " STRAIGHT_JOIN " + load.table() + " AS rondo_old ON " + load.sameKey()
+                        "UPDATE " + source + " STRAIGHT_JOIN " + load.table() + " AS rondo_old ON " + load.supersedes()
                                 + " SET " + assignments,
                         load.insertMissing(source));
+    }
+
+    @Override
+    String deleteSuperseded(Load load, String source) {
+        return "DELETE rondo_old FROM " + source + " STRAIGHT_JOIN " + load.table() + " AS rondo_old ON "
+                + load.supersedes();
     }
 
     /** With {@code useAffectedRows}, an update does not count the rows that it leaves as they are. */

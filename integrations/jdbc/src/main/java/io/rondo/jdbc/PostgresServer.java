@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 final class PostgresServer extends Server {
     private static final String LOCK_TIMEOUT_STATE = "55P03";
     private static final int TAKEOVER_TRIES = 10;
+    private static final int ALTER_WAIT_SECONDS = 5;
 
     /** The transaction has used NOTIFY or a temporary table, or too many are prepared. */
     private static final Set<String> UNPREPARABLE_STATES = Set.of("0A000", "53200");
@@ -130,9 +131,7 @@ final class PostgresServer extends Server {
     void requireCreatable(String table, String definition) throws SQLException {
         run("SAVEPOINT trial");
         create(table, definition);
-        boolean published = holds("EXISTS (SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace"
-                + " JOIN pg_publication_tables ON schemaname = nspname AND tablename = relname"
-                + " WHERE c.oid = to_regclass(" + literal(table) + "))");
+        boolean published = isPublished(table);
         run("ROLLBACK TO trial");
         if (published) {
             throw new IllegalPlan(
@@ -140,6 +139,41 @@ final class PostgresServer extends Server {
                             + " would stop. Run this on each subscriber and then here: CREATE TABLE " + table + " ("
                             + definition
                             + "). Then refresh the subscriptions.");
+        }
+    }
+
+    private boolean isPublished(String table) throws SQLException {
+        return holds("EXISTS (SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace"
+                + " JOIN pg_publication_tables ON schemaname = nspname AND tablename = relname WHERE c.oid = to_regclass("
+                + literal(table) + ")"
+                + " OR c.oid IN (SELECT relid FROM pg_partition_tree(to_regclass(" + literal(table) + "))))");
+    }
+
+    /** All readers of the table queue behind the wait for its lock, so that is short. */
+    @Override
+    void addColumn(String table, String column, String type) throws SQLException {
+        String addition = addition(table, column, type);
+        if (isPublished(table)) {
+            throw new IllegalPlan("A publication includes " + table + ", and subscribers that lack the new column would"
+                    + " stop. Run this on each subscriber and then here: " + addition + ".");
+        }
+        String usual = rows("SHOW lock_timeout").get(0).get(0);
+        try {
+            run("SET LOCAL lock_timeout = '" + ALTER_WAIT_SECONDS + "s'; LOCK TABLE " + table
+                    + "; SET LOCAL lock_timeout = " + literal(usual));
+        } catch (SQLException e) {
+            throw LOCK_TIMEOUT_STATE.equals(e.getSQLState())
+                    ? new SQLException(
+                            "The column " + column + " cannot be added, since other transactions have used " + table
+                                    + " for " + ALTER_WAIT_SECONDS
+                                    + " seconds. That may be this job's own reading. Run " + addition
+                                    + " between two jobs.",
+                            e.getSQLState(),
+                            e)
+                    : e;
+        }
+        if (!columns(table).containsKey(column)) {
+            run(addition);
         }
     }
 
@@ -346,6 +380,11 @@ final class PostgresServer extends Server {
     @Override
     Written runUpsert(Load load) throws SQLException {
         return new PostgresUpsert(this, load).run();
+    }
+
+    @Override
+    String deleteSuperseded(Load load, String source) {
+        return "DELETE FROM " + load.table() + " AS rondo_old USING " + source + " WHERE " + load.supersedes();
     }
 
     @Override

@@ -82,7 +82,7 @@ final class PostgresUpsert {
     }
 
     private Written updateAndInsert() throws SQLException {
-        boolean plain = !server.mayDivert(load.table());
+        boolean plain = load.change().version().isEmpty() && !server.mayDivert(load.table());
         boolean locks = !plain && canLock();
         if (locks && mayHideRows() && hidesRows() && hidesRows()) { // the first look may have met a deletion
             throw new IllegalPlan("Row-level security keeps this user from updating some rows of " + load.table()
@@ -108,8 +108,8 @@ final class PostgresUpsert {
     }
 
     /**
-     * A trigger may skip the update of a row that is there, so the rows are locked first. The count makes that happen
-     * before the update, after which the lock would pass them over.
+     * A trigger or a newer version may keep a row that is there from its update, so the rows are locked first. The count
+     * makes that happen before the update, after which the lock would pass them over.
      */
     private String guardedStatement(boolean locks) {
         String columns = newKey() + ", " + load.changesNothing("%s::text IS NOT DISTINCT FROM %s::text", true)
@@ -124,7 +124,7 @@ final class PostgresUpsert {
 
     private String updated(String condition) {
         return "rondo_updated AS (UPDATE " + load.table() + " AS rondo_old SET " + assignments + " FROM " + source
-                + " WHERE " + load.sameKey() + condition + " RETURNING " + newKey() + ") ";
+                + " WHERE " + load.supersedes() + condition + " RETURNING " + newKey() + ") ";
     }
 
     /** The counts are taken before the first row is inserted, which also makes the update run first. */

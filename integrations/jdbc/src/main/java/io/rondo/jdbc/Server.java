@@ -139,6 +139,21 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
 
     void requireCreatable(String table, String definition) throws SQLException {}
 
+    /** Adds a column that may be null. Another job may have added it since this one has looked. */
+    void addColumn(String table, String column, String type) throws SQLException {
+        try {
+            run(addition(table, column, type));
+        } catch (IllegalPlan e) {
+            if (!columns(table).containsKey(column)) {
+                throw e;
+            }
+        }
+    }
+
+    String addition(String table, String column, String type) {
+        return "ALTER TABLE " + table + " ADD COLUMN " + quoted(column) + " " + type;
+    }
+
     // Staging
 
     /** The SQL that names a staging table. */
@@ -153,7 +168,7 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
 
     Map<String, SqlType> stagedColumns(String name) throws SQLException {
         Map<String, SqlType> columns = columns(staging(name));
-        columns.keySet().removeAll(List.of("rondo_attempt", "rondo_row"));
+        columns.keySet().removeAll(List.of("rondo_attempt", "rondo_row", StagingTable.MARKED));
         return columns;
     }
 
@@ -196,9 +211,9 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     /** Runs before the checks, in a transaction that is committed. */
     void beforeChecks(Load load) throws SQLException {}
 
-    /** The rows as an item of FROM, in which they compare as in their target. */
+    /** The {@linkplain Load#newest newest rows} as an item of FROM, in which they compare as in their target. */
     String comparable(Load load) throws SQLException {
-        return load.source();
+        return "(" + load.newest() + ") AS rondo_new";
     }
 
     /** Whether the server takes a literal in a condition on these rows for a time that moves with the clock. */
@@ -221,6 +236,9 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     abstract List<String> upsert(Load load, String source) throws SQLException;
 
     abstract Written runUpsert(Load load) throws SQLException;
+
+    /** The statement that deletes the old rows which those of the source {@linkplain Load#supersedes supersede}. */
+    abstract String deleteSuperseded(Load load, String source);
 
     /**
      * Runs an upsert in a database whose locks keep other writers from its keys until the transaction ends.

@@ -204,9 +204,11 @@ final class SqliteServer extends Server {
     @Override
     String comparable(Load load) throws SQLException {
         return exists(load.table())
-                ? "(SELECT " + load.columnList() + " FROM " + load.table() + " WHERE 0 UNION ALL " + load.select()
+                ? "(SELECT " + load.columnList()
+                        + (load.change().deletesMarked() ? ", 0 AS " + StagingTable.MARKED : "") + " FROM "
+                        + load.table() + " WHERE 0 UNION ALL " + load.newest()
                         + " LIMIT -1 OFFSET 0) AS rondo_new" // the offset keeps the parts from being queried one by one
-                : load.source();
+                : super.comparable(load);
     }
 
     @Override
@@ -224,8 +226,16 @@ final class SqliteServer extends Server {
                 ? List.of(load.insertMissing(source))
                 : List.of(
                         "UPDATE " + load.table() + " AS rondo_old SET " + assignments + " FROM " + source + " WHERE "
-                                + load.sameKey(),
+                                + load.supersedes(),
                         load.insertMissing(source));
+    }
+
+    @Override
+    String deleteSuperseded(Load load, String source) {
+        List<String> key = load.change().key();
+        return "DELETE FROM " + load.table() + " WHERE (" + String.join(", ", key) + ") IN (SELECT "
+                + Load.each(key, column -> "rondo_old." + column, ", ") + " FROM " + source + " JOIN " + load.table()
+                + " AS rondo_old ON " + load.supersedes() + ")";
     }
 
     /** SQLite adds decimals and large whole numbers as doubles, so the sums are made here, in a copy of the rows. */

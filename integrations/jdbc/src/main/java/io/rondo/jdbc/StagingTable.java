@@ -4,9 +4,11 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The table in which all attempts of a job leave their rows for one target, each row with the number of its attempt. It
@@ -15,6 +17,9 @@ import java.util.Map;
  * @param table the SQL that names the target
  */
 record StagingTable(String name, String table, RowType<?> type, WriteMode mode) {
+    /** The column that has an upsert's mark, whether or not the target has one for it. */
+    static final String MARKED = "rondo_marked";
+
     /** What one attempt has staged. */
     record Receipt(String table, long attempt, long rows) {
         static Receipt parse(String text) {
@@ -54,38 +59,80 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
     void create(Server server) throws SQLException {
         if (mode.createsTable() && !server.exists(table)) {
             server.createStaging(name, declarations(server, false));
+            addMark(server);
             Load load = load(server, List.of());
             server.requireCreatable(table, load.change().definition());
             load.checkRows();
         } else {
             server.requireTransactional(table);
+            if (mode.addsColumns()) {
+                addColumns(server);
+            }
             List<Column> columns = match(server, server.columns(table));
             server.createStaging(name, table, names(columns));
+            addMark(server);
             load(server, List.of()).explain();
         }
     }
 
-    /** The staged columns, in the order of the components. */
-    List<Column> columns(Server server) throws SQLException {
-        return match(server, server.stagedColumns(name));
+    /** Adds none unless all other components have theirs. */
+    private void addColumns(Server server) throws SQLException {
+        int[] positions = positionsIn(List.copyOf(server.columns(table).keySet()));
+        for (int i = 0; i < positions.length; i++) {
+            if (positions[i] < 0 && !written().hasDefault(i)) {
+                RowType.Field field = type.fields().get(i);
+                server.addColumn(table, field.name(), server.declare(field.type(), 0));
+            }
+        }
     }
 
-    private List<Column> match(Server server, Map<String, SqlType> present) {
-        List<String> names = List.copyOf(present.keySet());
-        int[] positions;
+    private int[] positionsIn(List<String> columns) {
         try {
-            positions = type.positionsIn(names);
+            return written().positionsIn(columns);
         } catch (BadValue e) {
             throw new IllegalPlan(e.getMessage() + ".", e);
         }
+    }
+
+    private void addMark(Server server) throws SQLException {
+        for (int field : fields(type, mode.mark())) {
+            if (!server.columns(server.staging(name)).containsKey(MARKED)) {
+                server.run("ALTER TABLE " + server.staging(name) + " ADD COLUMN " + MARKED + " "
+                        + server.declare(type.fields().get(field).type(), 0));
+            }
+        }
+    }
+
+    /** The staged columns, in the order of the components, and then {@link #MARKED} if there is a mark. */
+    List<Column> columns(Server server) throws SQLException {
+        List<Column> columns = match(server, server.stagedColumns(name));
+        for (int field : fields(type, mode.mark())) {
+            columns.add(new Column(
+                    field, MARKED, server.columns(server.staging(name)).get(MARKED)));
+        }
+        return columns;
+    }
+
+    /** The record, whose mark has a default, and so needs no column. */
+    private RowType<?> written() {
+        return type.withDefaults(fields(type, mode.mark()).stream()
+                .collect(Collectors.toMap(field -> type.fields().get(field).name(), field -> "false")));
+    }
+
+    private List<Column> match(Server server, Map<String, SqlType> present) {
+        RowType<?> written = written();
+        List<String> names = List.copyOf(present.keySet());
+        int[] positions = positionsIn(names);
         List<Column> columns = new ArrayList<>();
         for (int i = 0; i < positions.length; i++) {
             RowType.Field field = type.fields().get(i);
-            if (positions[i] < 0) { // only an input may lack an optional column
+            if (positions[i] < 0 && written.hasDefault(i)) {
+                continue;
+            } else if (positions[i] < 0) { // only an input may lack an optional column
                 throw new IllegalPlan("The table " + table + " has no column " + field.name() + ", so the values of "
-                        + field.component() + " in " + type + " would be lost. Run ALTER TABLE " + table
-                        + " ADD COLUMN " + server.quoted(field.name()) + " " + server.declare(field.type(), 0)
-                        + ", or write a record without that component.");
+                        + field.component() + " in " + type + " would be lost. Run "
+                        + server.addition(table, field.name(), server.declare(field.type(), 0))
+                        + ", or write with WriteMode.addingColumns(), or write a record without that component.");
             }
             String column = names.get(positions[i]);
             columns.add(new Column(i, server.quoted(column), present.get(column)));
@@ -100,14 +147,33 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
                 mode.replaced(),
                 quoted(columns, mode.key()),
                 quoted(columns, mode.added()),
-                mode.createsTable() ? declarations(server, true) : "");
+                mode.createsTable() ? declarations(server, true) : "",
+                version(columns),
+                !mode.mark().isEmpty());
         return new Load(server, this, change, receipts);
     }
 
     private List<String> quoted(List<Column> columns, List<String> components) {
+        return names(chosen(columns, components));
+    }
+
+    private List<Column> chosen(List<Column> columns, List<String> components) {
         return fields(type, components).stream()
-                .map(field -> columns.get(field).quoted())
+                .flatMap(field -> columns.stream().filter(column -> column.field() == field))
                 .toList();
+    }
+
+    /** As texts, 10 would be older than 9, and 0.5 seconds older than 0. */
+    private String version(List<Column> columns) {
+        for (Column column : chosen(columns, mode.version())) {
+            Class<?> values = type.classOf(column.field());
+            if (column.type().kind().matches("|.*(text|char).*")
+                    && (Number.class.isAssignableFrom(values) || values == Instant.class)) {
+                throw new IllegalPlan("The column " + column.quoted() + " of " + table + " would compare versions as"
+                        + " texts. Give it a type of numbers or times.");
+            }
+        }
+        return String.join("", quoted(columns, mode.version()));
     }
 
     /** The columns of a table that is made from the record. */
@@ -116,6 +182,9 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
         List<String> parts = new ArrayList<>();
         for (int i = 0; i < type.fields().size(); i++) {
             RowType.Field field = type.fields().get(i);
+            if (fields(type, mode.mark()).contains(i)) {
+                continue;
+            }
             boolean required = key.contains(i) || !field.type().nullable();
             parts.add(server.quoted(field.name()) + " " + server.declare(field.type(), key.contains(i) ? key.size() : 0)
                     + (withConstraints && required ? " NOT NULL" : ""));

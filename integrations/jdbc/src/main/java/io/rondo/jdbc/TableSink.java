@@ -6,12 +6,18 @@ import io.rondo.api.io.Committer;
 import io.rondo.api.io.JointSink;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.row.ScalarType.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 
 /** A table as a sink. The tables of one URL, however it is spelt, share a committer. */
 record TableSink<R>(Database database, String table, RowType<R> type, WriteMode mode) implements JointSink<Object, R> {
+    private static final Set<Kind> NO_VERSIONS =
+            Set.of(Kind.BOOLEAN, Kind.FLOAT, Kind.DOUBLE, Kind.BYTES, Kind.FORMATTED);
+
     TableSink {
         if (database.dialect() == Dialect.OTHER) {
             throw new IllegalPlan("Jdbc writes to PostgreSQL, MariaDB, MySQL and SQLite, not to " + database.url()
@@ -22,6 +28,20 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
             if (key.contains(field) || !Number.class.isAssignableFrom(type.classOf(field))) {
                 throw new IllegalPlan("The upsert into " + table + " cannot add to "
                         + type.fields().get(field).component() + ". Name only numbers that are not part of the key.");
+            }
+        }
+        for (int field : StagingTable.fields(type, mode.version())) {
+            if (key.contains(field)
+                    || !(type.fields().get(field).type() instanceof ScalarType scalar)
+                    || NO_VERSIONS.contains(scalar.kind())) {
+                throw new IllegalPlan("The component " + mode.version().get(0) + " cannot be a version. Name a whole"
+                        + " number, a decimal, a date, a time or a text that is not part of the key.");
+            }
+        }
+        for (int field : StagingTable.fields(type, mode.mark())) {
+            if (key.contains(field) || type.classOf(field) != Boolean.class) {
+                throw new IllegalPlan("The component " + mode.mark().get(0)
+                        + " cannot mark rows. Name a boolean that is not part of the key.");
             }
         }
     }

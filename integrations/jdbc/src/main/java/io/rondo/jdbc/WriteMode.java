@@ -1,7 +1,9 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -15,23 +17,36 @@ public final class WriteMode {
     /** The condition of {@link #replaceAll}. */
     static final String ALL_ROWS = "1 = 1";
 
-    private static final WriteMode APPEND = new WriteMode("", List.of(), List.of(), false, false);
+    private static final WriteMode APPEND = new WriteMode("", Upsert.NONE, Set.of());
+
+    private enum Option {
+        CREATES_TABLE,
+        ADDS_COLUMNS,
+        ALLOWS_SKIPPED_ROWS
+    }
+
+    /** Names of components. Version and mark have at most one. */
+    private record Upsert(List<String> key, List<String> added, List<String> version, List<String> mark) {
+        static final Upsert NONE = new Upsert(List.of(), List.of(), List.of(), List.of());
+
+        Upsert {
+            if (!added.isEmpty() && !version.isEmpty()) {
+                throw new IllegalPlan("An upsert cannot both add and keep the newer version, since the numbers of older"
+                        + " rows would be lost. Leave out one.");
+            }
+        }
+    }
 
     /** The SQL of the condition under which old rows go, or empty if all stay. */
     private final String replaced;
 
-    private final List<String> key;
-    private final List<String> added;
-    private final boolean createsTable;
-    private final boolean allowsSkippedRows;
+    private final Upsert upsert;
+    private final Set<Option> options;
 
-    private WriteMode(
-            String replaced, List<String> key, List<String> added, boolean createsTable, boolean allowsSkippedRows) {
+    private WriteMode(String replaced, Upsert upsert, Set<Option> options) {
         this.replaced = replaced;
-        this.key = key;
-        this.added = added;
-        this.createsTable = createsTable;
-        this.allowsSkippedRows = allowsSkippedRows;
+        this.upsert = upsert;
+        this.options = options;
     }
 
     /** Adds the rows. */
@@ -59,7 +74,7 @@ public final class WriteMode {
         if (KeyOrigin.readsClock(condition)) {
             throw readsClock(condition);
         }
-        return new WriteMode(condition, List.of(), List.of(), false, false);
+        return new WriteMode(condition, Upsert.NONE, Set.of());
     }
 
     static IllegalPlan readsClock(String condition) {
@@ -75,7 +90,7 @@ public final class WriteMode {
      *     or have a unique index
      */
     public static WriteMode upsert(String key, String... more) {
-        return new WriteMode("", names(key, more), List.of(), false, false);
+        return new WriteMode("", new Upsert(names(key, more), List.of(), List.of(), List.of()), Set.of());
     }
 
     /**
@@ -86,30 +101,71 @@ public final class WriteMode {
      * @throws IllegalPlan if this is no upsert
      */
     public WriteMode adding(String component, String... more) {
-        if (key.isEmpty()) {
-            throw new IllegalPlan("Only an upsert can add to columns. Begin with WriteMode.upsert(KEY).");
-        }
-        List<String> all = Stream.concat(added.stream(), names(component, more).stream())
+        requireUpsert("add to columns");
+        List<String> all = Stream.concat(added().stream(), names(component, more).stream())
                 .distinct()
                 .toList();
-        return new WriteMode(replaced, key, all, createsTable, allowsSkippedRows);
+        return new WriteMode(replaced, new Upsert(key(), all, version(), mark()), options);
+    }
+
+    /**
+     * The same upsert, in which a row replaces or deletes no row with a greater version. Of the job's own rows with one
+     * key, only the newest counts.
+     *
+     * @param component a whole number, a decimal, a date, a time or a text that is never null in the job's rows
+     * @throws IllegalPlan if this is no upsert, or one that adds
+     */
+    public WriteMode keepingNewer(String component) {
+        requireUpsert("keep the newer version");
+        return new WriteMode(replaced, new Upsert(key(), added(), List.of(component), mark()), options);
+    }
+
+    /**
+     * The same upsert, in which a marked row is not written, and deletes the table's rows with its key.
+     *
+     * @param component a boolean that is true in marked rows; it needs no column
+     * @throws IllegalPlan if this is no upsert
+     */
+    public WriteMode deletingMarked(String component) {
+        requireUpsert("delete marked rows");
+        return new WriteMode(replaced, new Upsert(key(), added(), version(), List.of(component)), options);
+    }
+
+    private void requireUpsert(String ability) {
+        if (key().isEmpty()) {
+            throw new IllegalPlan("Only an upsert can " + ability + ". Begin with WriteMode.upsert(KEY).");
+        }
     }
 
     /** The same mode, which creates the table from the record if there is none. An upsert's key is its primary key. */
     public WriteMode creatingTable() {
-        return new WriteMode(replaced, key, added, true, allowsSkippedRows);
+        return with(Option.CREATES_TABLE);
     }
 
     /**
-     * The same mode for a table that ignores some changes on purpose, as a trigger does that drops duplicates or keeps
-     * the newer of two versions. Without it, a row that is written nowhere fails the job.
+     * The same mode, which adds a column for each component with {@code @Column(optional = true)} that has none. That
+     * happens before the first task, so a job that fails leaves it, without values.
+     */
+    public WriteMode addingColumns() {
+        return with(Option.ADDS_COLUMNS);
+    }
+
+    /**
+     * The same mode for a table that ignores some changes on purpose, as a trigger does that drops duplicates.
+     * Without it, a row that is written nowhere fails the job.
      */
     public WriteMode allowingSkippedRows() {
-        return new WriteMode(replaced, key, added, createsTable, true);
+        return with(Option.ALLOWS_SKIPPED_ROWS);
+    }
+
+    private WriteMode with(Option option) {
+        Set<Option> all = EnumSet.of(option);
+        all.addAll(options);
+        return new WriteMode(replaced, upsert, all);
     }
 
     boolean allowsSkippedRows() {
-        return allowsSkippedRows;
+        return options.contains(Option.ALLOWS_SKIPPED_ROWS);
     }
 
     String replaced() {
@@ -117,15 +173,27 @@ public final class WriteMode {
     }
 
     List<String> key() {
-        return key;
+        return upsert.key;
     }
 
     List<String> added() {
-        return added;
+        return upsert.added;
+    }
+
+    List<String> version() {
+        return upsert.version;
+    }
+
+    List<String> mark() {
+        return upsert.mark;
+    }
+
+    boolean addsColumns() {
+        return options.contains(Option.ADDS_COLUMNS);
     }
 
     boolean createsTable() {
-        return createsTable;
+        return options.contains(Option.CREATES_TABLE);
     }
 
     private static List<String> names(String first, String[] more) {

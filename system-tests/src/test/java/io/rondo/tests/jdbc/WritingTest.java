@@ -136,6 +136,103 @@ class WritingTest {
         assertSales();
     }
 
+    record Couponed(
+            long id,
+            String country,
+            @Column(optional = true) String coupon) {}
+
+    record Demanding(
+            long id,
+            String country,
+            @Column(optional = true) String extra,
+            String other) {}
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "POSTGRES_PUBLISHED")
+    void anOptionalComponentBecomesAColumnOnRequest(Kind kind) throws Exception {
+        use(kind);
+        WriteMode mode = WriteMode.upsert("id").addingColumns();
+        assertRefused("no column other", () -> write("sales", Demanding.class, mode, List.of()));
+        schema.sql("ALTER TABLE sales ADD COLUMN extra int");
+        try (Job<Couponed> failed = new Job<>(Jdbc.database(schema.url()).table("sales", Couponed.class, mode))) {
+            failed.prepare(List.of(new Couponed(1, "NL", "lost")));
+        }
+        write("sales", Couponed.class, mode, List.of(new Couponed(2, "BE", "kept")));
+        assertEquals(List.of("1", "2 kept"), schema.sql("SELECT concat_ws(' ', id, coupon) FROM sales ORDER BY id"));
+    }
+
+    @Test
+    void noColumnIsAddedToATableThatSubscribersFollow() throws Exception {
+        use(Kind.POSTGRES_PUBLISHED);
+        assertRefused(
+                "each subscriber.*ADD COLUMN", () -> write("sales", Couponed.class, APPEND.addingColumns(), List.of()));
+    }
+
+    record Event(long id, String country, Integer amount, Boolean gone) {}
+
+    private void writeEvents(String table, WriteMode mode, Event... rows) throws Exception {
+        write(table, Event.class, mode, List.of(rows));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "POSTGRES_PUBLISHED")
+    void anUpsertKeepsTheNewerVersionAndDeletesMarkedRows(Kind kind) throws Exception {
+        use(kind);
+        WriteMode newer = WriteMode.upsert("id").keepingNewer("amount");
+        write(APPEND, sale(3, "NL", null));
+        write(
+                newer,
+                sale(1, "DE", 9),
+                sale(2, "DE", 20),
+                sale(3, "DE", 0),
+                sale(4, "DE", 10),
+                sale(4, "FR", 9),
+                sale(4, "FR", 9));
+        assertSales("1 NL 10 old", "2 DE 20 old", "3 DE 0 new", "4 DE 10 new");
+        assertRefusedBeforeTheDecision("same key and version", newer, sale(1, "NL", 11), sale(1, "BE", 11));
+        assertRefusedBeforeTheDecision("no version", newer, sale(1, "NL", 11), sale(1, "BE", null));
+
+        writeEvents(
+                "sales",
+                newer.deletingMarked("gone"),
+                new Event(1, null, 9, true),
+                new Event(2, null, 20, true),
+                new Event(2, null, 20, true),
+                new Event(3, "FR", 1, false),
+                new Event(3, null, 2, true),
+                new Event(4, null, 11, true),
+                new Event(4, "FR", 12, null),
+                new Event(5, null, 1, true));
+        assertSales("1 NL 10 old", "4 FR 12 new");
+        WriteMode marked = WriteMode.upsert("id").deletingMarked("gone");
+        writeEvents("sales", marked.adding("amount"), new Event(1, null, null, true), new Event(4, "NL", 1, false));
+        assertSales("4 NL 13 new");
+        assertRefused(
+                "same key",
+                () -> writeEvents("sales", marked, new Event(4, null, 1, true), new Event(4, "NL", 1, false)));
+
+        writeEvents("made", marked.creatingTable(), new Event(1, "NL", 1, false), new Event(2, "NL", 1, true));
+        schema.sql("ALTER TABLE made ADD COLUMN gone boolean");
+        writeEvents("made", marked, new Event(3, "NL", 1, false));
+        assertEquals(List.of("1", "3"), schema.sql("SELECT id FROM made ORDER BY id"));
+        assertEquals(List.of("3"), schema.sql("SELECT id FROM made WHERE NOT gone"));
+
+        schema.sql("CREATE TABLE texts (id bigint, country text, amount varchar(9))");
+        assertRefused("versions as texts", () -> write("texts", Sale.class, newer, List.of()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SQLITE")
+    void aVersionIsComparedAfterTheTransactionThatTheUpsertWaitsFor(Kind kind) throws Exception {
+        use(kind);
+        WriteMode mode = WriteMode.upsert("id").keepingNewer("amount").deletingMarked("gone");
+        writeBeside("UPDATE sales SET amount = 30", "sales", Event.class, mode, new Event(1, "DE", 25, false));
+        writeBeside("UPDATE sales SET amount = 40", "sales", Event.class, mode, new Event(2, null, 35, true));
+        assertSales("1 NL 40 old", "2 BE 40 old");
+        writeBeside("DELETE FROM sales", "sales", Event.class, mode, new Event(1, "DE", 25, false));
+        assertSales("1 DE 25 new");
+    }
+
     @ParameterizedTest
     @EnumSource
     void whatCanBeCheckedIsRefusedBeforeTheDecision(Kind kind) throws Exception {
