@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /**
  * How to reach a catalog. Its {@link #toString} has no secrets.
  *
- * @param uri of HTTP or JDBC
+ * @param uri of HTTP or JDBC, or the path of a {@link MetadataFile}
  * @param secrets the keys of the properties whose values no message may show
  */
 public record CatalogAddress(String uri, String name, Map<String, Callable<String>> properties, Set<String> secrets) {
@@ -40,6 +40,18 @@ public record CatalogAddress(String uri, String name, Map<String, Callable<Strin
             throw new IllegalPlan("The catalog's warehouse is empty. Name the directory for new tables.");
         }
         return new CatalogAddress(url, DEFAULT_NAME, Map.of(), Set.of()).with("warehouse", () -> warehouse);
+    }
+
+    public static CatalogAddress metadataFile(String path) {
+        if (!path.matches("(?s)(?!https?:|jdbc:).*\\.metadata\\.json(\\.gz)?")) {
+            throw new IllegalPlan("The metadata of a table is a file in one of Rondo's storages whose name ends in"
+                    + " .metadata.json. Name the latest in the table's directory metadata.");
+        }
+        return new CatalogAddress(path, DEFAULT_NAME, Map.of(), Set.of());
+    }
+
+    public boolean isMetadataFile() {
+        return !isJdbc() && !uri.matches("(?s)https?:.*");
     }
 
     public CatalogAddress named(String other) {

@@ -66,6 +66,8 @@ public final class OpenCatalog implements Closeable {
         try {
             if (address.isJdbc()) {
                 connectToDatabase(writing);
+            } else if (address.isMetadataFile()) {
+                catalog = new MetadataFile(Locations.absolute(address.uri()), new StorageIo());
             } else {
                 connectToServer();
             }

@@ -19,12 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.iceberg.Table;
-import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.io.StorageCredential;
+import org.apache.iceberg.io.SupportsBulkOperations;
 import org.apache.iceberg.io.SupportsStorageCredentials;
 
 /** The files of tables, in the storages of a job. All its methods take Iceberg's {@link Locations}. Thread-safe. */
-public final class StorageIo implements FileIO, SupportsStorageCredentials {
+public final class StorageIo implements SupportsBulkOperations, SupportsStorageCredentials {
     private static final long serialVersionUID = 1L;
 
     /** The values of the header, by those of {@code s3.sse.type}. */
@@ -200,5 +200,11 @@ public final class StorageIo implements FileIO, SupportsStorageCredentials {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Without this, the library would delete in its own pool of threads, which outlives a job. */
+    @Override
+    public void deleteFiles(Iterable<String> locations) {
+        locations.forEach(this::deleteFile);
     }
 }
