@@ -44,6 +44,16 @@ public final class Iceberg {
     }
 
     /**
+     * A table without its catalog, as one file of its metadata describes it. It can only be read.
+     *
+     * @param path such as {@code s3://lake/orders/metadata/v7.metadata.json}
+     * @throws IllegalPlan if no such file can have that name
+     */
+    public static IcebergTable metadata(String path) {
+        return new IcebergTable(TableAddress.of(CatalogAddress.metadataFile(path), "metadata.json"));
+    }
+
+    /**
      * The catalog of this name, in place of {@code default}. A database keeps the tables of each name apart, so give
      * the one that other programs use: {@code lake} for Spark's {@code spark.sql.catalog.lake}.
      */

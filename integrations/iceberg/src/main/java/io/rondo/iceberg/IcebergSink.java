@@ -8,8 +8,9 @@ import io.rondo.api.io.SinkWriter;
 import io.rondo.iceberg.read.TableSource;
 import io.rondo.iceberg.write.TableCommitter;
 import io.rondo.iceberg.write.TableTarget;
+import io.rondo.iceberg.write.TargetBranch;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 
 /**
  * Writes values that are records to an Iceberg table, and drops the keys. The table changes once, by one snapshot, and
@@ -35,8 +36,52 @@ public final class IcebergSink<R extends Record> implements JointSink<Object, R>
      *     any, a table that is partitioned otherwise is refused.
      */
     public IcebergSink<R> creatingTable(String... partitioning) {
+        return creatingTable(Map.of(), partitioning);
+    }
+
+    /**
+     * The same with properties for a table that is created, such as {@code format-version}. Unless they say otherwise, it
+     * keeps only ten earlier files of metadata.
+     */
+    public IcebergSink<R> creatingTable(Map<String, String> properties, String... partitioning) {
         return new IcebergSink<>(
-                new TableTarget(target.address(), target.row(), target.mode(), Optional.of(List.of(partitioning))));
+                target.creating(new TableTarget.Creation(List.of(partitioning), Map.copyOf(properties))));
+    }
+
+    /**
+     * The same sink, which adds a column for each component with {@code @Column(optional = true)} that has none, also
+     * within nested records. That happens before the first task, so a job that fails leaves it, without values.
+     */
+    public IcebergSink<R> addingColumns() {
+        return new IcebergSink<>(target.addingColumns());
+    }
+
+    /** The same sink for a branch, in place of {@code main}. A missing branch begins with the rows of {@code main}. */
+    public IcebergSink<R> toBranch(String name) {
+        return new IcebergSink<>(target.on(new TargetBranch(name)));
+    }
+
+    /**
+     * The same upsert, in which a row replaces or deletes no row with a greater version. Of the job's own rows with one
+     * key, only the newest counts.
+     *
+     * @param component a whole number, a decimal, a date, a time or a text that is never null in the job's rows
+     * @throws io.rondo.api.IllegalPlan if this is no upsert, or the record has no such component
+     */
+    public IcebergSink<R> keepingNewer(String component) {
+        return new IcebergSink<>(
+                target.withUpsert("keepingNewer", upsert -> upsert.keepingNewer(target.row(), component)));
+    }
+
+    /**
+     * The same upsert, in which a marked row is not written, and deletes the table's rows with its key.
+     *
+     * @param component a boolean that is true in marked rows; it needs no column
+     * @throws io.rondo.api.IllegalPlan if this is no upsert, or the record has no such component
+     */
+    public IcebergSink<R> deletingMarked(String component) {
+        return new IcebergSink<>(
+                target.withUpsert("deletingMarked", upsert -> upsert.deletingMarked(target.row(), component)));
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.DeleteFile;
@@ -29,13 +30,13 @@ import org.apache.parquet.format.SchemaElement;
 import org.apache.parquet.format.Util;
 
 /** Writes a table's files as other programs do, without Rondo's sink. They have row groups of a few kilobytes. */
-record ForeignFiles(Table table) {
+public record ForeignFiles(Table table) {
     private static final int TAIL = 8;
 
     record Delete(String file_path, long pos) {}
 
     /** Columns get the ids that their names have in the table now. */
-    DataFiles.Builder data(List<? extends Record> rows) throws Exception {
+    public DataFiles.Builder data(List<? extends Record> rows) throws Exception {
         return stored(withIds(parquet(rows)), rows.size());
     }
 
@@ -44,7 +45,7 @@ record ForeignFiles(Table table) {
     }
 
     /** Returns the snapshot's id. */
-    long append(List<? extends Record> rows) throws Exception {
+    public long append(List<? extends Record> rows) throws Exception {
         table.newAppend().appendFile(data(rows).build()).commit();
         return table.currentSnapshot().snapshotId();
     }
@@ -57,6 +58,18 @@ record ForeignFiles(Table table) {
         DataFile file = dataWithoutIds(rows).build();
         return FileMetadata.deleteFileBuilder(table.spec())
                 .ofPositionDeletes()
+                .withPath(file.location())
+                .withFileSizeInBytes(file.fileSizeInBytes())
+                .withRecordCount(rows.size());
+    }
+
+    /** As Flink's upserts write them. */
+    FileMetadata.Builder equalTo(List<? extends Record> rows, String... columns) throws Exception {
+        DataFile file = data(rows).build();
+        return FileMetadata.deleteFileBuilder(table.spec())
+                .ofEqualityDeletes(Stream.of(columns)
+                        .mapToInt(name -> table.schema().findField(name).fieldId())
+                        .toArray())
                 .withPath(file.location())
                 .withFileSizeInBytes(file.fileSizeInBytes())
                 .withRecordCount(rows.size());

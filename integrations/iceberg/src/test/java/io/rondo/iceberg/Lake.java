@@ -76,11 +76,10 @@ final class Lake implements AutoCloseable {
         for (Snapshot snapshot : table.snapshots()) {
             named.add(path(snapshot.manifestListLocation()));
             snapshot.allManifests(table.io()).forEach(manifest -> named.add(path(manifest.path())));
-            SnapshotChanges.builderFor(table)
-                    .snapshot(snapshot)
-                    .build()
-                    .addedDataFiles()
-                    .forEach(file -> named.add(path(file.location())));
+            SnapshotChanges changes =
+                    SnapshotChanges.builderFor(table).snapshot(snapshot).build();
+            changes.addedDataFiles().forEach(file -> named.add(path(file.location())));
+            changes.addedDeleteFiles().forEach(file -> named.add(path(file.location())));
         }
         files(table, Expressions.alwaysTrue()).forEach(file -> named.add(path(file.location())));
         Set<Path> found = new HashSet<>();

@@ -170,7 +170,7 @@ class TableCommitTest {
     }
 
     /** Acts before each creation or deletion of a file. Between two of these there is at most one change of the catalog. */
-    private static void withStorageThatActs(Action action, Action work) throws Exception {
+    static void withStorageThatActs(Action action, Action work) throws Exception {
         LocalStorage local = new LocalStorage();
         OutputStorage acting = (OutputStorage) Proxy.newProxyInstance(
                 Lake.class.getClassLoader(), new Class<?>[] {OutputStorage.class}, (proxy, method, arguments) -> {

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
@@ -175,6 +176,43 @@ class TableJobsTest {
         Files.writeString(in.resolve("2"), "tue\nmon\n");
         String warning = CountedWarnings.of(cluster.run(job).counters()).get(0);
         assertTrue(warning.contains(" at word=mon, but"), warning);
+    }
+
+    record Change(long id, String name, int version, boolean gone) {}
+
+    static final class Mirror implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            IcebergTable table =
+                    new TestCatalog(args.get(0), args.get(1)).iceberg().table("db.t");
+            plan.read(Text.lines(args.get(2)))
+                    .map(line -> line.split(" ", -1))
+                    .map(words -> new Change(
+                            Long.parseLong(words[0]), words[1], Integer.parseInt(words[2]), words[1].equals("-")))
+                    .write(table.upsert(Change.class, "id")
+                            .keepingNewer("version")
+                            .deletingMarked("gone")
+                            .creatingTable("name"));
+        }
+    }
+
+    @Test
+    void theNewestRowOfAllTasksCounts(MiniCluster cluster) throws Exception {
+        TestCatalog address = TestCatalog.sqlite(directory);
+        Path in = Files.createDirectory(directory.resolve("in"));
+        TestJob job = TestJob.of(Mirror.class, address.uri(), address.warehouse(), in.toUri())
+                .setting("rondo.split-size", "1k");
+        Files.writeString(in.resolve("1"), "1 a 1\n".repeat(200) + "2 a 1\n3 b 1\n1 b 2\n");
+        cluster.run(job);
+        Files.writeString(in.resolve("2"), "2 - 2\n3 c 0\n");
+        cluster.run(job);
+        try (Lake lake = new Lake(address)) {
+            assertEquals(
+                    Set.of(new Named(1, "b"), new Named(3, "b")),
+                    Set.of(TableReadingTest.rows(lake.table("t").read(Named.class))
+                            .toArray()));
+            lake.assertTidy("t", "afterwards");
+        }
     }
 
     private TestJob newIds(TestCatalog address, String output) {

@@ -409,9 +409,10 @@ class TableReadingTest {
         table.newRowDelta()
                 .addDeletes(files.deletes(Map.of(files.data(items(0, 1)).build(), LongStream.of(0)))
                         .ofEqualityDeletes(1)
+                        .withFormat(FileFormat.AVRO)
                         .build())
                 .commit();
-        refused("equality deletes", () -> rows(subject.read(Item.class)));
+        refused("format AVRO", () -> rows(subject.read(Item.class)));
         table.manageSnapshots().rollbackTo(good).commit();
         table.newAppend()
                 .appendFile(files.data(items(0, 1)).withFormat(FileFormat.ORC).build())
@@ -424,6 +425,40 @@ class TableReadingTest {
                         .build())
                 .commit();
         refused("encrypted", () -> rows(subject.read(Item.class)));
+    }
+
+    record Name(String name) {}
+
+    @Test
+    void equalityDeletesApplyToOlderRowsEvenByADroppedColumn() throws Exception {
+        create(ITEMS, 2);
+        files.append(items(0, 3000));
+        files.append(List.of(new Item(-1, null)));
+        table.newRowDelta()
+                .addRows(files.data(List.of(new Item(1, "again"))).build())
+                .addDeletes(files.equalTo(items(1, 2998), "id").build())
+                .commit();
+        assertEquals(
+                List.of(
+                        new Item(0, "n0"),
+                        new Item(2998, "n2998"),
+                        new Item(2999, "n2999"),
+                        new Item(-1, null),
+                        new Item(1, "again")),
+                rows(subject.read(Item.class), 4000));
+
+        table.newRowDelta()
+                .addDeletes(files.equalTo(List.of(new Name(null), new Name("n0")), "name")
+                        .build())
+                .addDeletes(files.equalTo(List.of(new Item(2998, "n2998"), new Item(2999, "other")), "name", "id")
+                        .build())
+                .commit();
+        table.updateSchema().deleteColumn("name").commit();
+        table.updateSchema()
+                .addColumn("name", Types.StringType.get())
+                .renameColumn("id", "i_d")
+                .commit();
+        assertEquals(List.of(new Item(2999, null), new Item(1, null)), rows(subject.read(Item.class)));
     }
 
     @Test

@@ -31,8 +31,8 @@ public final class Selectors {
             return isMetadata(name.name()) ? ofMetadata(open, table) : Optional.empty();
         }
         String meaning = "In Spark this name means a " + (version.group(1) == null ? "snapshot" : version.group(1))
-                + " of the table " + table + ". Rondo writes only a table's main branch, and reads other versions by"
-                + " the methods of scan(), so name the table itself.";
+                + " of the table " + table
+                + ". Name the table itself, and choose the version by toBranch or by the methods of scan().";
         if (open.catalog().tableExists(table)) {
             return Optional.of(meaning);
         }

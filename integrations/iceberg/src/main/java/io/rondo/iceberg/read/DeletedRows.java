@@ -18,7 +18,7 @@ import org.apache.iceberg.FileMetadata;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.deletes.PositionDeleteIndex;
 
-/** Collects the rows of a data file that position deletes and deletion vectors name. */
+/** Collects the rows of a data file that its deletes name. */
 final class DeletedRows {
     /** A row of a file of position deletes, which may concern many data files. */
     record Delete(String filePath, long pos) {}
@@ -32,15 +32,16 @@ final class DeletedRows {
         this.piece = piece;
     }
 
-    static BitSet of(Piece piece, StorageIo files) throws IOException {
+    static BitSet of(Piece piece, StorageIo files, EqualityDeletes equal) throws IOException {
         DeletedRows deleted = new DeletedRows(files, piece);
         for (DeleteRange range : piece.deletes()) {
             if (range.vector()) {
                 deleted.addVector(range);
-            } else {
+            } else if (range.equalOn().isEmpty()) {
                 deleted.addPositions(range);
             }
         }
+        equal.addTo(deleted.rows, piece);
         return deleted.rows;
     }
 

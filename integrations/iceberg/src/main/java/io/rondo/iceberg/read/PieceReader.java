@@ -19,6 +19,7 @@ import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -29,6 +30,7 @@ final class PieceReader<R> implements InputFormat<Long, R> {
     private final TableSplit split;
     private final ParquetInput<R> parquet;
     private final StorageIo files;
+    private final EqualityDeletes equal;
 
     /** By identity, since a table may list one file twice, with different deletes. */
     private final IdentityHashMap<FileSlice, Piece> pieces = new IdentityHashMap<>();
@@ -37,6 +39,7 @@ final class PieceReader<R> implements InputFormat<Long, R> {
         this.split = split;
         this.parquet = parquet;
         this.files = files;
+        this.equal = new EqualityDeletes(files, split.mapsNames());
     }
 
     @SuppressWarnings("unchecked")
@@ -77,12 +80,16 @@ final class PieceReader<R> implements InputFormat<Long, R> {
     @Override
     public RecordReader<Long, R> open(InputFile file, FileSlice slice) throws IOException {
         Piece piece = pieces.get(slice);
+        return parquet.through(view(split.fields(), split.mapsNames(), piece, DeletedRows.of(piece, files, equal)))
+                .open(file, slice);
+    }
+
+    static TableView view(List<Field> all, boolean mapsNames, Piece piece, BitSet deleted) {
         List<TableColumn> columns = new ArrayList<>();
-        for (Iterator<Field> fields = split.fields().iterator(); fields.hasNext(); ) {
+        for (Iterator<Field> fields = all.iterator(); fields.hasNext(); ) {
             columns.add(column(fields, piece));
         }
-        return parquet.through(new TableView(columns, split.mapsNames(), DeletedRows.of(piece, files)))
-                .open(file, slice);
+        return new TableView(columns, mapsNames, deleted);
     }
 
     /** Iceberg's order is: the column of that id, the partition's value, the column of a mapped name, the default. */

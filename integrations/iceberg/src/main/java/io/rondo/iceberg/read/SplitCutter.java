@@ -5,6 +5,7 @@ import io.rondo.iceberg.catalog.StorageIo;
 import io.rondo.iceberg.read.TableSplit.Constant;
 import io.rondo.iceberg.read.TableSplit.DeleteRange;
 import io.rondo.iceberg.read.TableSplit.Field;
+import io.rondo.iceberg.read.TableSplit.KeyColumn;
 import io.rondo.iceberg.read.TableSplit.Piece;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.iceberg.ContentFile;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
@@ -20,6 +22,7 @@ import org.apache.iceberg.FileContent;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.PartitionField;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.mapping.NameMapping;
@@ -35,11 +38,13 @@ final class SplitCutter {
     /** A file whose row groups are not listed is cut no finer, as most pieces would have none. */
     private static final long MIN_BLIND_CUT = 1 << 20;
 
+    private final Table table;
     private final StorageIo storages;
     private final long splitLength;
     private final Optional<NameMapping> mapping;
     private final List<Field> fields = new ArrayList<>();
     private final Map<Integer, Type> types = new HashMap<>();
+    private final Map<Integer, KeyColumn> keyColumns = new HashMap<>();
     private final List<TableSplit> splits = new ArrayList<>();
     private final List<Piece> pieces = new ArrayList<>();
     private long bytes;
@@ -47,6 +52,7 @@ final class SplitCutter {
 
     /** @param columns those that the record names */
     SplitCutter(Table table, List<NestedField> columns, long splitLength) {
+        this.table = table;
         this.storages = StorageIo.of(table);
         this.splitLength = splitLength;
         this.mapping = Optional.ofNullable(table.properties().get(TableProperties.DEFAULT_NAME_MAPPING))
@@ -55,25 +61,49 @@ final class SplitCutter {
     }
 
     private void addField(NestedField column) {
+        fields.add(field(column, column.name()));
+        if (column.type().isNestedType()) {
+            column.type().asNestedType().fields().forEach(this::addField);
+        }
+    }
+
+    private Field field(NestedField column, String name) {
         Type type = column.type();
         types.put(column.fieldId(), type);
-        List<NestedField> members = type.isNestedType() ? type.asNestedType().fields() : List.of();
-        fields.add(new Field(
+        return new Field(
                 column.fieldId(),
-                column.name(),
+                name,
                 mapping.map(names -> names.find(column.fieldId()))
                         .map(mapped -> mapped.names().stream().sorted().toList())
                         .orElse(List.of()),
                 Value.of(type, column.initialDefault()),
-                members.size()));
-        members.forEach(this::addField);
+                type.isNestedType() ? type.asNestedType().fields().size() : 0);
+    }
+
+    /** A column counts for a delete even after it was dropped, when another may have its name. */
+    private KeyColumn keyColumn(int id) {
+        NestedField column = Stream.concat(
+                        Stream.of(table.schema()),
+                        table.schemas().values().stream()
+                                .sorted(Comparator.comparing(Schema::schemaId).reversed()))
+                .map(schema -> schema.asStruct().field(id))
+                .filter(found -> found != null && StoredScalars.of(found.type()).isPresent())
+                .findFirst()
+                .orElseThrow(() -> new IllegalPlan("The table has equality deletes on the column with the id " + id
+                        + ", which is nested or of a type that Rondo cannot compare. Compact the table first, as with"
+                        + " Spark's rewrite_data_files."));
+        return new KeyColumn(field(column, "#" + id), column.type().toString());
     }
 
     void add(FileScanTask task) {
+        addFile(LiveFile.of(task));
+    }
+
+    void addFile(LiveFile task) {
         DataFile file = task.file();
         requireReadable(file, FileFormat.PARQUET);
         List<DeleteRange> deletes = task.deletes().stream()
-                .map(SplitCutter::range)
+                .map(this::range)
                 .sorted(Comparator.comparing(DeleteRange::location))
                 .toList();
         if (!deletes.isEmpty() && file.recordCount() >= Integer.MAX_VALUE) {
@@ -104,11 +134,8 @@ final class SplitCutter {
                 .toList();
     }
 
-    private static DeleteRange range(DeleteFile file) {
-        if (file.content() != FileContent.POSITION_DELETES) {
-            throw new IllegalPlan("The table has equality deletes, such as " + file.location()
-                    + ", which Rondo cannot apply. Compact it first, as with Spark's rewrite_data_files.");
-        }
+    private DeleteRange range(DeleteFile file) {
+        List<Integer> compared = file.content() == FileContent.EQUALITY_DELETES ? file.equalityFieldIds() : List.of();
         boolean vector = file.format() == FileFormat.PUFFIN;
         requireReadable(file, vector ? FileFormat.PUFFIN : FileFormat.PARQUET);
         return new DeleteRange(
@@ -116,7 +143,11 @@ final class SplitCutter {
                 vector,
                 vector ? file.contentOffset() : 0,
                 vector ? file.contentSizeInBytes() : file.fileSizeInBytes(),
-                file.recordCount());
+                file.recordCount(),
+                compared.stream()
+                        .sorted()
+                        .map(id -> keyColumns.computeIfAbsent(id, this::keyColumn))
+                        .toList());
     }
 
     private static void requireReadable(ContentFile<?> file, FileFormat format) {
@@ -129,7 +160,7 @@ final class SplitCutter {
     }
 
     /** Files that were added from a Hive table lack the columns by which they are partitioned. */
-    private List<Constant> partition(FileScanTask task) {
+    private List<Constant> partition(LiveFile task) {
         List<Constant> constants = new ArrayList<>();
         List<PartitionField> parts = task.spec().fields();
         for (int i = 0; i < parts.size(); i++) {
@@ -138,7 +169,8 @@ final class SplitCutter {
                 Type now = task.spec().partitionType().fields().get(i).type();
                 boolean dropped = now.typeId() == Type.TypeID.UNKNOWN; // since the snapshot that is read
                 Type type = dropped ? types.get(id) : now;
-                constants.add(new Constant(id, Value.of(type, task.partition().get(i, Object.class))));
+                constants.add(new Constant(
+                        id, Value.of(type, task.file().partition().get(i, Object.class))));
             }
         }
         return constants;

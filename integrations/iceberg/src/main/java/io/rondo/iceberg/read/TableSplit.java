@@ -29,8 +29,15 @@ public record TableSplit(List<Field> fields, boolean mapsNames, boolean vendedKe
     /** The value that a column has in all rows of a file; empty for null. */
     public record Constant(int id, Optional<Value> value) {}
 
-    /** @param vector whether it is a deletion vector, and not a whole file of position deletes */
-    public record DeleteRange(String location, boolean vector, long start, long length, long rows) {}
+    /**
+     * @param vector whether it is a deletion vector, and not a whole file
+     * @param equalOn the columns that an equality delete compares; empty if it names positions
+     */
+    public record DeleteRange(
+            String location, boolean vector, long start, long length, long rows, List<KeyColumn> equalOn) {}
+
+    /** @param type as Iceberg names it */
+    public record KeyColumn(Field field, String type) {}
 
     @Override
     public long length() {

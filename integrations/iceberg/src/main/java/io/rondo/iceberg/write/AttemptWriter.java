@@ -25,6 +25,10 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
     final TableTarget target;
 
     private final OpenFile.Format format;
+    /** Of the keys of marked rows; null unless it is an upsert. */
+    private final ColumnMapping markedColumns;
+
+    private final OpenFile.Format markedFormat;
     private final JobFiles files;
     private final UUID table;
     private final UnaryOperator<Exception> worded;
@@ -34,6 +38,7 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
     private String partition = "";
     private int begun;
     private OpenFile file;
+    private OpenFile marked;
     private DataOutputStream list;
     /** A row may be half written after a failure, so the attempt must fail even if the program catches the exception. */
     private Exception failure;
@@ -44,17 +49,25 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
         this.target = target;
         this.columns = target.columnsOf(table);
         this.format = OpenFile.Format.of(table, columns);
+        this.markedColumns = target.upsert()
+                .map(upsert -> upsert.marked(target.row(), table.schema()))
+                .orElse(null);
+        this.markedFormat = markedColumns == null ? null : OpenFile.Format.of(table, markedColumns);
         this.files = JobFiles.data(table, attempt.job());
         this.table = table.uuid();
         this.worded = worded;
-        this.prefix = attempt.task() + "-" + attempt.number() + "-" + UUID.randomUUID();
+        this.prefix = attempt.task() + "-" + attempt.number() + "-" + UUID.randomUUID() + "-" + JobFiles.stamp(table);
     }
 
     @Override
     public void write(Object key, R value) throws Exception {
         requireIntact();
         try {
-            Object[] values = (Object[]) columns.value().apply(checked(value));
+            if (isMarked(checked(value))) {
+                writeMarked(value);
+                return;
+            }
+            Object[] values = (Object[]) columns.value().apply(value);
             if (file == null) {
                 file = new OpenFile(format, files, dataFile(begun++), partition);
             }
@@ -67,12 +80,27 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
         }
     }
 
+    final boolean isMarked(Object value) {
+        return markedColumns != null && target.upsert().orElseThrow().isMarked(target.row(), value);
+    }
+
+    private void writeMarked(Object value) throws IOException {
+        Object[] values = (Object[]) markedColumns.value().apply(value);
+        if (marked == null) {
+            marked = new OpenFile(markedFormat, files, prefix + WrittenFile.MARKED, "");
+        }
+        marked.write(values);
+    }
+
     final Object checked(Object value) {
         if (!target.row().javaClass().isInstance(value)) {
             throw new BadValue(
                     value == null
                             ? "it is null. Filter such values out"
                             : "it is a " + value.getClass().getName() + ", and the sink takes " + target.row());
+        }
+        if (markedColumns != null) {
+            target.upsert().orElseThrow().requireKey(target.row(), value);
         }
         return value;
     }
@@ -102,11 +130,15 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
         if (file != null) {
             WrittenFile written = file.finish();
             file = null;
-            if (list == null) {
-                list = new DataOutputStream(files.create(listFile()));
-            }
-            written.appendTo(list);
+            addToList(written);
         }
+    }
+
+    private void addToList(WrittenFile written) throws IOException {
+        if (list == null) {
+            list = new DataOutputStream(files.create(listFile()));
+        }
+        written.appendTo(list);
     }
 
     public void begin(String next) throws Exception {
@@ -125,6 +157,9 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
         requireIntact();
         try {
             finishFile();
+            if (marked != null) {
+                addToList(marked.finish());
+            }
             if (list == null) {
                 return "";
             }
@@ -141,14 +176,16 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
     /** Removes the files unless they are prepared, since the job may have been cleaned already. */
     @Override
     public void close() throws IOException {
-        if (prepared || begun == 0) {
+        if (prepared || (begun == 0 && marked == null)) {
             return;
         }
         Closeable removal = this::removeFiles;
         Closeable openFile = file;
+        Closeable openMarked = marked;
         Closeable openList = list;
         try (removal;
                 openFile;
+                openMarked;
                 openList) {
             file = null;
         } catch (RuntimeException e) {
@@ -158,7 +195,7 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
 
     private void removeFiles() throws IOException {
         files.delete(IntStream.range(0, begun).mapToObj(this::dataFile).toList());
-        files.delete(List.of(listFile()));
+        files.delete(List.of(listFile(), prefix + WrittenFile.MARKED));
         if (!files.has(target.reservation())) {
             files.removeIfEmpty();
         }
@@ -185,14 +222,14 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
         @Override
         public List<String> replaced() throws Exception {
             return target.mode() == Mode.OVERWRITE_PARTITIONS && !partitions.isEmpty()
-                    ? Overwrites.withRows(target.address(), spec, partitions)
+                    ? Overwrites.withRows(target.address(), target.branch(), spec, partitions)
                     : List.of();
         }
 
         @Override
         public String partitionOf(R value) throws Exception {
             try {
-                return partitioner.of(checked(value));
+                return isMarked(checked(value)) ? WrittenFile.MARKED : partitioner.of(value);
             } catch (BadValue e) {
                 throw failed(e);
             }

@@ -8,13 +8,16 @@ import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
+import io.rondo.iceberg.read.StoredScalars;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 
@@ -36,9 +39,61 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
         try {
             return struct(row, NestedField.required(0, "table", schema.asStruct()));
         } catch (BadValue e) {
-            throw new IllegalPlan("The record " + row.javaClass().getSimpleName() + " does not fit the table: "
-                    + e.getMessage() + ".");
+            throw unfit(row, e);
         }
+    }
+
+    /** The same for only some components, in the given order. */
+    static ColumnMapping ofSome(RowType<?> row, Schema schema, List<Integer> chosen) {
+        try {
+            List<Integer> components =
+                    IntStream.of(components(row, schema.asStruct())).boxed().toList();
+            List<ColumnMapping> members = new ArrayList<>();
+            for (int component : chosen) {
+                NestedField column = schema.columns().get(components.indexOf(component));
+                try {
+                    members.add(member(row, component, column));
+                } catch (BadValue e) {
+                    throw e.in(column.name());
+                }
+            }
+            return struct(NestedField.required(0, "table", schema.asStruct()), members);
+        } catch (BadValue e) {
+            throw unfit(row, e);
+        }
+    }
+
+    private static IllegalPlan unfit(RowType<?> row, BadValue problem) {
+        return new IllegalPlan("The record " + row.javaClass().getSimpleName() + " does not fit the table: "
+                + problem.getMessage() + ".");
+    }
+
+    /** The columns of which a record that fits gives no value, or not all members. */
+    static List<NestedField> lacking(RowType<?> row, Schema schema) {
+        return lacking(row, schema.asStruct());
+    }
+
+    private static List<NestedField> lacking(RowType<?> row, Types.StructType struct) {
+        int[] components = components(row, struct);
+        List<NestedField> lacking = new ArrayList<>();
+        for (int i = 0; i < components.length; i++) {
+            NestedField column = struct.fields().get(i);
+            if (components[i] < 0
+                    || lacksMembers(row.fields().get(components[i]).type(), column.type())) {
+                lacking.add(column);
+            }
+        }
+        return lacking;
+    }
+
+    private static boolean lacksMembers(ColumnType from, Type to) {
+        if (from instanceof ListType list) {
+            return lacksMembers(list.element(), to.asListType().elementType());
+        } else if (from instanceof MapType map) {
+            return lacksMembers(map.value(), to.asMapType().valueType());
+        }
+        return from instanceof RowType<?> row
+                && !lacking(row, to.asStructType()).isEmpty();
     }
 
     private static ColumnMapping of(ColumnType from, NestedField to) {
@@ -141,6 +196,10 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
                 throw e.in(column.name());
             }
         }
+        return struct(to, members);
+    }
+
+    private static ColumnMapping struct(NestedField to, List<ColumnMapping> members) {
         RowType<?> stored = RowType.untyped(members.stream()
                 .map(member -> new RowType.Field(member.field.name(), member.field.name(), member.field.type(), false))
                 .toList());
@@ -154,18 +213,19 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
                 members);
     }
 
-    /** For each column the index of its component, or -1. */
+    /** For each column the index of its component, or -1. A component with a default needs no column. */
     private static int[] components(RowType<?> row, Types.StructType struct) {
         int[] positions =
                 row.positionsIn(struct.fields().stream().map(NestedField::name).toList());
         int[] components = new int[struct.fields().size()];
         Arrays.fill(components, -1);
         for (int i = 0; i < positions.length; i++) {
-            if (positions[i] < 0) {
+            if (positions[i] >= 0) {
+                components[positions[i]] = i;
+            } else if (!row.hasDefault(i)) {
                 throw new BadValue("there is no column " + row.fields().get(i).name() + " for " + row
-                        + ". Add it to the table, or remove the component");
+                        + ". Add it to the table, as addingColumns() does, or remove the component");
             }
-            components[positions[i]] = i;
         }
         return components;
     }

@@ -1,6 +1,8 @@
 package io.rondo.iceberg.write;
 
+import java.util.UUID;
 import io.rondo.formats.parquet.write.ColumnMetrics;
+import io.rondo.iceberg.read.StoredScalars;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -8,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.iceberg.MetadataColumns;
 import org.apache.iceberg.MetricsConfig;
 import org.apache.iceberg.MetricsModes;
 import org.apache.iceberg.MetricsModes.MetricsMode;
@@ -31,6 +34,9 @@ final class FileMetrics {
     List<WrittenFile.Column> of(List<ColumnMetrics> columns) {
         List<WrittenFile.Column> all = new ArrayList<>();
         for (ColumnMetrics column : columns) {
+            if (MetadataColumns.metadataFieldIds().contains(column.id())) {
+                continue;
+            }
             MetricsMode mode = config.columnMode(schema.findColumnName(column.id()));
             if (!column.repeated() && !(mode instanceof MetricsModes.None)) {
                 all.add(of(column, schema.findType(column.id()), mode));

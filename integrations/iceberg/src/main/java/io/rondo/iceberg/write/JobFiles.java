@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,9 +22,19 @@ import org.apache.iceberg.util.LocationUtil;
 record JobFiles(StorageIo storage, String directory) {
     /** Holds the job's data files, and until it is cleaned its reservation and its lists of files. */
     static JobFiles data(Table table, String job) {
+        return new JobFiles(StorageIo.of(table), root(table) + "/" + job);
+    }
+
+    /** The directory that has those of all jobs. */
+    static String root(Table table) {
         String standard = LocationUtil.stripTrailingSlash(table.location()) + "/data";
         String data = table.properties().getOrDefault(TableProperties.WRITE_DATA_LOCATION, standard);
-        return new JobFiles(StorageIo.of(table), LocationUtil.stripTrailingSlash(data) + "/" + job);
+        return LocationUtil.stripTrailingSlash(data);
+    }
+
+    /** A part of the names of the files that Rondo writes for this table, and for no other that shares its directory. */
+    static String stamp(Table table) {
+        return "r" + HexFormat.of().toHexDigits(table.uuid().getLeastSignificantBits());
     }
 
     String location(String name) {

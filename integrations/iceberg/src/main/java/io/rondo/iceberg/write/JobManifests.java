@@ -17,8 +17,8 @@ import org.apache.iceberg.Table;
 import org.apache.iceberg.util.LocationUtil;
 
 /**
- * The manifests and manifest lists of a job's tries to publish. Table buckets take only the library's names, which have
- * a UUID. So that UUID is the try's tag: it begins alike for all tries of a job, and ends at random.
+ * The manifests, manifest lists and deletes of a job's tries to publish. Table buckets take only the library's names, which
+ * have a UUID. So that UUID is the try's tag: it begins alike for all tries of a job, and ends at random.
  */
 final class JobManifests {
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
@@ -27,11 +27,13 @@ final class JobManifests {
     private static final int JOB_PART = 24;
 
     private final JobFiles metadata;
+    private final JobFiles data;
     private final String jobPart;
 
     JobManifests(Table table, String job) {
         String directory = ((HasTableOperations) table).operations().metadataFileLocation("");
         metadata = new JobFiles(StorageIo.of(table), LocationUtil.stripTrailingSlash(directory));
+        data = JobFiles.data(table, job);
         jobPart = UUID.nameUUIDFromBytes(job.getBytes(StandardCharsets.UTF_8))
                 .toString()
                 .substring(0, JOB_PART);
@@ -83,9 +85,11 @@ final class JobManifests {
 
     /** Removes what the job's other tries have written. */
     void keepOnly(String winner) throws IOException {
-        metadata.abortUploads(location -> hasLost(location, winner));
-        metadata.deleteAndCheck(
-                metadata.names().stream().filter(name -> hasLost(name, winner)).collect(Collectors.toSet()));
+        for (JobFiles files : List.of(metadata, data)) {
+            files.abortUploads(location -> hasLost(location, winner));
+            files.deleteAndCheck(
+                    files.names().stream().filter(name -> hasLost(name, winner)).collect(Collectors.toSet()));
+        }
     }
 
     private boolean hasLost(String location, String winner) {

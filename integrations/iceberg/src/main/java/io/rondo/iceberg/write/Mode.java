@@ -4,5 +4,11 @@ package io.rondo.iceberg.write;
 public enum Mode {
     APPEND,
     OVERWRITE,
-    OVERWRITE_PARTITIONS
+    OVERWRITE_PARTITIONS,
+    /** Also that of a delete, all of whose rows are marked. */
+    UPSERT;
+
+    boolean overwrites() {
+        return this == OVERWRITE || this == OVERWRITE_PARTITIONS;
+    }
 }

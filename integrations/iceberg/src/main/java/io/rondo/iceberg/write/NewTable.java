@@ -7,37 +7,87 @@ import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.UpdateSchema;
 import org.apache.iceberg.exceptions.ValidationException;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
+import org.apache.iceberg.util.PropertyUtil;
 
-/** Derives the schema and the partitioning of a table from a record. */
+/** Derives the schema, the partitioning and the properties of a table from a record. */
 final class NewTable {
     private static final int MAX_PRECISION = 38;
     private static final Pattern OF_TIME = Pattern.compile("(?i)(year|month|day|hour)s?\\s*\\((.+)\\)");
     private static final Pattern WITH_NUMBER =
             Pattern.compile("(?i)(bucket|truncate)\\s*\\(\\s*([1-9]\\d{0,8})\\s*,(.+)\\)");
 
+    /** Each job makes three versions of the metadata, and each version lists all snapshots. */
+    private static final Map<String, String> USUAL_PROPERTIES = Map.of(
+            TableProperties.METADATA_DELETE_AFTER_COMMIT_ENABLED,
+            "true",
+            TableProperties.METADATA_PREVIOUS_VERSIONS_MAX,
+            "10");
+
     private int lastId;
 
     private NewTable() {}
 
-    /** Columns of primitives are required, and all others optional. */
+    /** Columns of primitives are required, and all others optional. A component with a default gets none. */
     static Schema schema(RowType<?> row) {
         return new Schema(new NewTable().struct(row, "").fields());
+    }
+
+    /** Adds a column for each optional component that has none, also within structs. Returns whether there is any. */
+    static boolean addMissing(RowType<?> row, Schema schema, UpdateSchema update) {
+        return addMissing(row, schema.asStruct(), null, schema, update);
+    }
+
+    /** @param path of the column that has this type; null for the table */
+    private static boolean addMissing(ColumnType from, Type to, String path, Schema schema, UpdateSchema update) {
+        if (from instanceof ListType list && to.isListType()) {
+            return addMissing(list.element(), to.asListType().elementType(), path + ".element", schema, update);
+        } else if (from instanceof MapType map && to.isMapType()) {
+            return addMissing(map.value(), to.asMapType().valueType(), path + ".value", schema, update);
+        }
+        boolean added = false;
+        if (from instanceof RowType<?> row && to.isStructType()) {
+            List<NestedField> columns = to.asStructType().fields();
+            for (int i = 0; i < row.fields().size(); i++) {
+                RowType.Field field = row.fields().get(i);
+                int component = i;
+                List<NestedField> matches = columns.stream()
+                        .filter(column -> row.fieldOf(column.name()) == component)
+                        .toList();
+                for (NestedField column : matches) {
+                    added |= addMissing(
+                            field.type(), column.type(), schema.findColumnName(column.fieldId()), schema, update);
+                }
+                if (matches.isEmpty() && field.optional() && !row.hasDefault(i)) {
+                    update.addColumn(path, field.name(), new NewTable().type(field.type(), field.name()));
+                    added = true;
+                }
+            }
+        }
+        return added;
     }
 
     private Types.StructType struct(RowType<?> row, String prefix) {
         List<NestedField> fields = new ArrayList<>();
         for (RowType.Field field : row.fields()) {
+            if (row.hasDefault(row.fieldOf(field.name()))) {
+                continue;
+            }
             Type type = type(field.type(), prefix + field.name());
             fields.add(
                     field.type().nullable()
@@ -83,6 +133,30 @@ final class NewTable {
                     + " digits, and Iceberg allows " + MAX_PRECISION + ". Choose fewer with @Decimal.");
         }
         return Types.DecimalType.of(type.precision(), type.scale());
+    }
+
+    /** Throws {@link IllegalPlan} for properties with which the library would create no table. */
+    static Map<String, String> properties(Schema schema, Map<String, String> given) {
+        Map<String, String> all = new HashMap<>(USUAL_PROPERTIES);
+        all.putAll(given);
+        try {
+            TableMetadata.newTableMetadata(schema, PartitionSpec.unpartitioned(), "nowhere", all);
+            all.keySet().stream()
+                    .filter(key -> key.matches("write\\..*(-bytes|-max)"))
+                    .forEach(key -> PropertyUtil.propertyAsLong(all, key, 0));
+        } catch (IllegalArgumentException | ValidationException e) {
+            throw new IllegalPlan("A table cannot have the properties of creatingTable. " + e.getMessage() + ".", e);
+        }
+        return all;
+    }
+
+    /** Throws {@link IllegalPlan} unless Rondo could write such a table. */
+    static int formatVersion(Map<String, String> properties) {
+        String version = properties.getOrDefault(TableProperties.FORMAT_VERSION, "2");
+        if (!version.matches("[123]")) {
+            throw new IllegalPlan("Rondo creates tables of the format versions 1, 2 and 3, not " + version + ".");
+        }
+        return Integer.parseInt(version);
     }
 
     /** @param terms as in Spark's {@code PARTITIONED BY} */

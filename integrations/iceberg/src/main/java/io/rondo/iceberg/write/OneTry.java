@@ -1,8 +1,12 @@
 package io.rondo.iceberg.write;
 
 import java.util.function.UnaryOperator;
+import org.apache.iceberg.HasTableOperations;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableOperations;
+import org.apache.iceberg.Transaction;
+import org.apache.iceberg.Transactions;
 import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.exceptions.CommitStateUnknownException;
 import org.apache.iceberg.io.FileIO;
@@ -28,8 +32,14 @@ final class OneTry implements TableOperations {
     private final TableMetadata loaded;
     private final UnaryOperator<String> locations;
 
+    static Transaction on(Table table, JobManifests manifests, String tag) {
+        return Transactions.newTransaction(
+                table.name(),
+                new OneTry(((HasTableOperations) table).operations(), name -> manifests.location(name, tag)));
+    }
+
     /** @param locations gives the location of a manifest for the library's name */
-    OneTry(TableOperations table, UnaryOperator<String> locations) {
+    private OneTry(TableOperations table, UnaryOperator<String> locations) {
         this.table = table;
         this.loaded = table.current();
         this.locations = locations;

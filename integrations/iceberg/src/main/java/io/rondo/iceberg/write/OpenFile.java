@@ -29,8 +29,12 @@ final class OpenFile implements Closeable {
             String compression,
             long groupBytes,
             long fileBytes) {
-        /** A table's row groups are four times larger by default, which a task's heap may not hold. */
         static Format of(Table table, ColumnMapping columns) {
+            return of(table, columns.field().parts());
+        }
+
+        /** A table's row groups are four times larger by default, which a task's heap may not hold. */
+        static Format of(Table table, List<FileField> fields) {
             Map<String, String> properties = table.properties();
             long fileBytes = PropertyUtil.propertyAsLong(
                     properties,
@@ -43,7 +47,7 @@ final class OpenFile implements Closeable {
                     .toLowerCase(Locale.ROOT)
                     .replace("uncompressed", "none");
             return new Format(
-                    columns.field().parts(),
+                    fields,
                     table.schema().schemaId(),
                     table.spec().specId(),
                     new FileMetrics(table),
@@ -84,6 +88,11 @@ final class OpenFile implements Closeable {
             throw e.problem();
         }
         rows++;
+    }
+
+    void write(Column[] columns, int[] listed, int count) throws IOException {
+        writer.write(columns, listed, count);
+        rows += count;
     }
 
     boolean isFull() {

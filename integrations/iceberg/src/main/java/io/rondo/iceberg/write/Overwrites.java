@@ -46,8 +46,7 @@ final class Overwrites {
     }
 
     /** A file of another partitioning may hold rows of the replaced partitions, which would then be there twice. */
-    static void requireOnePartitioning(Table table, Set<Integer> specs) {
-        Snapshot current = table.currentSnapshot();
+    static void requireOnePartitioning(Table table, Snapshot current, Set<Integer> specs) {
         boolean others = current != null
                 && current.dataManifests(table.io()).stream()
                         .filter(manifest -> manifest.hasAddedFiles() || manifest.hasExistingFiles())
@@ -64,13 +63,13 @@ final class Overwrites {
      *
      * @param start the snapshot at the reservation; null if there was none
      */
-    static void requireUnchanged(Table table, Long start, Mode mode, List<DataFile> written) {
+    static void requireUnchanged(Table table, Snapshot current, Long start, Mode mode, List<DataFile> written) {
         PartitionSet partitions = PartitionSet.create(table.specs());
         written.forEach(file -> partitions.add(file.specId(), file.partition()));
         Predicate<ContentFile<?>> replaced = file -> mode == Mode.OVERWRITE
                 || file.specId() != written.get(0).specId()
                 || partitions.contains(file.specId(), file.partition());
-        for (Snapshot snapshot : snapshotsAfter(table, start)) {
+        for (Snapshot snapshot : snapshotsAfter(table, current, start)) {
             if (!DataOperations.REPLACE.equals(snapshot.operation())
                     && changedFiles(table, snapshot).anyMatch(replaced)) {
                 throw new IllegalPlan("While the job ran, snapshot " + snapshot.snapshotId()
@@ -85,11 +84,13 @@ final class Overwrites {
      *
      * @param partitions as {@link Partitioner} gives them
      */
-    static List<String> withRows(TableAddress address, PartitionSpec spec, List<String> partitions) throws Exception {
+    static List<String> withRows(TableAddress address, TargetBranch branch, PartitionSpec spec, List<String> partitions)
+            throws Exception {
         Set<String> found = new TreeSet<>();
         try (OpenCatalog catalog = OpenCatalog.toRead(address.catalog())) {
             Table table = catalog.load(address);
-            if (table.currentSnapshot() == null) {
+            Snapshot current = branch.head(table);
+            if (current == null) {
                 return List.of();
             }
             PartitionSet written = PartitionSet.create(table.specs());
@@ -100,15 +101,14 @@ final class Overwrites {
                 filters.add(ManifestEvaluator.forPartitionFilter(equalTo(partition, spec), spec, true));
             }
             try (ManifestThreads threads = new ManifestThreads()) {
-                Iterable<CloseableIterable<DataFile>> manifests =
-                        () -> table.currentSnapshot().dataManifests(table.io()).stream()
-                                .filter(manifest -> manifest.partitionSpecId() == spec.specId()
-                                        && filters.stream().anyMatch(filter -> filter.eval(manifest)))
-                                .<CloseableIterable<DataFile>>map(
-                                        manifest -> ManifestFiles.read(manifest, table.io(), table.specs())
-                                                .select(List.of("partition", "record_count"))
-                                                .filterPartitions(written))
-                                .iterator();
+                Iterable<CloseableIterable<DataFile>> manifests = () -> current.dataManifests(table.io()).stream()
+                        .filter(manifest -> manifest.partitionSpecId() == spec.specId()
+                                && filters.stream().anyMatch(filter -> filter.eval(manifest)))
+                        .<CloseableIterable<DataFile>>map(
+                                manifest -> ManifestFiles.read(manifest, table.io(), table.specs())
+                                        .select(List.of("partition", "record_count"))
+                                        .filterPartitions(written))
+                        .iterator();
                 try (CloseableIterable<DataFile> files = new ParallelIterable<>(manifests, threads.pool())) {
                     files.forEach(file -> found.add(spec.partitionToPath(file.partition())));
                 }
@@ -136,10 +136,9 @@ final class Overwrites {
         return all;
     }
 
-    private static List<Snapshot> snapshotsAfter(Table table, Long start) {
+    private static List<Snapshot> snapshotsAfter(Table table, Snapshot current, Long start) {
         List<Snapshot> snapshots = new ArrayList<>();
-        Long id =
-                table.currentSnapshot() == null ? null : table.currentSnapshot().snapshotId();
+        Long id = current == null ? null : current.snapshotId();
         while (!Objects.equals(id, start)) {
             Snapshot snapshot = id == null ? null : table.snapshot(id);
             if (snapshot == null) {

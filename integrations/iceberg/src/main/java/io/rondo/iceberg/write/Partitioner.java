@@ -2,6 +2,7 @@ package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.formats.row.BadValue;
+import io.rondo.iceberg.read.StoredScalars;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

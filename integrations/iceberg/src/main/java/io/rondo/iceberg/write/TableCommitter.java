@@ -4,26 +4,31 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Committer;
 import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.catalog.OpenCatalog;
+import io.rondo.iceberg.read.LiveFile;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotUpdate;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
-import org.apache.iceberg.Transactions;
 import org.apache.iceberg.UpdateProperties;
 import org.apache.iceberg.exceptions.CommitFailedException;
+import org.apache.iceberg.types.Types.NestedField;
 
 /**
  * Commits what a job's sinks have written to one table, as one snapshot.
@@ -33,6 +38,9 @@ import org.apache.iceberg.exceptions.CommitFailedException;
  * The job's id in a snapshot could not do that, since snapshots expire. They are two properties because a REST catalog
  * sets one without a condition, so a late copy of prepare's request could undo a changed value.
  *
+ * <p>For an upsert, prepare also stores the {@link OldRows} in {@code _old-CALL}. Each try to publish brings them up to
+ * date for the snapshot that it builds on, and writes its own deletes.
+ *
  * <p>Clean removes the reservation first. Whoever has added something looks for the reservation afterwards, and takes
  * it back if that is gone.
  *
@@ -41,10 +49,10 @@ import org.apache.iceberg.exceptions.CommitFailedException;
  */
 public final class TableCommitter implements Committer {
     /** The key of the job's id in its snapshot's summary, and the start of its properties. */
-    private static final String JOB = "rondo.job";
+    static final String JOB = "rondo.job";
 
     /** Begins the name of the file in which a call of reserve notes the table's UUID and snapshot, for an overwrite. */
-    private static final String START = "_start-";
+    static final String START = "_start-";
 
     /** The receipt of a job that makes no snapshot. */
     private static final String NOTHING = "nothing";
@@ -58,23 +66,37 @@ public final class TableCommitter implements Committer {
     private final long call;
     private OpenCatalog catalog;
 
-    /** The receipt of prepare. It has the mode, since a changed program may finish the job. */
-    private record Prepared(long call, Mode mode, UUID table) {
+    /** As the last try to publish has left them. */
+    private OldRows oldRows;
+
+    /** The receipt of prepare. It has mode and branch, since a changed program may finish the job. */
+    private record Prepared(long call, Mode mode, UUID table, TargetBranch branch) {
         static Prepared parse(String receipt) {
             String[] words = receipt.split(" ", -1);
-            return new Prepared(Long.parseLong(words[0]), Mode.valueOf(words[1]), UUID.fromString(words[2]));
+            return new Prepared(
+                    Long.parseLong(words[0]),
+                    Mode.valueOf(words[1]),
+                    UUID.fromString(words[2]),
+                    words.length > 3
+                            ? new TargetBranch(URLDecoder.decode(words[3], StandardCharsets.UTF_8))
+                            : TargetBranch.MAIN);
         }
 
         String receipt() {
-            return call + " " + mode.name() + " " + table;
+            return call + " " + mode.name() + " " + table + " "
+                    + URLEncoder.encode(branch.name(), StandardCharsets.UTF_8);
         }
 
         String list() {
             return "_list-" + call;
         }
+
+        String oldRows() {
+            return "_old-" + call;
+        }
     }
 
-    private interface Change {
+    interface Change {
         void run() throws Exception;
     }
 
@@ -91,17 +113,35 @@ public final class TableCommitter implements Committer {
     public void reserve() throws Exception {
         if (sinks.stream().anyMatch(sink -> sink.mode() != first.mode())) {
             throw new IllegalPlan("The job writes the table in two modes, and can change it only once. Choose one.");
+        } else if (sinks.stream().anyMatch(sink -> !sink.branch().equals(first.branch()))) {
+            throw new IllegalPlan("The job writes two branches of the table, and can change it only once. Choose one.");
         }
         Optional<TableTarget> creator =
                 sinks.stream().filter(sink -> sink.creation().isPresent()).findFirst();
         step(creator.orElse(first), () -> {
-            reserve(creator.isPresent() ? creator.get().findOrCreate(catalog) : load());
+            reserve(withColumns(creator.isPresent() ? creator.get().findOrCreate(catalog) : load()));
             return "";
         });
     }
 
+    /** Adds columns only if each record then fits. */
+    private Table withColumns(Table table) throws Exception {
+        if (sinks.stream().noneMatch(TableTarget::addsColumns)) {
+            return table;
+        }
+        sinks.forEach(sink -> sink.fit(sink.grown(table)));
+        for (TableTarget sink : sinks) {
+            untilNotOvertaken(() -> sink.addColumns(load()));
+        }
+        return load();
+    }
+
     private void reserve(Table table) throws Exception {
         sinks.forEach(sink -> sink.fit(table));
+        if (first.mode() == Mode.UPSERT
+                && sinks.stream().map(sink -> sink.key(table)).distinct().count() > 1) {
+            throw new IllegalPlan("The job changes the table by two different keys or versions. Choose one.");
+        }
         JobFiles files = JobFiles.data(table, job);
         List<String> own = new ArrayList<>();
         for (TableTarget sink : sinks) {
@@ -113,8 +153,8 @@ public final class TableCommitter implements Committer {
                     + " same write.data.path. Make both from one IcebergTable, or give each table its own path.");
         }
         new JobManifests(table, job).probe();
-        if (first.mode() != Mode.APPEND) {
-            Snapshot current = table.currentSnapshot();
+        if (first.mode().overwrites()) {
+            Snapshot current = first.branch().head(table);
             files.write(START + call, table.uuid() + (current == null ? "" : " " + current.snapshotId()));
             own.add(START + call);
         }
@@ -150,11 +190,15 @@ public final class TableCommitter implements Committer {
             requireSame(table, UUID.fromString(words[0]));
             chosen.addAll(WrittenFile.readAll(files.open(words[1])));
         }
-        Publication publication = Publication.of(first.mode(), chosen, table, files);
-        if (first.mode() != Mode.APPEND) {
-            Overwrites.requireUnchanged(table, startOf(table, files), first.mode(), publication.files());
+        Snapshot parent = first.branch().head(table);
+        Publication publication = Publication.of(first.mode(), chosen, table, parent, files);
+        if (first.mode().overwrites()) {
+            Overwrites.requireUnchanged(table, parent, startOf(table, files), first.mode(), publication.files());
         }
-        Prepared prepared = new Prepared(call, first.mode(), table.uuid());
+        Prepared prepared = new Prepared(call, first.mode(), table.uuid(), first.branch());
+        if (first.mode() == Mode.UPSERT) {
+            findOldRows(table, publication).writeTo(files.create(prepared.oldRows()));
+        }
         try (DataOutputStream list = new DataOutputStream(files.create(prepared.list()))) {
             for (WrittenFile file : chosen) {
                 file.appendTo(list);
@@ -165,13 +209,26 @@ public final class TableCommitter implements Committer {
                 () -> table.updateProperties().set(property(call), "prepared").commit());
         if (!files.has(first.reservation())) { // this call is late
             removeProperties(property(call)::equals);
-            files.delete(List.of(prepared.list()));
+            files.delete(List.of(prepared.list(), prepared.oldRows()));
             files.removeIfEmpty();
             throw new IllegalPlan("The job's reservation in " + files.directory() + " is gone.");
         } else if (!load().properties().containsKey(property(call))) {
             throw notApplied("the property " + property(call));
         }
         return prepared;
+    }
+
+    private OldRows findOldRows(Table table, Publication publication) throws IOException {
+        Upsert.Columns key = first.key(table);
+        List<NestedField> unwritten = sinks.stream()
+                .flatMap(sink -> sink.unwritten(table).stream())
+                .distinct()
+                .toList();
+        try (ManifestThreads threads = new ManifestThreads()) {
+            KeySearch search = new KeySearch(table, publication, key, unwritten, threads, KeySearch.usualMemory());
+            return new OldRows(key, Map.of())
+                    .updated(search, search.candidates(first.branch().scan(table)));
+        }
     }
 
     /** The snapshot that the last call of reserve saw, which is the one that succeeded. Null if there was none. */
@@ -230,18 +287,28 @@ public final class TableCommitter implements Committer {
                     + " whether it has the job's rows. If it lacks them, set that property to 'prepared'.");
         }
         JobFiles files = JobFiles.data(table, job);
+        Snapshot parent = prepared.branch.head(table);
         Publication publication =
-                Publication.of(prepared.mode, WrittenFile.readAll(files.open(prepared.list())), table, files);
+                Publication.of(prepared.mode, WrittenFile.readAll(files.open(prepared.list())), table, parent, files);
         JobManifests manifests = new JobManifests(table, job);
         String tag = manifests.newTag();
-        Transaction change = Transactions.newTransaction(
-                table.name(),
-                new OneTry(((HasTableOperations) table).operations(), name -> manifests.location(name, tag)));
-        SnapshotUpdate<?> update = publication.addTo(change);
-        update.set(JOB, job);
-        update.validateWith(ancestors ->
-                change.table().properties().containsKey(property(prepared.call)) && !isPublished(change.table()));
+        Transaction change = OneTry.on(table, manifests, tag);
         try (ManifestThreads threads = new ManifestThreads()) {
+            RowDeletes deletes = new RowDeletes(table, files, tag);
+            if (prepared.mode == Mode.UPSERT) {
+                oldRows = oldRows == null ? OldRows.readFrom(files.open(prepared.oldRows())) : oldRows;
+                KeySearch search =
+                        new KeySearch(table, publication, oldRows.key(), List.of(), threads, KeySearch.usualMemory());
+                List<LiveFile> live = search.candidates(prepared.branch.scan(table));
+                oldRows = oldRows.updated(search, live);
+                deletes.write(
+                        Stream.concat(live.stream(), publication.live(table)).toList(), oldRows, threads);
+            }
+            SnapshotUpdate<?> update = publication.addTo(change, deletes, parent);
+            update.toBranch(prepared.branch.name());
+            update.set(JOB, job);
+            update.validateWith(ancestors ->
+                    change.table().properties().containsKey(property(prepared.call)) && !isPublished(change.table()));
             update.scanManifestsWith(threads.pool());
             update.writeManifestsWith(threads.pool(), ManifestThreads.COUNT);
             update.commit();
@@ -266,6 +333,10 @@ public final class TableCommitter implements Committer {
     }
 
     private Optional<Snapshot> ownSnapshot(Table table) {
+        return snapshotOf(table, job);
+    }
+
+    static Optional<Snapshot> snapshotOf(Table table, String job) {
         return StreamSupport.stream(table.snapshots().spliterator(), false)
                 .filter(snapshot -> snapshot.summary() != null
                         && job.equals(snapshot.summary().get(JOB)))
@@ -290,10 +361,11 @@ public final class TableCommitter implements Committer {
         JobFiles files = JobFiles.data(table, job);
         files.delete(sinks.stream().map(TableTarget::reservation).toList());
         String winner = table.properties().get(publishedProperty());
+        JobManifests manifests = new JobManifests(table, job);
         if (winner != null) {
-            new JobManifests(table, job).keepOnly(winner);
+            manifests.keepOnly(winner);
         } else {
-            new JobManifests(table, job).removeProbes();
+            manifests.removeProbes();
         }
         removeProperties(key -> key.startsWith(JOB + "." + job + "."));
         files.abortUploads(location -> true);
@@ -301,7 +373,11 @@ public final class TableCommitter implements Committer {
         if (published.isEmpty()) {
             files.deleteAndCheck(unwanted);
         } else if (unwanted.remove(published.get().list())) { // else an earlier call has done all this
-            WrittenFile.readAll(files.open(published.get().list())).forEach(file -> unwanted.remove(file.name()));
+            WrittenFile.readAll(files.open(published.get().list())).stream()
+                    .filter(file -> !file.isMarked())
+                    .forEach(file -> unwanted.remove(file.name()));
+            unwanted.removeIf(name -> manifests.tagOf(name).isPresent()); // the deletes of the try that has won
+
             files.deleteAndCheck(unwanted);
             files.deleteAndCheck(Set.of(published.get().list()));
         }
@@ -341,7 +417,7 @@ public final class TableCommitter implements Committer {
         return catalog.load(first.address());
     }
 
-    private static void untilNotOvertaken(Change change) throws Exception {
+    static void untilNotOvertaken(Change change) throws Exception {
         for (int tries = 1; ; tries++) {
             try {
                 change.run();

@@ -18,25 +18,106 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.TableUtil;
+import org.apache.iceberg.UpdateSchema;
 import org.apache.iceberg.catalog.Catalog;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.exceptions.AlreadyExistsException;
 import org.apache.iceberg.exceptions.NoSuchNamespaceException;
 import org.apache.iceberg.exceptions.NoSuchTableException;
 import org.apache.iceberg.jdbc.JdbcCatalog;
+import org.apache.iceberg.types.Types.NestedField;
 
 /**
  * What one sink writes, and where.
  *
- * @param creation present if a missing table is created; the terms of its partitioning
+ * @param creation present if a missing table is created
+ * @param upsert present in that mode
  */
-public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optional<List<String>> creation) {
+public record TableTarget(
+        TableAddress address,
+        RowType<?> row,
+        Mode mode,
+        Optional<Creation> creation,
+        Optional<Upsert> upsert,
+        TargetBranch branch,
+        boolean addsColumns) {
+    /** @param partitioning its terms */
+    public record Creation(List<String> partitioning, Map<String, String> properties) {}
+
     /** Begins the name of each file that stands for a sink's reservation. */
     static final String RESERVATION = "_reserved-";
+
+    public TableTarget creating(Creation table) {
+        if (onlyDeletes()) {
+            throw new IllegalPlan(
+                    "A delete cannot create its table, since it knows only the key. Leave out creatingTable.");
+        }
+        return new TableTarget(address, row, mode, Optional.of(table), upsert, branch, addsColumns);
+    }
+
+    public TableTarget on(TargetBranch other) {
+        return new TableTarget(address, row, mode, creation, upsert, other, addsColumns);
+    }
+
+    public TableTarget addingColumns() {
+        if (onlyDeletes()) {
+            throw new IllegalPlan("A delete writes no column, and so adds none. Leave out addingColumns.");
+        }
+        return new TableTarget(address, row, mode, creation, upsert, branch, true);
+    }
+
+    /** Adds the columns that the table lacks, if this sink does so. */
+    void addColumns(Table table) {
+        UpdateSchema update = table.updateSchema();
+        if (addsColumns && NewTable.addMissing(written(), table.schema(), update)) {
+            update.commit();
+        }
+    }
+
+    /** The table as it would be with those columns, in a transaction that nobody commits. */
+    Table grown(Table table) {
+        SupportedTables.require(table);
+        if (!addsColumns) {
+            return table;
+        }
+        Table trial = table.newTransaction().table();
+        addColumns(trial);
+        return new BaseTable(((HasTableOperations) trial).operations(), table.name());
+    }
+
+    /** @param method names the change in the message for a sink that is no upsert */
+    public TableTarget withUpsert(String method, UnaryOperator<Upsert> change) {
+        if (upsert.isEmpty() || onlyDeletes()) {
+            throw new IllegalPlan("Only an upsert takes " + method + ". Begin with upsert(TYPE, KEY).");
+        }
+        return new TableTarget(address, row, mode, creation, upsert.map(change), branch, addsColumns);
+    }
+
+    private boolean onlyDeletes() {
+        return upsert.filter(Upsert::onlyDeletes).isPresent();
+    }
+
+    private RowType<?> written() {
+        return upsert.isPresent() ? upsert.get().written(row) : row;
+    }
+
+    Upsert.Columns key(Table table) {
+        return upsert.orElseThrow().columns(row, table.schema());
+    }
+
+    /** The columns whose values a row loses when this sink replaces it. */
+    List<NestedField> unwritten(Table table) {
+        return onlyDeletes() ? List.of() : ColumnMapping.lacking(written(), table.schema());
+    }
 
     /** Has the record, so that a job can write records of two classes to one table. */
     public String name() {
@@ -75,8 +156,8 @@ public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optio
                 if (table.isEmpty()) {
                     checkCreation(catalog);
                 } else {
-                    fit(table.get());
-                    if (mode != Mode.APPEND) {
+                    fit(grown(table.get()));
+                    if (mode.overwrites()) {
                         Overwrites.requireNotRead(table.get(), inputs);
                     }
                 }
@@ -111,10 +192,16 @@ public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optio
         if (selector.isPresent()) {
             throw new IllegalPlan(selector.get());
         }
-        Schema schema = NewTable.schema(row);
-        PartitionSpec spec = NewTable.partitioning(schema, creation.orElseThrow());
+        Schema schema = NewTable.schema(written());
+        PartitionSpec spec =
+                NewTable.partitioning(schema, creation.orElseThrow().partitioning());
         requirePartitions(spec);
-        return catalog.catalog().buildTable(address.identifier(), schema).withPartitionSpec(spec);
+        requireDeletes(NewTable.formatVersion(creation.orElseThrow().properties()));
+        return catalog.catalog()
+                .buildTable(address.identifier(), schema)
+                .withPartitionSpec(spec)
+                .withProperties(
+                        NewTable.properties(schema, creation.orElseThrow().properties()));
     }
 
     /** Catalogs differ in what they throw at the loser of a race, so what counts is that the table is there. */
@@ -153,21 +240,30 @@ public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optio
     ColumnMapping columnsOf(Table table) {
         SupportedTables.require(table);
         StorageIo.of(table).requireWritesAsAsked();
-        return ColumnMapping.of(row, table.schema());
+        requireDeletes(TableUtil.formatVersion(table));
+        return onlyDeletes() ? upsert.get().marked(row, table.schema()) : ColumnMapping.of(written(), table.schema());
     }
 
     /** Throws {@link IllegalPlan} for all that is known to fail the job before a row is written. */
     void fit(Table table) {
         new Partitioner(table.spec(), columnsOf(table));
-        List<String> terms = creation.orElse(List.of());
+        List<String> terms = creation.map(Creation::partitioning).orElse(List.of());
         if (!terms.isEmpty()
                 && !terms(NewTable.partitioning(table.schema(), terms)).equals(terms(table.spec()))) {
             throw new IllegalPlan("The table exists, and is partitioned by " + described(table.spec()) + ", not by "
                     + String.join(", ", terms) + ". Change the table, or the arguments of creatingTable.");
         }
         requirePartitions(table.spec());
+        Snapshot head = branch.head(table);
         if (mode == Mode.OVERWRITE_PARTITIONS) {
-            Overwrites.requireOnePartitioning(table, Set.of(table.spec().specId()));
+            Overwrites.requireOnePartitioning(table, head, Set.of(table.spec().specId()));
+        }
+    }
+
+    private void requireDeletes(int formatVersion) {
+        if (upsert.isPresent() && formatVersion < 2) {
+            throw new IllegalPlan(
+                    "A table of format version 1 cannot have rows deleted. Set its property format-version to 2.");
         }
     }
 
@@ -194,7 +290,7 @@ public record TableTarget(TableAddress address, RowType<?> row, Mode mode, Optio
         try (OpenCatalog catalog = OpenCatalog.toRead(address.catalog())) {
             Table table = catalog.load(address);
             try {
-                return table.spec().isPartitioned()
+                return table.spec().isPartitioned() && !onlyDeletes()
                         ? new AttemptWriter.ByPartition<>(this, table, attempt, catalog::worded)
                         : new AttemptWriter<>(this, table, attempt, catalog::worded);
             } catch (RuntimeException e) {

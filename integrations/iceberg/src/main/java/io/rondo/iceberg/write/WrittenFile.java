@@ -18,6 +18,7 @@ import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.Metrics;
 import org.apache.iceberg.PartitionSpec;
+import org.apache.iceberg.StructLike;
 
 /**
  * A data file that no snapshot names yet. A list of them is stored as {@link Wire} messages, each after its length, and
@@ -36,6 +37,13 @@ record WrittenFile(
         String partition,
         List<Long> groupStarts,
         List<Column> columns) {
+
+    /** Ends the name of a file with the keys of an upsert's marked rows, which no snapshot will name. */
+    static final String MARKED = "-marked";
+
+    boolean isMarked() {
+        return name.endsWith(MARKED);
+    }
 
     /** A column's metrics. Bounds are in Iceberg's binary form. */
     record Column(
@@ -71,6 +79,13 @@ record WrittenFile(
     }
 
     DataFile toDataFile(String location, PartitionSpec partitioning) {
+        return toDataFile(
+                location,
+                partitioning,
+                partitioning.isPartitioned() ? Partitioner.parse(partition, partitioning) : null);
+    }
+
+    DataFile toDataFile(String location, PartitionSpec partitioning, StructLike values) {
         Metrics metrics = new Metrics(
                 rows,
                 byId(column -> Optional.of(column.bytes)),
@@ -86,7 +101,7 @@ record WrittenFile(
                 .withMetrics(metrics)
                 .withSplitOffsets(groupStarts);
         if (partitioning.isPartitioned()) {
-            file.withPartition(Partitioner.parse(partition, partitioning));
+            file.withPartition(values);
         }
         return file.build();
     }

@@ -1,4 +1,4 @@
-package io.rondo.iceberg.write;
+package io.rondo.iceberg.read;
 
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
@@ -21,7 +21,7 @@ import org.apache.iceberg.types.Types;
 import org.apache.iceberg.util.ByteBuffers;
 
 /** The Java values that stand for Iceberg's primitive types in a file, and the components that can give them. */
-final class StoredScalars {
+public final class StoredScalars {
     /** Up to these digits a decimal is an int or a long in Parquet. */
     private static final int LONG_DIGITS = 18;
 
@@ -46,7 +46,7 @@ final class StoredScalars {
     private StoredScalars() {}
 
     /** Empty if such columns cannot be written. */
-    static Optional<ScalarType> of(Type type) {
+    public static Optional<ScalarType> of(Type type) {
         return Optional.ofNullable(
                 switch (type.typeId()) {
                     case BOOLEAN -> named("bool");
@@ -77,7 +77,7 @@ final class StoredScalars {
     }
 
     /** As {@link io.rondo.formats.parquet.write.FileField#fixedBytes}. */
-    static int fixedBytes(Type type) {
+    public static int fixedBytes(Type type) {
         if (type instanceof Types.DecimalType decimal) {
             return decimal.precision() > LONG_DIGITS ? TypeUtil.decimalRequiredBytes(decimal.precision()) : 0;
         }
@@ -85,7 +85,7 @@ final class StoredScalars {
     }
 
     /** Turns a component's values into a column's. Empty if some would change; decimals are checked one by one. */
-    static Optional<UnaryOperator<Object>> conversion(ScalarType from, ScalarType to) {
+    public static Optional<UnaryOperator<Object>> conversion(ScalarType from, ScalarType to) {
         boolean small = from.kind() == Kind.BYTE || from.kind() == Kind.SHORT;
         if (from.kind() == Kind.DECIMAL && to.kind() == Kind.DECIMAL) {
             return Optional.of(value -> decimal(value, to));
@@ -117,7 +117,7 @@ final class StoredScalars {
     }
 
     /** A value in the form that Iceberg's transforms take. */
-    static Object toIceberg(Object value) {
+    public static Object toIceberg(Object value) {
         if (value instanceof LocalDate date) {
             return StoredValues.days(date);
         } else if (value instanceof Instant || value instanceof LocalDateTime || value instanceof LocalTime) {
@@ -129,7 +129,7 @@ final class StoredScalars {
     }
 
     /** The inverse of {@link #toIceberg}, for a column's default. */
-    static Object fromIceberg(Type type, Object value) {
+    public static Object fromIceberg(Type type, Object value) {
         return switch (type.typeId()) {
             case DATE -> LocalDate.ofEpochDay((Integer) value);
             case TIME -> StoredValues.time((Long) value, StoredValues.MICROS_PER_SECOND);

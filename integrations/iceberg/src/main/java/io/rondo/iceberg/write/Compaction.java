@@ -1,0 +1,243 @@
+package io.rondo.iceberg.write;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.iceberg.catalog.ManifestThreads;
+import io.rondo.iceberg.read.LiveFile;
+import io.rondo.iceberg.read.StoredBatch;
+import io.rondo.iceberg.read.StoredRows;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.ManifestFile;
+import org.apache.iceberg.ManifestFiles;
+import org.apache.iceberg.ManifestReader;
+import org.apache.iceberg.MetadataColumns;
+import org.apache.iceberg.RewriteFiles;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.TableUtil;
+import org.apache.iceberg.Transaction;
+import org.apache.iceberg.exceptions.ValidationException;
+import org.apache.iceberg.types.Types.NestedField;
+import org.apache.iceberg.util.ContentFileUtil;
+import org.apache.iceberg.util.DeleteFileSet;
+import org.apache.iceberg.util.PartitionMap;
+
+/**
+ * Rewrites the small files of each partition of the main branch, and those with many deletes, as one snapshot that
+ * changes no row. It also removes the deletes that apply to no file any more.
+ */
+final class Compaction {
+    /** Begins the name of its directory, which goes on with the time of its start. */
+    static final String PREFIX = "compaction-";
+
+    /** A file is small below this part of the table's target size. */
+    private static final int SMALL = 4;
+
+    /** A file is rewritten from this part of deleted rows on. */
+    private static final int DELETED = 10;
+
+    private final Table table;
+    private final Snapshot start;
+    private final ManifestThreads threads;
+    private final String id = PREFIX + System.currentTimeMillis() + "-" + UUID.randomUUID();
+    private final JobFiles directory;
+    private final List<NestedField> columns;
+    private final List<List<LiveFile>> groups = new ArrayList<>();
+    private final DeleteFileSet deletes = DeleteFileSet.create();
+    private final List<DataFile> written = Collections.synchronizedList(new ArrayList<>());
+    private final AtomicInteger begun = new AtomicInteger();
+
+    /** Chooses the files, and changes nothing. The table must have a snapshot. */
+    Compaction(Table table, ManifestThreads threads) throws IOException {
+        this.table = table;
+        this.start = table.currentSnapshot();
+        this.threads = threads;
+        this.directory = JobFiles.data(table, id);
+        this.columns = new ArrayList<>(table.schema().columns());
+        if (TableUtil.supportsRowLineage(table)) {
+            columns.addAll(List.of(MetadataColumns.ROW_ID, MetadataColumns.LAST_UPDATED_SEQUENCE_NUMBER));
+        }
+        for (ManifestFile manifest : start.deleteManifests(table.io())) {
+            try (ManifestReader<DeleteFile> files =
+                    ManifestFiles.readDeleteManifest(manifest, table.io(), table.specs())) {
+                files.forEach(file -> deletes.add(file.copyWithoutStats()));
+            }
+        }
+        long small = OpenFile.Format.of(table, List.of()).fileBytes() / SMALL;
+        List<LiveFile> kept = new ArrayList<>();
+        PartitionMap<List<LiveFile>> partitions = PartitionMap.create(table.specs());
+        for (LiveFile file : LiveFile.in(table.newScan(), threads)) {
+            if (file.file().fileSizeInBytes() < small || hasManyDeletes(file)) {
+                partitions
+                        .computeIfAbsent(file.file().specId(), file.file().partition(), ArrayList::new)
+                        .add(file);
+            } else {
+                kept.add(file);
+            }
+        }
+        for (List<LiveFile> files : partitions.values()) {
+            if (files.size() > 1 || hasManyDeletes(files.get(0))) {
+                files.sort(Comparator.comparing(file -> file.file().dataSequenceNumber()));
+                groups.add(files);
+            } else {
+                kept.addAll(files);
+            }
+        }
+        kept.forEach(file -> file.deletes().forEach(deletes::remove));
+    }
+
+    /** One delete of its own costs a reader little. */
+    private static boolean hasManyDeletes(LiveFile file) {
+        return file.deletes().size() > 1
+                || file.deletes().stream()
+                        .anyMatch(delete -> !ContentFileUtil.isFileScoped(delete)
+                                || delete.recordCount() * DELETED >= file.file().recordCount());
+    }
+
+    int files() {
+        return groups.stream().mapToInt(List::size).sum();
+    }
+
+    int deletes() {
+        return deletes.size();
+    }
+
+    /**
+     * @param load gives the table as it is by then
+     * @throws IllegalPlan if a file cannot be read or copied, or others have changed it meanwhile
+     */
+    void run(Callable<Table> load) throws Exception {
+        if (groups.isEmpty() && deletes.isEmpty()) {
+            return;
+        }
+        try {
+            threads.forEach(groups, this::rewrite);
+        } catch (IOException | RuntimeException e) {
+            discard();
+            throw e;
+        }
+        JobManifests manifests = new JobManifests(table, id);
+        TableCommitter.untilNotOvertaken(() -> {
+            Table now = load.call();
+            if (ownSnapshot(now).isEmpty()) {
+                commit(now, manifests);
+            }
+        });
+        Snapshot own = ownSnapshot(load.call())
+                .orElseThrow(() ->
+                        new IOException("The catalog has accepted the compaction, but the table does not show it."));
+        manifests.keepOnly(manifests.tagOf(own.manifestListLocation()).orElseThrow());
+    }
+
+    private Optional<Snapshot> ownSnapshot(Table now) {
+        return TableCommitter.snapshotOf(now, id);
+    }
+
+    private void commit(Table now, JobManifests manifests) {
+        Transaction change = OneTry.on(now, manifests, manifests.newTag());
+        RewriteFiles rewrite = change.newRewrite()
+                .validateFromSnapshot(start.snapshotId())
+                .set(TableCommitter.JOB, id)
+                .scanManifestsWith(threads.pool())
+                .writeManifestsWith(threads.pool(), ManifestThreads.COUNT);
+        if (start.sequenceNumber() > 0) { // so that equality deletes which have come meanwhile apply to the new files
+            rewrite.dataSequenceNumber(start.sequenceNumber());
+        }
+        groups.forEach(files -> files.forEach(file -> rewrite.deleteFile(file.file())));
+        deletes.forEach(rewrite::deleteFile);
+        written.forEach(rewrite::addFile);
+        try {
+            rewrite.commit();
+        } catch (ValidationException e) { // the files stay as orphans, since an earlier try may have named them
+            throw new IllegalPlan("Others have changed the same files meanwhile. Run the command again.", e);
+        }
+        change.commitTransaction();
+    }
+
+    private void discard() throws IOException {
+        directory.abortUploads(location -> true);
+        directory.delete(directory.names());
+        directory.removeIfEmpty();
+    }
+
+    private void rewrite(List<LiveFile> files) throws IOException {
+        StoredRows rows = new StoredRows(table, columns);
+        try (Output output = new Output(files.get(0))) {
+            for (LiveFile file : files) {
+                rows.read(file, batch -> output.write(batch, file.file()));
+            }
+            output.finish();
+        }
+    }
+
+    /** The new files of one partition. */
+    private final class Output implements Closeable {
+        private final OpenFile.Format format = OpenFile.Format.of(
+                table, columns.stream().map(StoredRows::field).toList());
+        private final LiveFile sample;
+        private OpenFile open;
+
+        Output(LiveFile sample) {
+            this.sample = sample;
+        }
+
+        void write(StoredBatch batch, DataFile from) throws IOException {
+            Column[] values = new Column[columns.size()];
+            for (int i = 0; i < values.length; i++) {
+                values[i] = i < table.schema().columns().size() ? batch.column(i) : lineage(batch, i, from);
+            }
+            if (open == null) {
+                open = new OpenFile(
+                        format, directory, begun.getAndIncrement() + "-" + JobFiles.stamp(table) + ".parquet", "");
+            }
+            open.write(values, batch.rows(), batch.count());
+            if (open.isFull()) {
+                finish();
+            }
+        }
+
+        /** A row that moves must state the id and the sequence number that it had from its file. */
+        private Column lineage(StoredBatch batch, int index, DataFile from) throws IOException {
+            boolean isId = columns.get(index).equals(MetadataColumns.ROW_ID);
+            Column column = Column.ofNumbers(Column.BATCH_ROWS);
+            for (int i = 0; i < batch.count(); i++) {
+                int row = batch.rows()[i];
+                Object value = batch.value(index, row);
+                if (value == null && from.firstRowId() != null) {
+                    value = isId ? from.firstRowId() + batch.position(row) : from.dataSequenceNumber();
+                }
+                column.set(row, value);
+            }
+            return column;
+        }
+
+        void finish() throws IOException {
+            if (open != null) {
+                WrittenFile file = open.finish();
+                open = null;
+                written.add(file.toDataFile(
+                        directory.location(file.name()),
+                        sample.spec(),
+                        sample.file().partition()));
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (open != null) {
+                open.close();
+            }
+        }
+    }
+}
