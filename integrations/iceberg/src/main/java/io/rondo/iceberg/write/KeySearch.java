@@ -51,7 +51,6 @@ final class KeySearch {
             Type.TypeID.DATE,
             Type.TypeID.TIMESTAMP);
 
-    private final Table table;
     private final Publication job;
     private final List<NestedField> columns;
     private final int width;
@@ -131,7 +130,7 @@ final class KeySearch {
             List<NestedField> unwritten,
             ManifestThreads threads,
             long memory) {
-        this.table = table;
+
         this.job = job;
         this.columns = new ArrayList<>(key.in(table.schema()));
         this.width = key.key().size();

@@ -23,7 +23,9 @@ import org.apache.iceberg.Metrics;
 import org.apache.iceberg.RowDelta;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableUtil;
-import org.apache.iceberg.deletes.BaseDVFileWriter;
+import org.apache.iceberg.deletes.DVFileWriter;
+import org.apache.iceberg.deletes.Deletes;
+import org.apache.iceberg.encryption.EncryptedFiles;
 import org.apache.iceberg.io.PositionOutputStream;
 import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Types;
@@ -57,8 +59,9 @@ final class RowDeletes {
     void write(List<LiveFile> files, OldRows rows, ManifestThreads threads) throws IOException {
         boolean vectors = TableUtil.formatVersion(table) >= 3;
         StoredRows stored = new StoredRows(table, List.of());
-        BaseDVFileWriter puffin = new BaseDVFileWriter(
-                () -> directory.storage().newOutputFile(directory.location(prefix + "deletes.puffin")),
+        DVFileWriter puffin = Deletes.writeDVs(
+                EncryptedFiles.plainAsEncryptedOutput(
+                        directory.storage().newOutputFile(directory.location(prefix + "deletes.puffin"))),
                 location -> null);
         threads.forEach(
                 files.stream().filter(file -> !rows.droppedFrom(file).isEmpty()).toList(), whole -> {
