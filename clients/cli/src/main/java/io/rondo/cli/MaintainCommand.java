@@ -81,7 +81,7 @@ final class MaintainCommand extends ClusterCommand {
             return print(printout(request, report));
         } catch (IllegalPlan | IOException e) {
             throw new RondoException(
-                    e instanceof IllegalPlan ? ErrorKind.USER : ErrorKind.INTERNAL,
+                    ErrorKind.USER,
                     "output-unusable",
                     "The table " + table + " cannot be maintained. " + e.getMessage(),
                     e);
