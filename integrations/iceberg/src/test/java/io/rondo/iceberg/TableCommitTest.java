@@ -285,6 +285,17 @@ class TableCommitTest {
         assertTable(3, 3, "overtaken by another");
     }
 
+    @Test
+    void anUpsertThatIsOvertakenReplacesTheOtherWritersRowToo() throws Exception {
+        append("NL", "DE").run();
+        Job<Sale> job = new Job<>(lake.table("t").upsert(Sale.class, "id"), sales("BE")).take(RESERVE, PUBLISH);
+        AtomicBoolean met = new AtomicBoolean();
+        withStorageThatActs(() -> once(met, () -> append("FR").run()), () -> job.step(PUBLISH));
+        job.step(CLEAN);
+        assertEquals(sales("BE"), TableReadingTest.rows(lake.table("t").read(Sale.class)));
+        lake.assertTidy("t", "afterwards");
+    }
+
     private static void once(AtomicBoolean done, Action action) throws Exception {
         if (!done.getAndSet(true)) {
             action.run();
