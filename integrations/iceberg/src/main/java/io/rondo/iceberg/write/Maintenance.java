@@ -8,7 +8,6 @@ import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.StorageIo;
 import io.rondo.iceberg.catalog.SupportedTables;
 import io.rondo.iceberg.catalog.TableAddress;
-import io.rondo.testing.s3.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
