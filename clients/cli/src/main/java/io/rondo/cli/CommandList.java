@@ -33,7 +33,7 @@ final class CommandList {
             parsed("show", "prints a file's columns and first rows, and a record that reads it", ShowCommand::new),
             foreign("new-job", "makes a Maven project for a job, with tests", "--update"),
             parsed("recover", "finishes or undoes a run that died without a cluster", RecoverCommand::new),
-            parsed("position", "shows or resets how far incremental inputs have been read", PositionCommand::new),
+            parsed("position", "shows or changes how far incremental inputs have been read", PositionCommand::new),
             parsed("maintain", "compacts an Iceberg table and expires its snapshots", MaintainCommand::new),
             parsed("jobs", "lists, shows and kills jobs; manages workers and queues", JobsCommand::new),
             foreign("fs", "reads and writes files of the store, with Hadoop's shell", FILE_SYSTEM_FLAGS),

@@ -30,6 +30,10 @@ final class HadoopMain {
             Map.entry("incremental", OWN_INPUT),
             Map.entry("changed-files", OWN_INPUT),
             Map.entry("min-age", OWN_INPUT),
+            Map.entry("mark-read", OWN_INPUT),
+            Map.entry("reject-files", OWN_INPUT),
+            Map.entry("fail-on-nothing-new", OWN_INPUT),
+            Map.entry("fail-on-nothing-good", OWN_INPUT),
             Map.entry("explain", "Its jobs are known only when it runs."),
             Map.entry(
                     "detach",
@@ -44,6 +48,7 @@ final class HadoopMain {
             Map.entry(SettingKey.INPUT_COMPRESSION, OWN_INPUT),
             Map.entry(SettingKey.CSV, OWN_INPUT),
             Map.entry(SettingKey.REJECTS, OWN_INPUT),
+            Map.entry(SettingKey.FAIL_ON, OWN_INPUT),
             Map.entry(SettingKey.MAX_REJECTS, OWN_INPUT),
             Map.entry(SettingKey.INCREMENTAL, OWN_INPUT),
             Map.entry(SettingKey.CHANGED_FILES, OWN_INPUT),

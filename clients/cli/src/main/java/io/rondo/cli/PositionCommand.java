@@ -7,9 +7,12 @@ import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
 import io.rondo.base.time.Clock;
+import io.rondo.client.engine.Engine;
+import io.rondo.client.engine.PositionJobs;
 import io.rondo.command.Actions;
 import io.rondo.command.ExitCode;
 import io.rondo.command.Printout;
+import io.rondo.command.SettingOptions;
 import io.rondo.commit.run.Reservation;
 import io.rondo.commit.run.RunSites;
 import io.rondo.dfs.client.RemoteStore;
@@ -17,40 +20,140 @@ import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.storage.RondoStorage;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.PositionDirectory;
+import io.rondo.engine.planned.job.PositionEdit;
 import io.rondo.engine.planned.position.ConsumedFiles;
+import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.planned.position.Position;
 import io.rondo.engine.planned.position.SourceTexts;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobFilter;
+import io.rondo.minicluster.EmbeddedEngine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
-/** {@code bin/position}: shows and resets how far incremental inputs have been read. */
+/** {@code bin/position}: shows and changes how far incremental inputs have been read. */
 final class PositionCommand extends ClusterCommand {
     private static final int JOBS_OF_PAGE = 100;
 
     private static final Actions<Handler> ACTIONS = new Actions<Handler>()
             .plus("show PATH", "the position's inputs, and how far each has been read", PositionCommand::show)
+            .plus(
+                    "move PATH [INPUT] NEW-INPUT",
+                    "follows an input that has moved or has another name",
+                    call -> call.edit(edit -> edit.move(call.input(1), call.last())))
+            .plus(
+                    "set PATH [INPUT] VALUE",
+                    "goes on after a table's value or snapshot, or from the start",
+                    call -> call.edit(edit -> edit.set(call.input(1), call.last())))
+            .plus(
+                    "forget PATH FILE [FILE…]",
+                    "has the next run read files or directories again",
+                    call -> call.edit(edit -> edit.forget(call.words())))
+            .plus(
+                    "mark-read PATH [INPUT]",
+                    "counts all present files as read; for a table see submit --mark-read",
+                    call -> call.edit(edit -> edit.markRead(call.input(0))))
             .plus("reset PATH", "removes the position, so that the next run reads everything", PositionCommand::reset);
 
     private interface Handler {
-        /** @param removal refuses while a run holds the position */
-        Printout run(CommandLine line, PositionDirectory position, Runnable removal);
+        Printout run(Call call);
+    }
+
+    /** One use of the command. It connects to a cluster when a path in the store is met. */
+    private static final class Call implements AutoCloseable {
+        private final CommandLine line;
+        private final List<String> arguments;
+        private RemoteStore remote;
+
+        Call(CommandLine line, List<String> arguments) {
+            this.line = line;
+            this.arguments = arguments;
+        }
+
+        /** Those after the position's path. */
+        List<String> words() {
+            return arguments.subList(1, arguments.size());
+        }
+
+        String last() {
+            return arguments.get(arguments.size() - 1);
+        }
+
+        /** The optional word that comes before this many others. */
+        Optional<String> input(int others) {
+            return words().size() > others ? Optional.of(words().get(0)) : Optional.empty();
+        }
+
+        boolean isDry() {
+            return line.hasOption("dry-run");
+        }
+
+        RemoteStore remote() {
+            if (remote == null) {
+                remote = openStore(line);
+            }
+            return remote;
+        }
+
+        String uri(String path) {
+            return (StoreUri.isInStore(path)
+                            ? new PathResolution(false, remote().addresses())
+                            : new PathResolution(true))
+                    .uri(path);
+        }
+
+        String uri() {
+            return uri(arguments.get(0));
+        }
+
+        Storage storage(String uri) {
+            return StoreUri.isInStore(uri)
+                    ? new RondoStorage(remote().store())
+                    : Storages.withoutStore().of(uri);
+        }
+
+        PositionDirectory position() {
+            return new PositionDirectory(storage(uri()), uri());
+        }
+
+        Printout edit(Function<PositionEdit, Move> change) {
+            List<Move> moves = List.of(change.apply(new PositionEdit(uri(), this::storage, this::uri)));
+            if (!isDry()) {
+                try (Engine engine = StoreUri.isInStore(uri())
+                        ? connect(line)
+                        : EmbeddedEngine.start(SettingOptions.with(SettingOptions.given(line)))) {
+                    PositionJobs.commit(engine, moves, Map.of());
+                }
+            }
+            return printout(moves, !isDry());
+        }
+
+        @Override
+        public void close() {
+            if (remote != null) {
+                remote.close();
+            }
+        }
     }
 
     PositionCommand() {
         super("position", ACTIONS, """
-                Shows or resets the position of incremental inputs. PATH is the one given to --incremental
-                or named by the program. Only a position in rondo: needs a cluster.""");
+                Shows or changes the position of incremental inputs. PATH is the one given to --incremental
+                or named by the program. INPUT is one that show lists, and is needed only if there are several.
+                Only a path in rondo: needs a cluster.""");
     }
 
     public static void main(String[] args) {
@@ -59,29 +162,39 @@ final class PositionCommand extends ClusterCommand {
 
     @Override
     protected Options options() {
-        return super.options().addOption(option("files", null, "with show: list each file that has been read"));
+        return super.options()
+                .addOption(option("files", null, "with show: list each file that has been read"))
+                .addOption(option("dry-run", null, "show what would change, and change nothing"));
     }
 
     @Override
     protected ExitCode run(CommandLine line) {
-        Actions.Call<Handler> call = ACTIONS.parse(line.getArgList());
-        String path = call.arguments().get(0);
-        if (!StoreUri.isInStore(path)) {
-            String uri = new PathResolution(true).uri(path);
-            Storages storages = Storages.withoutStore();
-            PositionDirectory position = new PositionDirectory(storages.of(uri), uri);
-            return print(call.handler().run(line, position, () -> remove(position, uri, storages)));
-        }
-        try (RemoteStore remote = openStore(line)) {
-            String uri = new PathResolution(false, remote.addresses()).uri(path);
-            return print(call.handler().run(line, new PositionDirectory(new RondoStorage(remote.store()), uri), () -> {
-                requireNoJob(JobClient.connect(remote.addresses(), remote.rpc()), uri);
-                remote.store().delete(StoreUri.path(uri), true);
-            }));
+        Actions.Call<Handler> action = ACTIONS.parse(line.getArgList());
+        try (Call call = new Call(line, action.arguments())) {
+            return print(action.handler().run(call));
         }
     }
 
-    private static Printout show(CommandLine line, PositionDirectory directory, Runnable removal) {
+    /** @param done false if the moves are only shown */
+    static Printout printout(List<Move> moves, boolean done) {
+        List<String> changes =
+                moves.stream().flatMap(move -> move.changes().stream()).toList();
+        String positions = moves.stream()
+                .map(move -> PositionDirectory.readable(move.uri()))
+                .collect(Collectors.joining(" and "));
+        String head = done ? "Changed the position " + positions + ":" : "Would change the position " + positions + ":";
+        return Printout.done(
+                Stream.concat(Stream.of(head), changes.stream())
+                        .map(ControlCharacters::escaped)
+                        .collect(Collectors.joining("\n  ")),
+                new JsonObject()
+                        .with("position", positions)
+                        .with("changed", done)
+                        .with("changes", changes));
+    }
+
+    private static Printout show(Call call) {
+        PositionDirectory directory = call.position();
         boolean reserved = directory.isReserved();
         Position position = directory.read();
         List<String> text = new ArrayList<>();
@@ -95,7 +208,7 @@ final class PositionCommand extends ClusterCommand {
             inputs.add(new JsonObject().with("input", owner).with("at", at));
         });
         position.files()
-                .forEach((owner, files) -> inputs.add(files(owner, files.all(), line.hasOption("files"), text)));
+                .forEach((owner, files) -> inputs.add(files(owner, files.all(), call.line.hasOption("files"), text)));
         if (reserved) {
             text.add("A run has reserved it, and may still move it. If that run is dead, the next one recovers it.");
         }
@@ -125,26 +238,36 @@ final class PositionCommand extends ClusterCommand {
         return input;
     }
 
-    private static Printout reset(CommandLine line, PositionDirectory position, Runnable removal) {
+    private static Printout reset(Call call) {
+        PositionDirectory position = call.position();
         boolean existed = position.exists(); // which refuses whatever else is there
-        removal.run();
+        if (!call.isDry()) {
+            remove(call, position);
+        }
         return Printout.done(
                 ControlCharacters.escaped(
                         existed
-                                ? "Removed the position " + position + ". The next run reads everything again; the"
-                                        + " outputs keep what they have."
+                                ? (call.isDry() ? "Would remove" : "Removed") + " the position " + position
+                                        + ". The next run reads everything again; the outputs keep what they have."
                                 : "There is no position at " + position + "."),
-                new JsonObject().with("position", position.toString()).with("removed", existed));
+                new JsonObject().with("position", position.toString()).with("removed", existed && !call.isDry()));
     }
 
     /** Under a reservation, or a run that has already checked the position would write it again. */
-    private static void remove(PositionDirectory position, String uri, Storages storages) {
+    private static void remove(Call call, PositionDirectory position) {
+        String uri = call.uri();
+        if (StoreUri.isInStore(uri)) {
+            requireNoJob(
+                    JobClient.connect(call.remote().addresses(), call.remote().rpc()), uri);
+            call.remote().store().delete(StoreUri.path(uri), true);
+            return;
+        }
         position.requireFree();
         if (!position.exists()) {
             return;
         }
         try {
-            RunSites sites = new RunSites(storages::of, Settings.of(Map.of()), Clock.SYSTEM);
+            RunSites sites = new RunSites(call::storage, Settings.of(Map.of()), Clock.SYSTEM);
             Reservation.during(sites, uri, "position-reset", position::remove);
         } catch (IOException e) {
             throw new RondoException(

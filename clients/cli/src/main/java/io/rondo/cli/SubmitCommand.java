@@ -19,16 +19,22 @@ import io.rondo.client.engine.Engine;
 import io.rondo.client.engine.EngineProvider;
 import io.rondo.client.engine.IdleRuns;
 import io.rondo.client.engine.MainLauncher;
+import io.rondo.client.engine.PositionJobs;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
+import io.rondo.command.Printout;
 import io.rondo.command.SettingOptions;
 import io.rondo.commit.run.HadoopRuns;
 import io.rondo.commit.run.RunSites;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.reject.FailOn;
 import io.rondo.minicluster.EmbeddedEngine;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -42,6 +48,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
@@ -110,6 +117,8 @@ public final class SubmitCommand extends Command {
                 option("queue", "NAME", "on a cluster: the job's queue, if not your own; see bin/jobs queue"));
         options.addOption(option("rejects", "PATH", "write bad rows of the inputs to this directory, and go on"));
         options.addOption(option("max-rejects", "LIMIT", "fail with more bad rows than this, such as 100 or 0.5%"));
+        options.addOption(
+                option("reject-files", null, "list a file that cannot be read among the bad rows, and go on"));
         options.addOption(option("overwrite", null, "replace existing outputs when the job succeeds"));
         options.addOption(option("append", null, "add the job's files to existing output directories"));
         options.addOption(
@@ -120,7 +129,13 @@ public final class SubmitCommand extends Command {
                 option("changed-files", "fail|skip|read", "what to do with a file that has changed since it was read"));
         options.addOption(
                 option("min-age", "TIME", "leave new files for a later run until they are so old, such as 5m"));
+        options.addOption(option(
+                "mark-read",
+                null,
+                "count all that incremental inputs have as read, and write no output; try it with --explain"));
         options.addOption(option("fail-on-warning", null, "fail at a warning, before anything is committed"));
+        options.addOption(option("fail-on-nothing-new", null, "fail if no incremental input has anything new"));
+        options.addOption(option("fail-on-nothing-good", null, "fail if all rows that are read of an input are bad"));
         options.addOption(option("explain", null, "print the job's stages with the program's lines, and start no job"));
         options.addOption(option("quiet", null, "print nothing but errors and warnings"));
 
@@ -199,6 +214,12 @@ public final class SubmitCommand extends Command {
         if (line.hasOption("fail-on-warning")) {
             engine.put(SettingKey.FAIL_ON_WARNING.key(), "true");
         }
+        if (Stream.of("reject-files", "fail-on-nothing-new", "fail-on-nothing-good")
+                .anyMatch(line::hasOption)) {
+            engine.put(
+                    SettingKey.FAIL_ON.key(),
+                    failures(line, SettingOptions.with(engine).jobSettings()));
+        }
         Settings settings = SettingOptions.with(engine);
         if (settings.has(SettingKey.CLUSTER)) {
             try (Warnings.Watch warnings = Warnings.watch(settings.flag(SettingKey.FAIL_ON_WARNING))) {
@@ -211,7 +232,7 @@ public final class SubmitCommand extends Command {
         } else if (line.hasOption("detach")) {
             throw new UsageException("A job in this process ends with it: --detach needs --cluster.", null);
         }
-        if (spark || settings.has(SettingKey.CLUSTER) || line.hasOption("explain")) {
+        if (spark || settings.has(SettingKey.CLUSTER) || line.hasOption("explain") || line.hasOption("mark-read")) {
             Supplier<Engine> opening = () -> spark
                     ? EngineProvider.named(SPARK, "rondo-spark").start(settings)
                     : ClusterEngine.connect(settings);
@@ -250,7 +271,7 @@ public final class SubmitCommand extends Command {
             } else {
                 checkProgram(LoadedProgram.asProgram(type), line, words);
             }
-            if (line.hasOption("explain")) {
+            if (line.hasOption("explain") || line.hasOption("mark-read")) {
                 Program program = LoadedProgram.instantiate(LoadedProgram.asProgram(type), words.classPath());
                 JobRequest request = JobRequest.of(
                         new LoadedProgram(program, loader),
@@ -259,6 +280,10 @@ public final class SubmitCommand extends Command {
                         job,
                         settings,
                         SaveMode.ERROR_IF_EXISTS);
+                if (line.hasOption("mark-read")) {
+                    boolean local = !settings.has(SettingKey.CLUSTER) || onSpark(line);
+                    return print(markRead(request, local ? () -> EmbeddedEngine.start(settings) : engine, line));
+                }
                 return print(onSpark(line) ? Explanation.withoutCluster(request) : Explanation.of(request, settings));
             }
             Engine opened = new IdleRuns(engine.get());
@@ -277,6 +302,24 @@ public final class SubmitCommand extends Command {
                         ? runWorkflow(rondo, type.asSubclass(Workflow.class), run)
                         : runJob(rondo, LoadedProgram.asProgram(type), run);
             }
+        }
+    }
+
+    private static Printout markRead(JobRequest request, Supplier<Engine> opening, CommandLine line) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        try (Engine engine = opening.get()) {
+            List<Move> moves;
+            thread.setContextClassLoader(request.program().loader());
+            try {
+                moves = new JobPlanner(engine::storage, engine.paths(), KeySampler::withRanges).allRead(request);
+            } finally {
+                thread.setContextClassLoader(before);
+            }
+            if (!line.hasOption("explain")) {
+                PositionJobs.commit(engine, moves, request.settings());
+            }
+            return PositionCommand.printout(moves, !line.hasOption("explain"));
         }
     }
 
@@ -339,6 +382,17 @@ public final class SubmitCommand extends Command {
         return spark;
     }
 
+    /** The value of {@code rondo.fail-on}, as the options change it. */
+    private static String failures(CommandLine line, Map<String, String> settings) {
+        List<String> words = Stream.of(FailOn.values())
+                .filter(one -> one == FailOn.BAD_FILE
+                        ? one.isIn(settings) && !line.hasOption("reject-files")
+                        : one.isIn(settings) || line.hasOption("fail-on-" + one.word()))
+                .map(FailOn::word)
+                .toList();
+        return words.isEmpty() ? "none" : String.join(",", words);
+    }
+
     private static SaveMode mode(CommandLine line) {
         List<String> given =
                 MODES.keySet().stream().filter(line::hasOption).sorted().toList();
@@ -363,6 +417,12 @@ public final class SubmitCommand extends Command {
             throw new UsageException(
                     "A workflow makes its jobs while it runs, so --explain has no stages to show. Explain one of its"
                             + " programs, or run it on a cluster: bin/jobs show JOB has the stages of each job.",
+                    null);
+        }
+        if (line.hasOption("mark-read")) {
+            throw new UsageException(
+                    "A workflow makes its jobs while it runs, so --mark-read cannot find their inputs. Give it to one"
+                            + " of its programs.",
                     null);
         }
         if (line.hasOption("detach")) {

@@ -294,6 +294,17 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     // Out
 
     /**
+     * Fails the job with {@code input-rejected}, before anything is committed, if a value does not pass a test. It needs
+     * no output, so it may end a chain of steps. To test all records together, check their {@link #aggregate}.
+     *
+     * @param claim what must hold, for the failure's message, such as "amounts are positive"
+     * @return this dataset
+     */
+    default Dataset<K, V> check(String claim, Function1<? super V, Boolean> test) {
+        throw LaterSteps.missing(this, "check");
+    }
+
+    /**
      * Writes the records. May be called again to write the same records to a second place.
      *
      * <p>One decision commits all outputs of a job, or none. Outputs in Rondo's store appear together, at that

@@ -29,6 +29,16 @@ public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<Save
         return new Output<>(path, format, Optional.of(chosen));
     }
 
+    /**
+     * The same output, to which a job may add files with more columns than the earlier ones have, if the record marks
+     * each new component as optional. The earlier files stay as they are, and that record reads them with nulls.
+     *
+     * @throws IllegalArgumentException if the format has no columns
+     */
+    public Output<K, V> addingColumns() {
+        return new Output<>(path, format.addingColumns(), mode);
+    }
+
     @Override
     public String name() {
         return path;

@@ -53,6 +53,43 @@ class IncrementalBucketTest {
         }
     }
 
+    @Test
+    void aPrefixStaysReadableWhenItsOldFilesExpireAndItsPositionFollowsAnotherScheme() throws Exception {
+        try (ObjectServer objects = new ObjectServer(ObjectServer.Kind.MINIO)) {
+            Endpoint.Restore settings = objects.useInThisJvm();
+            try (settings) {
+                String bucket = objects.newBucket();
+                String root = "s3://" + bucket;
+                String append = "submit --append examples wordcount %1$s/in %1$s/days".formatted(root);
+                String follow =
+                        "submit --fail-on-warning --append --incremental %1$s/position examples wordcount %2$s %1$s/out";
+                objects.put(bucket, "in/a", "monday\n");
+                Commands.run(0, append);
+                Commands.run(0, follow.formatted(root, root + "/days"));
+                List<String> old = objects.keys(bucket).stream()
+                        .filter(key -> key.startsWith("days/part-"))
+                        .toList();
+                objects.put(bucket, "in/a", "tuesday\n");
+                Commands.run(0, append);
+                old.forEach(key -> objects.delete(bucket, key));
+
+                Commands.run(0, follow.formatted(root, root + "/days"));
+                Commands.run(0, "submit --fail-on-warning examples wordcount %1$s/days %1$s/whole".formatted(root));
+                String renamed = "s3a://" + bucket + "/days";
+                Commands.run(2, follow.formatted(root, renamed));
+                Commands.run(0, "position move " + root + "/position " + renamed);
+                assertTrue(Commands.run(0, follow.formatted(root, renamed))
+                        .path("nothingNew")
+                        .asBoolean());
+                assertEquals(
+                        List.of("monday\t1", "tuesday\t1"),
+                        counts(objects, bucket).stream()
+                                .filter(line -> line.contains("day"))
+                                .toList());
+            }
+        }
+    }
+
     private static List<String> counts(ObjectServer objects, String bucket) {
         return objects.keys(bucket).stream()
                 .filter(key -> key.startsWith("out/part-"))

@@ -1,8 +1,10 @@
 package io.rondo.client.engine;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.NothingNew;
 import io.rondo.engine.recorded.CounterNames;
+import io.rondo.engine.recorded.reject.FailOn;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
@@ -10,7 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Shows a run without news as a job that has succeeded at once, without tasks or outputs. No engine hears of it. */
+/**
+ * Shows a run without news as a job that has succeeded at once, without tasks or outputs. An engine hears
+ * only of the positions that move all the same.
+ */
 public final class IdleRuns extends ForwardingEngine {
     /** No engine begins an id so. */
     private static final String PREFIX = "nothing-new-";
@@ -34,6 +39,13 @@ public final class IdleRuns extends ForwardingEngine {
         try {
             return super.prepare(request);
         } catch (NothingNew idle) {
+            if (!idle.moves().isEmpty()) {
+                PositionJobs.commit(this, idle.moves(), request.settings());
+            }
+            if (FailOn.NOTHING_NEW.isIn(request.settings())) {
+                throw RondoException.user(
+                        "input-nothing-new", "The run fails, as --fail-on-nothing-new asks. " + idle.getMessage());
+            }
             return new PreparedJob(List.of(), () -> end(idle, request.user()));
         }
     }

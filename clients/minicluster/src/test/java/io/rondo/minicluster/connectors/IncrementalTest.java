@@ -20,13 +20,17 @@ import io.rondo.api.io.Split;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.api.local.TestJob;
 import io.rondo.base.config.Settings;
+import io.rondo.base.error.RondoException;
 import io.rondo.client.JobFailed;
 import io.rondo.client.JobResult;
 import io.rondo.client.Jobs;
 import io.rondo.client.Rondo;
 import io.rondo.client.engine.Engine;
+import io.rondo.client.engine.PositionJobs;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.engine.planned.job.PositionEdit;
+import io.rondo.engine.planned.position.Move;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.junit.MiniClusterTest;
@@ -38,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -399,6 +404,39 @@ class IncrementalTest {
             assertFalse(Files.exists(directory.resolve("late")));
             assertEquals("nothing new", copy());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"position", "rondo:"})
+    void anEditAndARunFromOnePositionDoNotBothCommit(String place) throws Exception {
+        position = place.equals("rondo:") ? "rondo:/" + UUID.randomUUID() : path(place);
+        Engine engine = cluster.engine();
+        Supplier<List<Move>> forgetting = () ->
+                List.of(new PositionEdit(position, engine::storage, engine.paths()::uri).forget(List.of(path("in/a"))));
+        put("in/a", "1\n");
+        copy();
+        List<Move> stale = forgetting.get();
+        put("in/b", "2\n");
+        assertEquals("2", copy());
+        assertEquals(
+                "position-moved",
+                assertThrows(RondoException.class, () -> PositionJobs.commit(engine, stale, Map.of()))
+                        .code());
+
+        put("in/c", "3\n");
+        try (LoadedProgram program = LoadedProgram.load(List.of(), OwnCopy.class.getName())) {
+            Engine.PreparedJob late = engine.prepare(JobRequest.of(
+                    program,
+                    List.of(path("in"), position, path("late")),
+                    List.of(),
+                    Map.of(),
+                    Settings.of(Map.of()),
+                    SaveMode.ERROR_IF_EXISTS));
+            PositionJobs.commit(engine, forgetting.get(), Map.of());
+            assertEquals(
+                    "position-moved", engine.await(late.start().get()).failure().code());
+        }
+        assertEquals("1,3", copy());
     }
 
     @Test

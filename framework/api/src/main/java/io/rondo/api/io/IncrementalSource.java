@@ -22,10 +22,19 @@ public interface IncrementalSource<K, V, S extends Split> extends Source<K, V, S
     }
 
     /**
+     * Whether the position of an increment without splits is stored although the job does not run. A source whose
+     * history expires needs that, or its position would stay behind.
+     */
+    default boolean movesWithoutRows() {
+        return false;
+    }
+
+    /**
      * Cuts what has come after a position. Called instead of {@link #splits}, once, on the client; any exception refuses
      * the job. Tasks get only the splits, so these must pin both ends of what they read.
      *
-     * @param position what the last committed run returned; empty in the first run, and after a reset
+     * @param position what the last committed run returned; empty in the first run, and after a reset. Or
+     *     the text that a user has given to {@code rondo position set}.
      * @param length as in {@link #splits}
      */
     Increment<S> splitsAfter(Optional<String> position, long length) throws Exception;

@@ -66,6 +66,15 @@ public interface OutputFormat<K, V> {
     }
 
     /**
+     * The format for {@link io.rondo.api.Output#addingColumns}.
+     *
+     * @throws IllegalArgumentException if it has no columns
+     */
+    default OutputFormat<K, V> addingColumns() {
+        throw new IllegalArgumentException("The files of " + name() + " have no columns. Leave out addingColumns.");
+    }
+
+    /**
      * The format for values of this class. Called when the program is defined, so that a format with a schema can
      * derive it.
      *

@@ -69,6 +69,11 @@ public record CompressedOutput<K, V>(OutputFormat<K, V> format, String compressi
     }
 
     @Override
+    public OutputFormat<K, V> addingColumns() {
+        return new CompressedOutput<>(format.addingColumns(), compression);
+    }
+
+    @Override
     public OutputFormat<K, V> forValues(Class<?> valueType) {
         return new CompressedOutput<>(format.forValues(valueType), compression);
     }

@@ -269,7 +269,7 @@ final class PlanRecorder implements Plan {
     /** @param otherwise the job's name if the program sets none */
     JobPlan finish(String otherwise) {
         postponed.values().forEach(Runnable::run);
-        if (writes == 0) {
+        if (steps.stream().noneMatch(step -> step.action().isEnd())) {
             throw new IllegalPlan("The program describes nothing to write. End its chain of steps with write(...).");
         }
         looseEnds.refuse();

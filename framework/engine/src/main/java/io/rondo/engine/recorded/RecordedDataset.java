@@ -26,6 +26,7 @@ import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.engine.recorded.pipe.PipeMapper;
 import io.rondo.engine.recorded.pipe.TaskCommand;
+import io.rondo.engine.recorded.reject.TooManyRejects;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -478,6 +479,17 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     @Override
     public <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer) {
         return choosing().reduce(reducer);
+    }
+
+    @Override
+    public Dataset<K, V> check(String claim, Function1<? super V, Boolean> test) {
+        Refusals.requireArgument(claim, "check");
+        use("check", test).mapValues("check", flow.types(), test, new Form.Check(), (key, value, out) -> {
+            if (!test.apply((V) value)) {
+                throw TooManyRejects.byCheck(claim, value);
+            }
+        });
+        return this;
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
+import io.rondo.engine.recorded.reject.FailOn;
 import io.rondo.engine.recorded.reject.RejectCodecs;
 import io.rondo.engine.recorded.reject.RejectLines;
 import io.rondo.engine.recorded.reject.RejectTally;
@@ -36,6 +37,8 @@ final class RejectSteps {
     private final PlanRecorder plan;
     private final String path;
     private final String maxRejects;
+    private final boolean setsFilesAside;
+    private final boolean needsGood;
 
     /** The steps that read rows. */
     private final List<Flow> reads = new ArrayList<>();
@@ -44,6 +47,8 @@ final class RejectSteps {
 
     RejectSteps(PlanRecorder plan, Map<String, String> settings) {
         this.plan = plan;
+        this.setsFilesAside = !FailOn.BAD_FILE.isIn(settings);
+        this.needsGood = FailOn.NOTHING_GOOD.isIn(settings);
         this.path = settings.getOrDefault(SettingKey.REJECTS.key(), "");
         this.maxRejects = settings.getOrDefault(SettingKey.MAX_REJECTS.key(), "");
     }
@@ -111,6 +116,11 @@ final class RejectSteps {
 
     /** Gives the inputs whose rejects the program has not taken one output for theirs, if the settings name one. */
     void finish() {
+        if (setsFilesAside && path.isEmpty() && !programHasRejects && !reads.isEmpty()) {
+            throw new IllegalPlan(
+                    "--reject-files lists unreadable files among the bad rows, and the job sets none aside."
+                            + " Say where they go, with --rejects PATH.");
+        }
         if (path.isEmpty() && maxRejects.isEmpty()) {
             return;
         }
@@ -148,7 +158,7 @@ final class RejectSteps {
     }
 
     private Flow tapReader(Flow read, RejectTap tap) {
-        inputOf(read.step()).tapped().orElseThrow().tapReader(tap);
+        inputOf(read.step()).tapped().orElseThrow().tapReader(tap, setsFilesAside);
         return tapped(read, tap);
     }
 
@@ -168,7 +178,7 @@ final class RejectSteps {
         return all.gather(VERB, format, Flow.INTERNAL)
                 .then(
                         VERB,
-                        new Action.Each(() -> new RejectTally(limit), Code.CHANGES_KEYS),
+                        new Action.Each(() -> new RejectTally(limit, needsGood), Code.CHANGES_KEYS),
                         StepTypes.of(DataType.of(Void.class), DataType.of(Reject.class)));
     }
 }

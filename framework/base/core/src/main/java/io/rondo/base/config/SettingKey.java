@@ -179,6 +179,11 @@ public enum SettingKey {
             "false",
             SettingRule.FLAG,
             "Whether a warning fails a job before it commits, as with --fail-on-warning."),
+    FAIL_ON(
+            "rondo.fail-on",
+            "bad-file",
+            SettingRule.someOf("bad-file", "nothing-new", "nothing-good"),
+            "What fails a job: bad-file, which --reject-files takes out; nothing-new and nothing-good, as with --fail-on-…."),
     CSV(
             "rondo.csv",
             "",

@@ -73,6 +73,12 @@ record SettingRule(Type type, String expected, Predicate<String> fits) {
         return new SettingRule(String.join(" or ", values), List.of(values)::contains);
     }
 
+    static SettingRule someOf(String... values) {
+        return new SettingRule(
+                "none, or some of " + String.join(", ", values) + " with commas",
+                value -> value.equals("none") || List.of(values).containsAll(List.of(value.split(",", -1))));
+    }
+
     static SettingRule count(int min, int max) {
         return new SettingRule("a whole number from " + min + " to " + max, value -> {
             int count = SettingValue.count(value);

@@ -29,6 +29,7 @@ public final class Settings {
             SettingKey.CSV,
             SettingKey.FAIL_ON_WARNING,
             SettingKey.MIN_AGE,
+            SettingKey.FAIL_ON,
             SettingKey.INCREMENTAL,
             SettingKey.JVM_PER_TASK,
             SettingKey.FOLD_BUFFER,

@@ -72,12 +72,14 @@ final class SlicesReader implements SplitReader {
                 tapped.get().end();
             }
         }
-        close();
-        if (!slices.hasNext()) {
-            return false;
-        }
-        slice = slices.next();
-        file = files.open(slice);
+        do {
+            close();
+            if (!slices.hasNext()) {
+                return false;
+            }
+            slice = slices.next();
+            file = files.open(slice);
+        } while (isSetAside());
         reader = format.open(file, slice);
         if (reader instanceof SkippingReader skipping) {
             skipping.skipOutside(ranges);
@@ -86,6 +88,18 @@ final class SlicesReader implements SplitReader {
             reader = tapped.get().begin(slice, reader);
         }
         return true;
+    }
+
+    private boolean isSetAside() throws IOException {
+        if (tapped.isEmpty() || !tapped.get().setsFilesAside()) {
+            return false;
+        }
+        Optional<String> problem = TrialRead.problem(format, file, slice);
+        if (problem.isPresent()) {
+            tapped.get().setAside(slice, problem.get());
+            bytesBefore += slice.length();
+        }
+        return problem.isPresent();
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  */
 final class BucketOutputs {
     private final Listings listings;
+    private final boolean followed;
     private final Map<String, Optional<Output>> outputs = new HashMap<>();
     /** Those that have been met since they were last compared with the listings, to which a path may add. */
     private final Set<Output> unchecked = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -82,8 +84,10 @@ final class BucketOutputs {
         }
     }
 
-    BucketOutputs(Listings listings) {
+    /** @param followed whether the input has a position, and so is known to lose its files */
+    BucketOutputs(Listings listings, boolean followed) {
         this.listings = listings;
+        this.followed = followed;
     }
 
     /** Throws USER {@code input-unfinished} if the directory is an output that is reserved and not yet published. */
@@ -234,27 +238,63 @@ final class BucketOutputs {
                 : Optional.empty();
     }
 
-    private void requireAllListed() throws Incomplete {
+    /** A file is deleted if a listing after {@code _SUCCESS} lacks it too. */
+    private void requireAllListed() throws IOException {
+        Map<String, BucketTree> again = new HashMap<>();
         for (Output output : unchecked) {
+            List<String> deleted = new ArrayList<>();
+            BucketStorage bucket = null;
             for (Map.Entry<String, Listed> file :
                     output.files().orElse(Map.of()).entrySet()) {
-                requireListed(output.uri(), file.getKey(), file.getValue().length());
+                String uri = output.uri() + "/" + file.getKey();
+                BucketTree tree = listings.treeWith(uri).orElse(null);
+                if (tree == null
+                        || tree.object(uri)
+                                .filter(found ->
+                                        found.length() == file.getValue().length())
+                                .isPresent()) {
+                    continue;
+                }
+                bucket = tree.bucket();
+                if (!again.containsKey(tree.prefix())) {
+                    again.put(tree.prefix(), new BucketTree(bucket, tree.prefix()));
+                }
+                if (again.get(tree.prefix()).object(uri).isPresent()) {
+                    throw notWhole(output, file.getKey());
+                }
+                deleted.add(file.getKey());
+            }
+            if (bucket != null) {
+                requireExpired(output, deleted, bucket.get(output.uri() + "/" + BucketLayout.SUCCESS));
             }
         }
         unchecked.clear();
     }
 
-    private void requireListed(String directory, String path, long length) throws Incomplete {
-        String uri = directory + "/" + path;
-        Optional<BucketTree> tree = listings.treeWith(uri);
-        if (tree.isPresent()
-                && tree.get()
-                        .object(uri)
-                        .filter(file -> file.length() == length)
-                        .isEmpty()) {
-            throw new Incomplete("The input " + directory + " is not whole: its _SUCCESS lists " + path
-                    + ", which is missing or has another length. Write it anew, or remove _SUCCESS to read the files"
-                    + " that are there.");
+    /**
+     * A retention rule takes the files of earlier jobs, and leaves {@code _SUCCESS} as it is, which a job that replaces
+     * files does not. What one job has written at once is damaged if a part is missing.
+     */
+    private void requireExpired(Output output, List<String> deleted, Optional<Content> success) throws Incomplete {
+        if (!success.flatMap(content -> ListedFiles.in(content.bytes())).equals(output.files())) {
+            throw notWhole(output, deleted.get(0));
         }
+        String last = ListedFiles.submission(success.orElseThrow().bytes());
+        Set<String> all = output.files().orElseThrow().keySet();
+        boolean named = all.stream().anyMatch(BucketLayout::isNamedAfterJob); // not so in a copy from a disk
+        Predicate<String> ofEarlier = path -> named && !path.contains(last);
+        Optional<String> lost =
+                deleted.stream().filter(ofEarlier.negate()).sorted().findFirst();
+        if (lost.isPresent() && !followed && all.stream().noneMatch(ofEarlier)) {
+            throw notWhole(output, lost.get());
+        }
+        lost.ifPresent(path -> Warnings.give(
+                "Not read, since it was deleted after the last job had written it: " + output.uri() + "/" + path));
+    }
+
+    private static Incomplete notWhole(Output output, String path) {
+        return new Incomplete("The input " + output.uri() + " is not whole: its _SUCCESS lists " + path
+                + ", which is missing or has another length. Write it anew, or remove _SUCCESS to read the files"
+                + " that are there.");
     }
 }

@@ -118,8 +118,13 @@ final class EarlierOutput {
             try (InputFile content = storage.open(whole)) {
                 Optional<ColumnCheck.Difference> difference = columns.compareWith(content, whole);
                 if (difference.isPresent()) {
-                    throw differs("has the columns (" + difference.get().inFile() + ") in " + file.uri()
-                            + ", but the job writes (" + difference.get().written() + ")");
+                    throw differs(
+                            "has the columns (" + difference.get().inFile() + ") in " + file.uri()
+                                    + ", but the job writes ("
+                                    + difference.get().written() + ")",
+                            difference.get().grown()
+                                    ? " To add the new columns, call addingColumns() on the output."
+                                    : " A new column needs @Column(optional = true), and addingColumns() on the output.");
                 }
             }
         }
@@ -131,9 +136,13 @@ final class EarlierOutput {
     }
 
     private RondoException differs(String how) {
+        return differs(how, "");
+    }
+
+    private RondoException differs(String how, String advice) {
         return RondoException.user(
                 "output-differs",
                 "The output " + output.place() + " " + how
-                        + ". Choose another output, or replace all of it with --overwrite.");
+                        + ". Choose another output, or replace all of it with --overwrite." + advice);
     }
 }

@@ -11,20 +11,22 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Quantities;
-import io.rondo.base.text.ShellWords;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.job.InputFiles.Found;
 import io.rondo.engine.planned.position.ConsumedFiles;
+import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.planned.position.Position;
+import io.rondo.engine.planned.position.PositionCommands;
 import io.rondo.engine.planned.position.PositionPiece;
 import io.rondo.engine.planned.position.SourceTexts;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.reject.FailOn;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -52,7 +53,16 @@ final class Increments {
 
     private int waiting;
 
-    private record Move(String previous, Position next) {}
+    /** The URIs of the positions that should move even if no job runs. */
+    private final Set<String> overdue = new HashSet<>();
+
+    enum Purpose {
+        RUN,
+        /** Another run may hold a position. */
+        EXPLAIN,
+        /** All that there is counts as read, also what a run would refuse. */
+        MARK_READ
+    }
 
     /** Reads nothing yet, so that dead runs can be recovered first. */
     Increments(
@@ -74,31 +84,39 @@ final class Increments {
         return List.copyOf(inputs.keySet());
     }
 
-    /** @param running false if the job is only explained, so that another run may hold a position */
-    void find(InputSplitter splitter, boolean running) {
+    /** Adds a position that moves without an input. */
+    void add(Move move) {
+        inputs.put(move.uri(), List.of());
+        moves.add(move);
+    }
+
+    List<Move> moves() {
+        return List.copyOf(moves);
+    }
+
+    void find(InputSplitter splitter, Purpose purpose) {
         inputs.forEach((uri, places) -> {
             PositionDirectory directory = new PositionDirectory(storages.apply(uri), uri);
-            if (running) {
+            if (purpose != Purpose.EXPLAIN) {
                 directory.requireFree();
             }
-            boolean reserved = !running && directory.isReserved();
+            if (places.isEmpty()) {
+                return;
+            }
+            boolean reserved = purpose == Purpose.EXPLAIN && directory.isReserved();
             Position last = directory.read();
             requireOwners(last, places, directory);
-            Position next = new Position(
-                    UUID.randomUUID().toString(),
-                    Instant.now().truncatedTo(ChronoUnit.SECONDS),
-                    new LinkedHashMap<>(),
-                    new LinkedHashMap<>());
+            Move move = new Move(uri, last.id(), Position.begin(), new ArrayList<>());
             Map<String, List<Integer>> byOwner = places.stream()
                     .collect(Collectors.groupingBy(this::owner, LinkedHashMap::new, Collectors.toList()));
             byOwner.forEach((owner, same) -> {
-                Reading reading = new Reading(owner, same, last, next, directory.toString(), reserved);
+                Reading reading = new Reading(owner, same, last, move, purpose == Purpose.MARK_READ, reserved);
                 news.add(
                         same.stream().allMatch(input -> input(input).files().isPresent())
                                 ? reading.ofFiles(splitter)
                                 : reading.ofSource(splitter));
             });
-            moves.add(new Move(last.id(), next));
+            moves.add(move);
         });
     }
 
@@ -114,23 +132,39 @@ final class Increments {
         if (input(place).origin() instanceof IncrementalSource<?, ?, ?> source) {
             return source.positionOwner();
         }
-        return input(place).paths().stream()
+        return owner(input(place).paths(), paths::uri);
+    }
+
+    /** The name under which a position keeps the files of these paths. */
+    static String owner(List<String> paths, Function<String, String> resolve) {
+        return paths.stream()
                 .flatMap(path -> GlobPattern.parts(path).stream())
                 .filter(path -> !path.isEmpty())
-                .map(path -> PositionDirectory.readable(paths.uri(path)))
+                .map(path -> PositionDirectory.readable(resolve.apply(path)))
                 .sorted()
                 .collect(Collectors.joining(", "));
     }
 
+    /** An input of which nothing has been read may leave the job. */
     private void requireOwners(Position last, List<Integer> places, PositionDirectory directory) {
         Set<String> owners = places.stream().map(this::owner).collect(Collectors.toCollection(TreeSet::new));
-        if (last.exists() && !last.owners().equals(owners)) {
-            throw RondoException.user(
-                    "position-of-other-input",
-                    "The position " + directory + " belongs to " + String.join(" and ", last.owners()) + ", not to "
-                            + String.join(" and ", owners) + ". Give this job a position of its own, or read everything"
-                            + " again after bin/rondo position reset " + ShellWords.path(directory.toString()) + ".");
+        Optional<String> added =
+                owners.stream().filter(owner -> !last.owners().contains(owner)).findFirst();
+        Optional<String> gone = last.owners().stream()
+                .filter(owner -> !owners.contains(owner) && last.hasRead(owner))
+                .findFirst();
+        if (!last.exists() || (added.isEmpty() && gone.isEmpty())) {
+            return;
         }
+        String way = added.isPresent() && gone.isPresent()
+                ? "If that is the same input under another name, run "
+                        + PositionCommands.of("move", directory, gone.get(), added.get())
+                : "If the job has " + (added.isPresent() ? "gained" : "lost") + " an input, run "
+                        + PositionCommands.of("set", directory, added.orElseGet(gone::get), PositionCommands.START);
+        throw RondoException.user(
+                "position-of-other-input",
+                "The position " + directory + " belongs to " + String.join(" and ", last.owners()) + ", not to "
+                        + String.join(" and ", owners) + ". " + way + ". Another job needs a position of its own.");
     }
 
     /** Finds the news of one owner, whom the plan may read several times, and notes them in the next position. */
@@ -138,16 +172,18 @@ final class Increments {
         private final String owner;
         private final List<Integer> places;
         private final Position last;
-        private final Position next;
+        private final Move move;
         private final String path;
+        private final boolean marks;
         private final boolean reserved;
 
-        Reading(String owner, List<Integer> places, Position last, Position next, String path, boolean reserved) {
+        Reading(String owner, List<Integer> places, Position last, Move move, boolean marks, boolean reserved) {
             this.owner = owner;
             this.places = places;
             this.last = last;
-            this.next = next;
-            this.path = path;
+            this.move = move;
+            this.path = PositionDirectory.readable(move.uri());
+            this.marks = marks;
             this.reserved = reserved;
         }
 
@@ -158,10 +194,22 @@ final class Increments {
             NewFiles found = NewFiles.among(
                     splitter.list(input, paths::uri, last.exists()),
                     last.files().getOrDefault(owner, new ConsumedFiles()),
-                    NewFiles.Changed.valueOf(policy.toUpperCase(Locale.ROOT)),
-                    new Uploads(input.paths(), minAge(), Instant.now()));
+                    marks ? NewFiles.Changed.SKIP : NewFiles.Changed.valueOf(policy.toUpperCase(Locale.ROOT)),
+                    new Uploads(input.paths(), minAge(), Instant.now()),
+                    path);
             places.forEach(place -> files.put(place, found.files()));
-            next.files().put(owner, found.next());
+            if (!marks) {
+                List<Input<?, ?>> reads = places.stream()
+                        .<Input<?, ?>>map(place -> input(place).files().orElseThrow())
+                        .toList();
+                UnreadColumns.mention(
+                        reads, found.files(), settings, found.next().unreadColumns());
+            }
+            move.next().files().put(owner, found.next());
+            move.changes().add(found.marked(owner));
+            if (found.changed()) {
+                overdue.add(move.uri());
+            }
             waiting += found.waiting();
             List<String> uris =
                     found.files().stream().map(one -> one.file().uri()).toList();
@@ -175,9 +223,13 @@ final class Increments {
             }
             var source = (IncrementalSource<?, ?, ?>) input(places.get(0)).origin();
             Optional<String> from = Optional.ofNullable(last.sources().get(owner));
-            Increment<?> increment = splitter.increment(source, from);
+            Increment<?> increment = splitter.increment(source, marks ? Optional.empty() : from);
             splits.put(places.get(0), increment.splits());
-            next.sources().put(owner, increment.position());
+            move.next().sources().put(owner, increment.position());
+            move.changes().add(SourceTexts.change(owner, from, increment.position()));
+            if (source.movesWithoutRows() && from.isPresent() && !from.get().equals(increment.position())) {
+                overdue.add(move.uri());
+            }
             boolean any = !increment.splits().isEmpty();
             String summary = Quantities.count(increment.splits().size(), "new split")
                     + from.map(text -> " after " + SourceTexts.brief(text)).orElse(" from the start")
@@ -200,13 +252,19 @@ final class Increments {
         if (files.isEmpty() && !minAge().isZero()) {
             Warnings.give("--min-age has no effect: the job has no incremental input of files.");
         }
+        if (news.isEmpty() && FailOn.NOTHING_NEW.isIn(settings)) {
+            Warnings.give("--fail-on-nothing-new has no effect: the job has no incremental input.");
+        }
         if (!news.isEmpty() && news.stream().noneMatch(News::any)) {
             otherwise.run();
             throw new NothingNew(
                     plan.name(),
                     "Nothing is new in " + news.stream().map(News::input).collect(Collectors.joining(" or "))
-                            + ", so no job has run and no output has changed."
-                            + (waiting == 0 ? "" : " Left for a later run: " + NewFiles.waiting(waiting) + "."));
+                            + (overdue.isEmpty()
+                                    ? ", so no job has run and no output has changed."
+                                    : ", so only the position moves, and no output has changed.")
+                            + (waiting == 0 ? "" : " Left for a later run: " + NewFiles.waiting(waiting) + "."),
+                    moves.stream().filter(move -> overdue.contains(move.uri())).toList());
         }
     }
 

@@ -60,7 +60,7 @@ final class InputFiles {
     private void forgetListings() {
         listings = new Listings();
         tables = new TableDirectories(listings);
-        outputs = new BucketOutputs(listings);
+        outputs = new BucketOutputs(listings, drained);
         additions = new Additions(listings);
     }
 

@@ -19,6 +19,7 @@ import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.reject.TappedInput;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
@@ -78,8 +79,10 @@ final class InputSplitter {
                 splits.addAll(fromSource(input, description.source().get(), increments.splits(input)));
             } else {
                 Input<?, ?> files = description.files().orElseThrow();
-                splits.addAll(
-                        fromFiles(input, files, increments.files(input).orElseGet(() -> list(files, resolve, false))));
+                boolean uncut =
+                        description.tapped().filter(TappedInput::setsFilesAside).isPresent();
+                splits.addAll(fromFiles(
+                        input, files, increments.files(input).orElseGet(() -> list(files, resolve, false)), uncut));
             }
         }
         requireTaskLimit(splits.size());
@@ -151,12 +154,13 @@ final class InputSplitter {
         return all;
     }
 
-    private List<InputSplit> fromFiles(int input, Input<?, ?> description, List<Found> files) {
+    /** @param uncut whether one task must read all of a file */
+    private List<InputSplit> fromFiles(int input, Input<?, ?> description, List<Found> files, boolean uncut) {
         Packer packer = new Packer(input);
         Optional<String> compression = WholeFiles.namedCompression(description, settings);
         try {
             for (Found found : files) {
-                add(packer, found, description.format(), compression);
+                add(packer, found, description.format(), compression, uncut);
             }
         } catch (IOException e) {
             throw unreadable(description.name(), e);
@@ -169,7 +173,7 @@ final class InputSplitter {
         return new RondoException(ErrorKind.USER, "input-unreadable", message, e);
     }
 
-    private void add(Packer packer, Found found, InputFormat<?, ?> format, Optional<String> compression)
+    private void add(Packer packer, Found found, InputFormat<?, ?> format, Optional<String> compression, boolean uncut)
             throws IOException {
         Storage storage = found.storage();
         Storage.Entry file = found.file();
@@ -186,9 +190,9 @@ final class InputSplitter {
                 && compressed(storage, blocks);
         if (blocks.isEmpty()) {
             packer.add(new FileSlice(file.uri(), file.identity(), 0, 0, 0, List.of()));
-        } else if (format.splittable() && named.isEmpty() && !whole) {
+        } else if (!uncut && format.splittable() && named.isEmpty() && !whole) {
             blocks.forEach(block -> cut(block, compression, most, 1, packer));
-        } else if (format.splittable() && !whole && cuttable(storage, blocks.get(0), named.get())) {
+        } else if (!uncut && format.splittable() && !whole && cuttable(storage, blocks.get(0), named.get())) {
             // Compressed bytes take longer to process, so the pieces are smaller.
             blocks.forEach(block -> cut(block, compression, Math.max(1, splitBytes / GROWTH), GROWTH, packer));
         } else {

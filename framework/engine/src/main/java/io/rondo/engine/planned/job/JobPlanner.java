@@ -16,6 +16,8 @@ import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.planned.io.PathConnector;
+import io.rondo.engine.planned.job.Increments.Purpose;
+import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.planned.position.PositionPiece;
 import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.planned.stage.JobSizes;
@@ -146,13 +148,16 @@ public final class JobPlanner {
         List<String> inputs =
                 plan.inputs().stream().flatMap(input -> uris(input).stream()).toList();
         List<ReplacedInput> replaced = replacedInputs(plan, request.mode(), inputs); // before any listing
-        increments.find(splitter, true); // only now, since a recovery may have moved a position
+        increments.find(splitter, Purpose.RUN); // only now, since a recovery may have moved a position
         increments.requireNews(() -> {
             checkWarnings.run();
             listener.nothingNew();
         });
         List<PlannedOutput> outputs = outputs(plan, request.mode(), writable, recovered);
         increments.outputs().forEach(writable.andThen(outputs::add));
+        if (outputs.isEmpty()) {
+            throw new IllegalPlan("The program has checks, but nothing to commit if they hold. Write a dataset too.");
+        }
         List<InputSplit> splits = splitter.split(plan, paths::uri, increments);
         OutputLocations.requireNoInputReplaced(
                 outputs, splits, input -> uris(plan.inputs().get(input)), this::hasSuccess);
@@ -216,7 +221,7 @@ public final class JobPlanner {
         JobPlan plan = define(request);
         InputSplitter splitter = new InputSplitter(storages, request.splitBytes(), request.settings());
         Increments increments = increments(plan, request);
-        increments.find(splitter, false);
+        increments.find(splitter, Purpose.EXPLAIN);
         List<InputSplit> splits = splitter.split(plan, paths::uri, increments);
         return new Explained(
                 planned(plan, splits, List.of(), List.of(), List.of(), request).graph(), splits, increments.news());
@@ -226,7 +231,21 @@ public final class JobPlanner {
     private Increments increments(JobPlan plan, JobRequest request) {
         String option = request.settings().getOrDefault(SettingKey.INCREMENTAL.key(), "");
         Map<Integer, String> positions = readsAll ? Map.of() : IncrementalInputs.of(plan, option);
-        return new Increments(plan, positions, request.settings(), storages, paths);
+        Increments increments = new Increments(plan, positions, request.settings(), storages, paths);
+        if (request.program().program() instanceof PositionUpdate update) {
+            update.moves().forEach(increments::add);
+        }
+        return increments;
+    }
+
+    /** The moves after which nothing is new to the job. It changes nothing, and recovers no run. */
+    public List<Move> allRead(JobRequest request) {
+        Increments increments = increments(define(request), request);
+        if (increments.uris().isEmpty()) {
+            throw new IllegalPlan("--mark-read needs a job with an incremental input, as --incremental PATH makes.");
+        }
+        increments.find(new InputSplitter(storages, request.splitBytes(), request.settings()), Purpose.MARK_READ);
+        return increments.moves();
     }
 
     private PlannedJob planned(

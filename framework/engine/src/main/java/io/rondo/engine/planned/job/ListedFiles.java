@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** Reads the files in a {@code _SUCCESS} of Rondo's, which is JSON with a line for each. */
 public final class ListedFiles {
     private static final Pattern START =
-            Pattern.compile("\\{\n  \"job\": [^\n]*\n  \"submission\": [^\n]*\n  \"files\": \\[");
+            Pattern.compile("\\{\n  \"job\": [^\n]*\n  \"submission\": \"?([^\n\"]*)[^\n]*\n  \"files\": \\[");
     private static final Pattern FILE = Pattern.compile(
             "\n    \\{\"name\": \"([^\n]*)\", \"length\": ([0-9]{1,18})(?:, \"crc32c\": \"([0-9a-f]{8})\")?}");
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u([0-9a-f]{4})|([\"\\\\]))");
@@ -36,6 +36,12 @@ public final class ListedFiles {
             files.put(unescaped(file.group(1)), new Listed(Long.parseLong(file.group(2)), crc));
         }
         return Optional.of(files);
+    }
+
+    /** The id of the submission that has written a {@code _SUCCESS} of Rondo's. */
+    static String submission(byte[] success) {
+        Matcher start = START.matcher(new String(success, StandardCharsets.UTF_8));
+        return start.lookingAt() ? start.group(1) : "";
     }
 
     private static String unescaped(String name) {

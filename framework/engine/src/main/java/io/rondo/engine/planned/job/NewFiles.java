@@ -7,6 +7,7 @@ import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.planned.job.InputFiles.Found;
 import io.rondo.engine.planned.position.ConsumedFiles;
 import io.rondo.engine.planned.position.ConsumedFiles.Version;
+import io.rondo.engine.planned.position.PositionCommands;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,8 +24,9 @@ import java.util.TreeMap;
  * @param next what has been read once they have
  * @param old how many of the listed files are left out since they were read before
  * @param waiting how many are left out since they may still be growing
+ * @param changed whether a file has changed since it was read
  */
-record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
+record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting, boolean changed) {
     private static final int MAX_NAMED = 3;
 
     /** What a run does with a file that has changed since it was read. */
@@ -34,7 +36,8 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
         READ
     }
 
-    static NewFiles among(List<Found> listed, ConsumedFiles consumed, Changed policy, Uploads uploads) {
+    static NewFiles among(
+            List<Found> listed, ConsumedFiles consumed, Changed policy, Uploads uploads, String position) {
         List<Found> files = new ArrayList<>();
         List<String> changes = new ArrayList<>();
         ConsumedFiles next = new ConsumedFiles();
@@ -71,7 +74,7 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
             }
         }
         if (!changes.isEmpty()) {
-            report(changes, policy);
+            report(changes, policy, position);
         }
         if (!overdue.isEmpty()) {
             Warnings.give("Not read, as if still being uploaded, but over a day old or a day ahead of the clock: "
@@ -79,7 +82,8 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
         }
         warnOfRepeats(files, next, consumed);
         next.keepUnseen(consumed);
-        return new NewFiles(files, next, old, waiting);
+        next.unreadColumns().addAll(consumed.unreadColumns());
+        return new NewFiles(files, next, old, waiting, !changes.isEmpty());
     }
 
     /** A file that was moved, linked or copied with its time has a new name, and its rows would count twice. */
@@ -135,7 +139,7 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
                 + (names.size() > MAX_NAMED ? " and others." : ".");
     }
 
-    private static Version version(Found found) {
+    static Version version(Found found) {
         try {
             return new Version(found.file().length(), found.storage().stamp(found.file()));
         } catch (IOException e) {
@@ -150,7 +154,7 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
                         : " (" + Quantities.count(before.length(), "byte") + " then, " + now.length() + " now)");
     }
 
-    private static void report(List<String> changes, Changed policy) {
+    private static void report(List<String> changes, Changed policy, String position) {
         String which = Quantities.count(changes.size(), "file") + " that an earlier run has read "
                 + (changes.size() == 1 ? "has" : "have") + " changed: "
                 + some(changes);
@@ -158,7 +162,8 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
             throw RondoException.user(
                     "input-changed",
                     which + " Nothing was read. To go on, give --changed-files skip, which ignores the changes, or"
-                            + " --changed-files read, which reads all rows of such files again.");
+                            + " --changed-files read, which reads all rows of such files again. To read one of them again, run "
+                            + PositionCommands.of("forget", position, "FILE") + ".");
         }
         Warnings.give(which + (policy == Changed.SKIP ? " Skipped." : " Read again."));
     }
@@ -168,6 +173,11 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting) {
         long bytes = files.stream().mapToLong(found -> found.file().length()).sum();
         return Quantities.count(files.size(), "new file") + " with " + Quantities.bytes(bytes) + ", beside "
                 + Quantities.count(old, "file") + " read before" + (waiting == 0 ? "" : " and " + waiting(waiting));
+    }
+
+    /** A sentence on the files if they are only marked as read. */
+    String marked(String owner) {
+        return "Of " + owner + ", no run reads the " + summary() + ".";
     }
 
     static String waiting(int files) {

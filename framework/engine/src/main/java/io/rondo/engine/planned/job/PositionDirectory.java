@@ -13,6 +13,7 @@ import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.planned.position.Position;
+import io.rondo.engine.planned.position.PositionCommands;
 import io.rondo.engine.planned.position.PositionFormat;
 import java.io.EOFException;
 import java.io.IOException;
@@ -259,8 +260,8 @@ public final class PositionDirectory {
         return RondoException.user(
                 "position-unusable",
                 "The position " + this + " " + how
-                        + ". Restore it from a copy, or read everything again after bin/rondo" + " position reset "
-                        + ShellWords.path(toString()) + ".");
+                        + ". Restore it from a copy, or run " + PositionCommands.of("reset", this)
+                        + ". The next run then reads everything again, unless you " + PositionCommands.MARK_READ + ".");
     }
 
     private RondoException failed(IOException e) {

@@ -1,9 +1,12 @@
 package io.rondo.engine.planned.position;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** The files of one input that committed runs have read, by directory. Not thread-safe. */
 public final class ConsumedFiles {
@@ -12,6 +15,13 @@ public final class ConsumedFiles {
 
     /** By their URIs, which end in a slash. */
     final Map<String, Directory> directories = new LinkedHashMap<>();
+
+    private final Set<String> unreadColumns = new LinkedHashSet<>();
+
+    /** The columns of the files that the job's record lacks, and that a run has warned of. The caller may add some. */
+    public Set<String> unreadColumns() {
+        return unreadColumns;
+    }
 
     /** @param stamp as {@link io.rondo.engine.data.storage.Storage#stamp} gives it */
     public record Version(long length, String stamp) {
@@ -49,6 +59,20 @@ public final class ConsumedFiles {
                 directories.putIfAbsent(uri, new Directory(directory.absences() + absence, directory.files()));
             }
         });
+    }
+
+    /** A copy without the files whose URIs pass a test. */
+    public ConsumedFiles without(Predicate<String> test) {
+        ConsumedFiles rest = new ConsumedFiles();
+        rest.unreadColumns.addAll(unreadColumns);
+        directories.forEach((uri, directory) -> {
+            Map<String, Version> files = new LinkedHashMap<>(directory.files());
+            files.keySet().removeIf(name -> test.test(uri + name));
+            if (!files.isEmpty()) {
+                rest.directories.put(uri, new Directory(directory.absences(), files));
+            }
+        });
+        return rest;
     }
 
     /** The versions by URI. */

@@ -1,9 +1,12 @@
 package io.rondo.engine.planned.position;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /**
  * How far the committed runs have read the inputs that share one path.
@@ -22,6 +25,21 @@ public record Position(String id, Instant time, Map<String, ConsumedFiles> files
 
     /** That of a first run. */
     public static final Position NONE = new Position("", Instant.EPOCH, Map.of(), Map.of());
+
+    /** An empty one with a new id, to be filled. */
+    public static Position begin() {
+        return new Position(
+                UUID.randomUUID().toString(),
+                Instant.now().truncatedTo(ChronoUnit.SECONDS),
+                new LinkedHashMap<>(),
+                new LinkedHashMap<>());
+    }
+
+    /** Whether it says that anything of an input has been read. */
+    public boolean hasRead(String owner) {
+        return sources.containsKey(owner)
+                || (files.containsKey(owner) && !files.get(owner).directories.isEmpty());
+    }
 
     public boolean exists() {
         return !id.isEmpty();

@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The file of a position: lines of UTF-8 with tabs between their fields. Backslashes, control characters and surrogates
@@ -21,7 +22,7 @@ import java.util.Map;
  * <pre>
  * rondo-position  VERSION  ID  TIME
  * source          OWNER    TEXT
- * files           OWNER
+ * files           OWNER    COLUMN…          those that are not read
  * directory       URI      ABSENCES         of the input above
  * file            NAME     LENGTH   STAMP   in the directory above
  * crc32c          CHECKSUM                  of all lines before
@@ -52,7 +53,11 @@ public final class PositionFormat {
         line(text, MAGIC, VERSION, position.id(), position.time().toString());
         position.sources().forEach((owner, at) -> line(text, "source", owner, at));
         position.files().forEach((owner, files) -> {
-            line(text, "files", owner);
+            line(
+                    text,
+                    "files",
+                    Stream.concat(Stream.of(owner), files.unreadColumns().stream())
+                            .toArray(String[]::new));
             files.directories.forEach((uri, directory) -> {
                 line(text, "directory", uri, Integer.toString(directory.absences()));
                 directory
@@ -131,6 +136,7 @@ public final class PositionFormat {
                 input.directories.put(line.get(1), new Directory(Integer.parseInt(line.get(2)), files));
             } else if (kind.equals("files")) {
                 input = new ConsumedFiles();
+                input.unreadColumns().addAll(line.subList(2, line.size()));
                 files = null;
                 position.files().put(line.get(1), input);
             } else if (kind.equals("source")) {

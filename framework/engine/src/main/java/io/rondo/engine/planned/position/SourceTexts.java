@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.position;
 
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -8,6 +9,12 @@ public final class SourceTexts {
     private static final Pattern OF_TABLE = Pattern.compile("(?s)up to \\w+:(.*); passed=\\d+; seen=");
 
     private SourceTexts() {}
+
+    /** A sentence on a source whose text is replaced. */
+    public static String change(String owner, Optional<String> from, String to) {
+        return owner + " goes from " + from.map(SourceTexts::brief).orElse(PositionCommands.START) + " to " + brief(to)
+                + ".";
+    }
 
     /** The value that a table has been read up to, or the whole text of another source. */
     public static String brief(String text) {

@@ -36,6 +36,11 @@ public record Stage(
         PLAN
     }
 
+    /** Whether the commit waits for a manifest of each task: they write, or end in a check. */
+    public boolean hasManifests() {
+        return !outputs.isEmpty() || (kind != Kind.PLAN && sends.isEmpty());
+    }
+
     /** Where the partitions of a shuffle begin among the segments of a task's map output; -1 if it is not sent here. */
     public int firstSegment(Shuffle shuffle) {
         int first = 0;

@@ -14,6 +14,11 @@ public sealed interface Action {
         return this instanceof Gather || this instanceof Join || this instanceof Broadcast;
     }
 
+    /** Whether it runs for its own sake, as a write and a check do. */
+    default boolean isEnd() {
+        return this instanceof Write || (this instanceof Each each && each.form() instanceof Form.Check);
+    }
+
     /** Who wrote a mapper or reducer, and what it does to keys. */
     enum Code {
         /** The engine's, around a function of the user; it emits the keys that it gets, in their order. */

@@ -53,6 +53,9 @@ public sealed interface Form {
     /** Gives the values to a command, which sees their order, and may exist only where tasks run. */
     record Pipe() implements Form {}
 
+    /** Throws or does nothing. No step follows it. */
+    record Check() implements Form {}
+
     /** Replaces the value by its partial result, for a shuffle that folds these. */
     record Start(Aggregation aggregation) implements Form {}
 

@@ -28,11 +28,11 @@ public record JobPlan(
         return Fingerprint.of(this);
     }
 
-    /** The steps that lead to an output. The others are shuffles that a later choice has replaced. */
+    /** The steps that lead to an output or a check. The others are shuffles that a later choice has replaced. */
     public BitSet needed() {
         BitSet writes = new BitSet();
         for (Step step : steps) {
-            writes.set(step.id(), step.action() instanceof Action.Write);
+            writes.set(step.id(), step.action().isEnd());
         }
         return withEarlier(writes);
     }

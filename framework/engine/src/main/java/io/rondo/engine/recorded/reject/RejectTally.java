@@ -30,12 +30,15 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
     }
 
     private final RejectLimit limit;
+    private final boolean needsGood;
     private final Map<Integer, Source> sources = new TreeMap<>();
     private long count;
     private Reject first;
     private Place last;
 
-    public RejectTally(RejectLimit limit) {
+    /** @param needsGood whether it fails if all rows of an input are bad */
+    public RejectTally(RejectLimit limit, boolean needsGood) {
+        this.needsGood = needsGood;
         this.limit = limit;
     }
 
@@ -60,7 +63,7 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
         Reject reject = place.hasFile()
                 ? new Reject(
                         place.file(),
-                        source.linesBefore(place) + entry.line(),
+                        entry.line() == 0 ? null : source.linesBefore(place) + entry.line(),
                         entry.text(),
                         entry.column(),
                         entry.reason())
@@ -85,6 +88,8 @@ public final class RejectTally implements Mapper<Object, Object, Object, Object>
         for (Source source : sources.values()) {
             if (source.rejects > 0 && (double) source.rejects / (double) source.rows > limit.share()) {
                 throw TooManyRejects.byShare(limit, source.rejects, source.rows, source.first);
+            } else if (needsGood && source.rejects > 0 && source.rejects == source.rows) {
+                throw TooManyRejects.nothingGood(source.rejects, source.first);
             }
         }
     }

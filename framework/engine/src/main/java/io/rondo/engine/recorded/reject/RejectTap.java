@@ -42,6 +42,10 @@ public final class RejectTap {
         out = shuffle;
     }
 
+    boolean isConnected() {
+        return out != null;
+    }
+
     void add(String file, long slice, long position, Entry reject) {
         if (out == null) {
             return;

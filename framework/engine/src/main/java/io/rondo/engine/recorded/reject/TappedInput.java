@@ -2,6 +2,7 @@ package io.rondo.engine.recorded.reject;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.RecordReader;
+import io.rondo.base.log.Warnings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +22,26 @@ public final class TappedInput {
 
     private long records;
 
-    public void tapReader(RejectTap tap) {
+    private boolean setsFilesAside;
+
+    /** @param files whether the tap also takes the files that cannot be read */
+    public void tapReader(RejectTap tap, boolean files) {
         ofReader = tap;
+        setsFilesAside = files;
+    }
+
+    /** Whether each file is one slice, which is tried before any of its rows is passed on. */
+    public boolean setsFilesAside() {
+        return setsFilesAside;
+    }
+
+    /** Rejects a whole file, which counts as one row. */
+    public void setAside(FileSlice file, String reason) {
+        ofReader.add(file.uri(), file.start(), 0, Entry.ofFile(reason));
+        ofReader.end(file.uri(), file.start(), 0, 1);
+        if (ofReader.isConnected()) {
+            Warnings.give("Set aside with all its rows: " + reason);
+        }
     }
 
     public boolean isReaderTapped() {

@@ -34,17 +34,35 @@ public final class TooManyRejects {
         return failure("Far more rows are bad than the limit of " + Quantities.count(limit.count()), "One", one);
     }
 
+    static RondoException nothingGood(long rejects, Reject first) {
+        return failure(
+                rows(rejects) + " bad, and none is good", "The first", first, "leave out --fail-on-nothing-good");
+    }
+
+    /** A check tolerates no bad record. */
+    public static RondoException byCheck(String claim, Object value) {
+        return RondoException.user(
+                "input-rejected",
+                "The check \"" + claim + "\" has failed for " + RowText.excerpt(String.valueOf(value))
+                        + ".\n  Nothing was written, and no position has moved.");
+    }
+
     private static String rows(long count) {
         return Quantities.count(count, "row") + (count == 1 ? " is" : " are");
     }
 
     private static RondoException failure(String excess, String which, Reject example) {
+        return failure(excess, which, example, "raise --max-rejects or the program's limit");
+    }
+
+    private static RondoException failure(String excess, String which, Reject example, String otherwise) {
         String line = example.line() == null ? "" : " at line " + example.line();
         return RondoException.user(
                 "input-rejected",
                 excess + ". " + which + (example.file() == null ? "" : " is in " + example.file() + line) + ": "
                         + (example.column() == null ? "" : "in column " + example.column() + ", ")
-                        + RowText.excerpt(example.reason()) + "." + RowText.line(example.text())
-                        + "\n  Nothing was written. Mend the input, or raise --max-rejects or the program's limit.");
+                        + RowText.excerpt(example.reason()).replaceFirst("\\.$", "") + "."
+                        + RowText.line(example.text())
+                        + "\n  Nothing was written. Mend the input, or " + otherwise + ".");
     }
 }

@@ -48,7 +48,7 @@ public record AvroEncoding(String compression) implements RowEncoding {
     }
 
     @Override
-    public String columns(InputFile file, FileSlice whole) throws IOException {
-        return AvroShape.of(file, whole).inWords();
+    public Columns columns(InputFile file, FileSlice whole) throws IOException {
+        return Columns.of(AvroShape.of(file, whole));
     }
 }

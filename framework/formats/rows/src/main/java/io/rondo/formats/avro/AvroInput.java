@@ -6,6 +6,7 @@ import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
+import java.util.List;
 
 /** Reads Avro container files as records. */
 public final class AvroInput<R> extends RowInput<R> {
@@ -15,6 +16,11 @@ public final class AvroInput<R> extends RowInput<R> {
 
     public AvroInput(RowType<R> rows) {
         super("Avro", rows);
+    }
+
+    @Override
+    protected List<String> names(InputFile file, FileSlice whole, RowType<R> columns) throws IOException {
+        return AvroShape.of(file, whole).names();
     }
 
     @Override

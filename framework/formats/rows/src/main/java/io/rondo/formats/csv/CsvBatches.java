@@ -77,6 +77,10 @@ final class CsvBatches implements SliceBatches {
         }
     }
 
+    List<String> names() {
+        return dialect.header().names();
+    }
+
     @Override
     public void reportTo(BadRows taker) {
         badRows = taker;

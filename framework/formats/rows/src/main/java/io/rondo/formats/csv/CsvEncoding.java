@@ -39,14 +39,14 @@ public record CsvEncoding(CsvOptions options) implements RowEncoding {
     }
 
     @Override
-    public String columns(InputFile file, FileSlice whole) throws IOException {
+    public Columns columns(InputFile file, FileSlice whole) throws IOException {
         if (!options.header()) {
-            return "";
+            return Columns.UNKNOWN;
         }
         CsvPreview head = CsvPreview.of(file, whole, "", 1);
         List<String> first = head.header() || head.rows().isEmpty()
                 ? head.names()
                 : head.rows().get(0);
-        return String.join(String.valueOf(head.delimiter()), first);
+        return new Columns(first, String.join(String.valueOf(head.delimiter()), first));
     }
 }

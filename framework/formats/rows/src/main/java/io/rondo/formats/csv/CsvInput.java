@@ -8,6 +8,7 @@ import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.RowType;
 import io.rondo.plan.format.Configurable;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 
 /** Reads CSV files as records. */
@@ -24,6 +25,16 @@ public final class CsvInput<R> extends RowInput<R> implements Configurable<Long,
     public InputFormat<Long, R> configured(Map<String, String> settings) {
         String setting = settings.getOrDefault(CsvSetting.KEY, "");
         return setting.isEmpty() ? this : new CsvInput<>(type.javaClass(), CsvSetting.addTo(options, setting));
+    }
+
+    @Override
+    protected List<String> names(InputFile file, FileSlice whole, RowType<R> columns) throws IOException {
+        if (!options.header()) {
+            return List.of();
+        }
+        try (CsvBatches head = new CsvBatches(file, whole, columns, options)) {
+            return head.names();
+        }
     }
 
     @Override

@@ -66,7 +66,7 @@ record FewerColumns(RowEncoding encoding, List<String> leftOut) implements RowEn
     }
 
     @Override
-    public String columns(InputFile file, FileSlice whole) throws IOException {
+    public Columns columns(InputFile file, FileSlice whole) throws IOException {
         return encoding.columns(file, whole);
     }
 }

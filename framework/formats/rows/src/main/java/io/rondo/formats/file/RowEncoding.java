@@ -4,6 +4,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.RowType;
+import io.rondo.formats.shape.Shape;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -55,9 +56,18 @@ public interface RowEncoding {
     /** Begins a file. The stream is buffered, and the caller flushes it. */
     Rows open(RowType<?> type, OutputStream out) throws IOException;
 
-    /** The columns of a file of this format, in words that are equal for files that fit together; empty if not known. */
-    default String columns(InputFile file, FileSlice whole) throws IOException {
-        return "";
+    /** @param words equal for files that fit together */
+    record Columns(List<String> names, String words) {
+        public static final Columns UNKNOWN = new Columns(List.of(), "");
+
+        public static Columns of(Shape.Struct shape) {
+            return new Columns(shape.names(), shape.inWords());
+        }
+    }
+
+    /** The columns of a file of this format. */
+    default Columns columns(InputFile file, FileSlice whole) throws IOException {
+        return Columns.UNKNOWN;
     }
 
     /** The compressions that the format applies within its files; none if it is text. */

@@ -5,6 +5,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
+import io.rondo.engine.planned.io.NamedColumns;
 import io.rondo.engine.recorded.reject.RejectingFormat;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
@@ -13,7 +14,7 @@ import java.util.List;
 /**
  * A format whose values are records and whose keys are positions. It reports bad data as {@link WatchedFile} does.
  */
-public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingFormat {
+public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingFormat, NamedColumns {
     protected final RowType<R> type;
     private final String format;
 
@@ -29,6 +30,17 @@ public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingForm
 
     /** Opens a slice of a file that is not empty. Closing {@code file} does nothing. */
     protected abstract SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException;
+
+    /** The names of a file's columns; none if it has no names. */
+    protected abstract List<String> names(InputFile file, FileSlice whole, RowType<R> columns) throws IOException;
+
+    @Override
+    public final List<String> unreadColumns(InputFile file, FileSlice whole) throws IOException {
+        return names(new WatchedFile(format, file, whole), whole, type.withDefaults(DirectoryColumns.of(whole.uri())))
+                .stream()
+                .filter(name -> !name.isBlank() && type.fieldOf(name) < 0)
+                .toList();
+    }
 
     /** Whether {@link SliceBatches#hasNullRows} may be true. */
     protected boolean allowsNullRows() {

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Writes values that are records, and drops the keys. */
 public final class RowOutput implements OutputFormat<Object, Record>, ColumnCheck, TakesRowsInAnyOrder {
@@ -29,25 +30,33 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
     /** Null if the program does not show the class. The first record of each file then does. */
     private final RowType<?> declared;
 
+    private final boolean addsColumns;
+
     public RowOutput(RowEncoding encoding) {
-        this(encoding, null);
+        this(encoding, null, false);
     }
 
-    private RowOutput(RowEncoding encoding, RowType<?> declared) {
+    private RowOutput(RowEncoding encoding, RowType<?> declared, boolean addsColumns) {
+        this.addsColumns = addsColumns;
         this.encoding = encoding;
         this.declared = declared;
     }
 
     @Override
     public OutputFormat<Object, Record> withoutColumns(List<String> columns) {
-        return new RowOutput(new FewerColumns(encoding, columns), declared);
+        return new RowOutput(new FewerColumns(encoding, columns), declared, addsColumns);
+    }
+
+    @Override
+    public OutputFormat<Object, Record> addingColumns() {
+        return new RowOutput(encoding, declared, true);
     }
 
     @Override
     public OutputFormat<Object, Record> forValues(Class<?> valueType) {
         return valueType == Object.class || valueType == Record.class
                 ? this
-                : new RowOutput(encoding, checked(valueType));
+                : new RowOutput(encoding, checked(valueType), addsColumns);
     }
 
     private RowType<?> checked(Class<?> valueType) {
@@ -65,7 +74,7 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
             throw new IllegalArgumentException(encoding.format() + " has no compression called " + compression
                     + ". Choose one of: " + String.join(", ", encoding.compressions()) + ".");
         }
-        return Optional.of(new RowOutput(encoding.compressed(compression), declared));
+        return Optional.of(new RowOutput(encoding.compressed(compression), declared, addsColumns));
     }
 
     @Override
@@ -94,23 +103,46 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
         if (declared == null) {
             return Optional.empty();
         }
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        encoding.open(declared, out).finish();
-        byte[] empty = out.toByteArray();
+        byte[] empty = emptyFile(declared);
         try {
             if (text() && beginsWith(file, whole, empty)) { // no dialect has to be guessed
                 return Optional.empty();
             }
-            String written = encoding.columns(
-                    new InMemory(empty),
-                    new FileSlice("memory:/part" + suffix(), "", 0, empty.length, empty.length, List.of()));
-            String inFile = encoding.columns(new WatchedFile(encoding.format(), file, whole), whole);
-            return written.isEmpty() || inFile.isEmpty() || written.equalsIgnoreCase(inFile)
+            String written = columnsOf(empty).words();
+            RowEncoding.Columns inFile = encoding.columns(new WatchedFile(encoding.format(), file, whole), whole);
+            if (written.isEmpty() || inFile.words().isEmpty() || written.equalsIgnoreCase(inFile.words())) {
+                return Optional.empty();
+            }
+            boolean grown = hasGrownFrom(inFile);
+            return grown && addsColumns
                     ? Optional.empty()
-                    : Optional.of(new Difference(inFile, written));
+                    : Optional.of(new Difference(inFile.words(), written, grown));
         } catch (UnreadableInput | BadValue unknown) {
             return Optional.empty();
         }
+    }
+
+    /** Whether the record would write the file's columns, but for optional components that the file lacks. */
+    private boolean hasGrownFrom(RowEncoding.Columns inFile) throws IOException {
+        List<Integer> present = inFile.names().stream().map(declared::fieldOf).toList();
+        int[] old = IntStream.range(0, declared.fields().size())
+                .filter(field ->
+                        present.contains(field) || !declared.fields().get(field).optional())
+                .toArray();
+        return present.stream().noneMatch(field -> field < 0)
+                && columnsOf(emptyFile(declared.only(old))).words().equalsIgnoreCase(inFile.words());
+    }
+
+    private byte[] emptyFile(RowType<?> type) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        encoding.open(type, out).finish();
+        return out.toByteArray();
+    }
+
+    private RowEncoding.Columns columnsOf(byte[] file) throws IOException {
+        return encoding.columns(
+                new InMemory(file),
+                new FileSlice("memory:/part" + suffix(), "", 0, file.length, file.length, List.of()));
     }
 
     private static boolean beginsWith(InputFile file, FileSlice whole, byte[] head) throws IOException {

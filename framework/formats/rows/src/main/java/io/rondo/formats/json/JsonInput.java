@@ -10,6 +10,8 @@ import java.util.List;
 
 /** Reads JSON objects as records. */
 public final class JsonInput<R> extends RowInput<R> {
+    private static final int SAMPLE_ROWS = 100;
+
     private final List<String> members;
     private final RowShape shape;
 
@@ -22,6 +24,17 @@ public final class JsonInput<R> extends RowInput<R> {
         super("JSON", rows);
         this.shape = shape;
         this.members = List.copyOf(members);
+    }
+
+    @Override
+    protected List<String> names(InputFile file, FileSlice whole, RowType<R> columns) throws IOException {
+        JsonSample sample = JsonSample.of(file, whole, SAMPLE_ROWS);
+        return sample.members().equals(members)
+                ? sample.rows().stream()
+                        .flatMap(row -> row.keySet().stream())
+                        .distinct()
+                        .toList()
+                : List.of();
     }
 
     @Override

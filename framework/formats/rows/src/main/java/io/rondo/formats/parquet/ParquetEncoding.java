@@ -39,8 +39,8 @@ public record ParquetEncoding(String compression, long rowGroupBytes) implements
     }
 
     @Override
-    public String columns(InputFile file, FileSlice whole) throws IOException {
-        return ParquetShape.of(file).inWords();
+    public Columns columns(InputFile file, FileSlice whole) throws IOException {
+        return Columns.of(ParquetShape.of(file));
     }
 
     /** A record's own text, which is part of each plan's fingerprint and takes the JVM milliseconds to link. */

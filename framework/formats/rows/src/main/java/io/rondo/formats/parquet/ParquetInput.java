@@ -6,6 +6,7 @@ import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the rows of Parquet files that meet a condition as records. */
@@ -32,6 +33,11 @@ public final class ParquetInput<R> extends RowInput<R> {
     /** The same for one file of a table. The names of its directories then mean nothing. */
     public ParquetInput<R> through(TableView view) {
         return new ParquetInput<>(type, condition, filter, Optional.of(view));
+    }
+
+    @Override
+    protected List<String> names(InputFile file, FileSlice whole, RowType<R> columns) throws IOException {
+        return ParquetShape.of(file).names();
     }
 
     @Override

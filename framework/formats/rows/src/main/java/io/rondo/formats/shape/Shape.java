@@ -30,7 +30,11 @@ public sealed interface Shape {
 
     record MapOf(Scalar key, Shape value) implements Shape {}
 
-    record Struct(List<Member> members) implements Shape {}
+    record Struct(List<Member> members) implements Shape {
+        public List<String> names() {
+            return members.stream().map(Member::name).toList();
+        }
+    }
 
     /** @param optional whether some files lack it */
     record Member(String name, Shape shape, boolean optional) {
