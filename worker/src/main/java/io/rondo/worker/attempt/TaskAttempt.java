@@ -203,7 +203,7 @@ final class TaskAttempt implements TaskHost {
             countShuffles(output, counters);
         }
         ChunkRef manifest = null;
-        if (!stage.outputs().isEmpty() || hasPositions()) {
+        if (stage.hasManifests() || hasPositions()) {
             counters.put("rondo.output-records", records(written));
             manifest = services.keep(outputs.prepare(counters));
             counters.putAll(attempt.times()); // finishing the files may take most of the time

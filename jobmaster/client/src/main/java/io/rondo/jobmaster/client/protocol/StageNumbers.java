@@ -40,7 +40,7 @@ public final class StageNumbers {
                         stage.tasks(),
                         numbers(stage.reads()),
                         numbers(stage.awaits()),
-                        !stage.outputs().isEmpty(),
+                        stage.hasManifests(),
                         Optional.of(describer.describe(stage))))
                 .toList();
     }
