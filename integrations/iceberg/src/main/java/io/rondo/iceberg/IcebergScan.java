@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Source;
 import io.rondo.formats.parquet.Where;
 import io.rondo.iceberg.catalog.TableAddress;
+import io.rondo.iceberg.read.Following;
 import io.rondo.iceberg.read.TableSource;
 import io.rondo.iceberg.read.Version;
 import java.time.Instant;
@@ -21,9 +22,9 @@ public final class IcebergScan {
     private final TableAddress table;
     private final Version version;
     private final Where condition;
-    private final Optional<String> position;
+    private final Optional<Following> position;
 
-    IcebergScan(TableAddress table, Version version, Where condition, Optional<String> position) {
+    IcebergScan(TableAddress table, Version version, Where condition, Optional<Following> position) {
         this.table = table;
         this.version = version;
         this.condition = condition;
@@ -66,8 +67,8 @@ public final class IcebergScan {
     }
 
     /**
-     * Only the rows that were appended since the last committed run; all rows in the first. The job is refused if rows
-     * were changed or deleted meanwhile, or if the history since then has expired.
+     * Only the rows that were added since the last committed run; all rows in the first. The job is refused if rows
+     * that the scan may select were changed or deleted meanwhile, or if the history since then has expired.
      *
      * @param position where the last snapshot that was read is kept: a path of its own, as that of an output
      */
@@ -75,7 +76,36 @@ public final class IcebergScan {
         if (position.isEmpty() || this.position.isPresent()) {
             throw new IllegalPlan("incremental takes one path for the position of " + table + ".");
         }
-        return new IcebergScan(table, version, condition, Optional.of(position));
+        return new IcebergScan(table, version, condition, Optional.of(Following.of(table, position)));
+    }
+
+    /**
+     * After {@link #incremental}: goes on when rows are deleted, as by a retention rule. An update that is stored as a
+     * delete file and a new row gives that row.
+     */
+    public IcebergScan skippingDeletes() {
+        return new IcebergScan(
+                table,
+                version,
+                condition,
+                Optional.of(following("skippingDeletes").skippingDeletes()));
+    }
+
+    /**
+     * After {@link #incremental}: passes with a warning over a snapshot that replaces files by others, as a delete or
+     * an update by copy-on-write does. No run reads the rows that it has added or changed.
+     */
+    public IcebergScan skippingOverwrites() {
+        return new IcebergScan(
+                table,
+                version,
+                condition,
+                Optional.of(following("skippingOverwrites").skippingOverwrites()));
+    }
+
+    private Following following(String choice) {
+        return position.orElseThrow(
+                () -> new IllegalPlan(choice + " is for an incremental scan. Call incremental(path) before it."));
     }
 
     /**

@@ -28,19 +28,26 @@ record ScanPlanner(Table table, Version version, RowType<?> type, Condition cond
                     task -> Objects.requireNonNullElse(task.file().dataSequenceNumber(), 0L))
             .thenComparing(task -> task.file().location());
 
-    /** @param after empty for all rows */
-    Increment<TableSplit> plan(Optional<Position> after, long splitLength) throws IOException {
+    /** @param last empty for all rows */
+    Increment<TableSplit> plan(Optional<String> last, Following following, long splitLength) throws IOException {
+        Optional<Position> after = last.map(text -> Position.parse(text, following));
         SupportedTables.require(table);
         Optional<Snapshot> end = version.in(table);
         List<Optional<NestedField>> columns = RecordFit.columns(type, version.schema(table));
-        after.ifPresent(position -> position.requireOnlyAppends(table, end));
+        List<Snapshot> later =
+                after.map(position -> position.upTo(table, end, following)).orElse(List.of());
         OptionalLong start = after.map(Position::snapshot).orElse(OptionalLong.empty());
         Position next = Position.of(table, end);
         SplitCutter splits = new SplitCutter(
                 table, columns.stream().flatMap(Optional::stream).toList(), splitLength);
         if (end.isPresent() && !next.snapshot().equals(start)) {
             Expression filter = new Pruning(type, columns, table.schema()).of(condition);
-            files(start, end.get().snapshotId(), filter).forEach(splits::add);
+            List<FileScanTask> files = files(start, end.get().snapshotId(), filter);
+            if (after.isPresent()) {
+                files.addAll(new Removals(table, filter, following).newFiles(after.get(), later));
+            }
+            files.sort(OLDEST_FIRST);
+            files.forEach(splits::add);
         }
         return new Increment<>(splits.finish(), next.toString());
     }
@@ -58,7 +65,6 @@ record ScanPlanner(Table table, Version version, RowType<?> type, Condition cond
                         : planned(whole(end), filter, threads)) {
             found.forEach(files::add);
         }
-        files.sort(OLDEST_FIRST);
         return files;
     }
 
@@ -72,7 +78,7 @@ record ScanPlanner(Table table, Version version, RowType<?> type, Condition cond
                 : table.newScan().useSnapshot(snapshot);
     }
 
-    private static <S extends Scan<S, FileScanTask, ?>> CloseableIterable<FileScanTask> planned(
+    static <S extends Scan<S, FileScanTask, ?>> CloseableIterable<FileScanTask> planned(
             S scan, Expression filter, ManifestThreads threads) {
         return scan.filter(filter).ignoreResiduals().planWith(threads.pool()).planFiles();
     }

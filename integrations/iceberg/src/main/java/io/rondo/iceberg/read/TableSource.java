@@ -20,12 +20,12 @@ public final class TableSource<R> implements IncrementalSource<Long, R, TableSpl
     private final TableAddress address;
     private final Version version;
     private final Where condition;
-    private final Optional<String> position;
+    private final Optional<Following> position;
     private final Class<R> type;
     private final ParquetInput<R> parquet;
 
     public TableSource(
-            TableAddress address, Version version, Where condition, Optional<String> position, Class<R> type) {
+            TableAddress address, Version version, Where condition, Optional<Following> position, Class<R> type) {
         this.address = address;
         this.version = version;
         this.condition = condition;
@@ -49,7 +49,7 @@ public final class TableSource<R> implements IncrementalSource<Long, R, TableSpl
         try (OpenCatalog catalog = OpenCatalog.toRead(address.catalog())) {
             try {
                 return new ScanPlanner(catalog.load(address), version, rows, Condition.of(condition, rows))
-                        .plan(last.map(Position::parse), length);
+                        .plan(last, position.orElseGet(() -> Following.of(address, "")), length);
             } catch (RuntimeException e) {
                 throw catalog.worded(e);
             }
@@ -72,13 +72,17 @@ public final class TableSource<R> implements IncrementalSource<Long, R, TableSpl
 
     @Override
     public Optional<String> positionPath() {
-        return position;
+        return position.map(Following::path);
     }
 
-    /** Without the catalog, whose address may change. The position itself tells tables of one name apart. */
     @Override
     public String positionOwner() {
-        return "Iceberg table " + address.name();
+        return Following.ownerOf(address);
+    }
+
+    @Override
+    public boolean movesWithoutRows() {
+        return true;
     }
 
     @Override
