@@ -6,7 +6,9 @@ import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Split;
 import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.planned.position.PositionCommands;
 import java.sql.SQLException;
+import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +32,9 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
     private static final Pattern DATE = Pattern.compile("text:\\d{4}-\\d\\d-\\d\\d");
 
     private static final String NAME_ZONE = "the column's time zone as a ZoneId, the last argument of incrementalRows.";
+
+    /** The class of SQL states for a value that does not fit its type. */
+    private static final String BAD_DATA = "22";
 
     private static final Clause NEVER = Clause.of("1 = 0");
 
@@ -70,10 +75,9 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
 
     @Override
     public Increment<Split> splitsAfter(Optional<String> position, long length) throws Exception {
-        Optional<Watermark> last =
-                position.filter(text -> !text.equals(Watermark.NONE)).map(Watermark::parse);
         Increment<Split> nothing = new Increment<>(List.of(), position.orElse(Watermark.NONE));
         all.requireReachable();
+        Optional<Watermark> last = watermark(position.filter(text -> !text.equals(Watermark.NONE)));
         Optional<List<String>> greatest;
         try (Link link = new Link(all.database())) {
             greatest = link.call(session -> settledGreatest(key(session, ""), last));
@@ -86,6 +90,46 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
             return link.call(session -> cut(key(session, snapshot), last, greatest.get(), length, snapshot))
                     .orElse(nothing);
         }
+    }
+
+    /** What a run has stored, or the plain value that a user has set. */
+    private Optional<Watermark> watermark(Optional<String> text) throws Exception {
+        Optional<Watermark> stored = text.flatMap(Watermark::parse);
+        if (text.isEmpty() || stored.isPresent()) {
+            return stored;
+        }
+        try (Link link = new Link(all.database())) {
+            return Optional.of(link.call(session -> after(key(session, ""), text.get())));
+        }
+    }
+
+    /** The value is bound as those of the column are. */
+    private Watermark after(Key key, String value) throws SQLException {
+        String like = key.greatest().map(greatest -> greatest.get(0)).orElse("text:");
+        String bound = like.substring(0, like.indexOf(':') + 1) + value;
+        try {
+            if (DATE.matcher(like).lookingAt() && !DATE.matcher(bound).lookingAt()) { // would be compared as any text
+                throw new IllegalArgumentException("no date");
+            }
+            long passed = key.relation().count(key.compared("<=", List.of(bound)));
+            return new Watermark(bound, Optional.empty(), passed, List.of(), Optional.empty(), Versions.NONE);
+        } catch (SQLException e) {
+            if (!String.valueOf(e.getSQLState()).startsWith(BAD_DATA)) {
+                throw e;
+            }
+            throw noValue(value, like);
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw noValue(value, like);
+        }
+    }
+
+    private IllegalPlan noValue(String value, String like) {
+        return new IllegalPlan("The position '" + value + "' is no value of " + column + ", such as '"
+                + Clause.textOf(like) + "'. Correct it with " + setCommand() + ".");
+    }
+
+    private String setCommand() {
+        return PositionCommands.of("set", path, positionOwner(), "VALUE");
     }
 
     private Key key(Session session, String snapshot) throws SQLException {
@@ -137,7 +181,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         String orZone = clock.assumed() ? " If they are local times of another place, give " + NAME_ZONE : "";
         if (last.isPresent() && key.relation().has(future.and(last.get().at(key)))) {
             warn("the position " + Clause.textOf(last.get().value()) + " lies beyond the database's clock, so no change"
-                    + " is read until then. Reset the position if the values are wrong." + orZone);
+                    + " is read until then. If the values are wrong, go back with " + setCommand() + "." + orZone);
         } else {
             warn("rows whose " + column + " lies beyond the database's clock are not read before that time (" + rows
                     + " of them, up to "
@@ -312,13 +356,15 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         if (strangers > 0) {
             warn("rows have appeared or changed whose " + column + " is "
                     + (last.seen().isPresent() ? "" : "at or ") + "below the position " + Clause.textOf(last.value())
-                    + " (at least " + strangers + "). No incremental run reads them. Load them with Jdbc.rows, or reset"
-                    + " the position.");
+                    + " (at least " + strangers
+                    + "). No incremental run reads them. Load them with Jdbc.rows, reset"
+                    + " the position, or go back to a lower value with " + setCommand() + ".");
         }
         // Values that have begun again may lie where rows are only counted, and be fewer than before.
         if (!vouched && !relation.has(key.compared(">=", List.of(last.value())))) {
             warn("no row's " + column + " reaches the position " + Clause.textOf(last.value())
-                    + " any more. If the values have begun again, reset the position.");
+                    + " any more. If the values have begun again, reset the position, or go on above a value of your choice with "
+                    + setCommand() + ".");
         }
         return now;
     }

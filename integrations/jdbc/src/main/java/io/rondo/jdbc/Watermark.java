@@ -1,6 +1,5 @@
 package io.rondo.jdbc;
 
-import io.rondo.api.IllegalPlan;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -42,13 +41,14 @@ record Watermark(
             + "(?:; hashed=([^;]+); watched=([^;]+); spans=([^;]*); newest=([^;]*); crowd=([^;]*)"
             + "; keys=([0-9a-f,]*); versions=([0-9a-f,]*))?");
 
-    static Watermark parse(String text) {
+    /** Empty for any text but {@link #text}. */
+    static Optional<Watermark> parse(String text) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
-            throw new IllegalPlan("The stored position is not that of a table. Name another path for it, or reset it.");
+            return Optional.empty();
         }
         boolean hasCensus = parts.group(4) != null;
-        return new Watermark(
+        return Optional.of(new Watermark(
                 parts.group(1),
                 Optional.of(parts.group(3))
                         .filter(hashes -> !hashes.equals(ALL))
@@ -62,7 +62,7 @@ record Watermark(
                                 ints(parts.group(7)),
                                 ints(parts.group(8))))
                         : Optional.empty(),
-                hasCensus ? new Versions(hashes(parts.group(9)), hashes(parts.group(10))) : Versions.NONE);
+                hasCensus ? new Versions(hashes(parts.group(9)), hashes(parts.group(10))) : Versions.NONE));
     }
 
     String text() {

@@ -370,6 +370,20 @@ class ReadIncrementsTest extends ReadDatabases {
 
     @ParameterizedTest
     @EnumSource
+    void aRunGoesOnAboveAValueThatWasSet(Kind kind) throws Exception {
+        Runs runs = orders(kind, "int UNIQUE", "SELECT n, n, n FROM " + numbers(kind, 12));
+        assertEquals(List.of(10, 11, 12), runs.from("9").next());
+        assertEquals(List.of(), runs.next());
+        assertSays("position set", assertThrows(IllegalPlan.class, runs.from("nine")::next));
+
+        sql(kind, "CREATE TABLE days (n int, k date); INSERT INTO days VALUES (1, '2024-01-01'), (2, '2024-01-02')");
+        runs = new Runs(jdbc(kind), "days");
+        assertEquals(List.of(2), runs.from("2024-01-01").next());
+        assertSays("such as '2024-01-02'", assertThrows(IllegalPlan.class, runs.from("1.1.2024")::next));
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void idsThatBeginAgainAreReportedThoughTheyHavePassedThePosition(Kind kind) throws Exception {
         for (int rows : List.of(3, 1500)) {
             Runs runs = orders(kind, "int UNIQUE", "SELECT n, n, n FROM " + numbers(kind, rows));
