@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AvroNamesTest {
-    record Shoe(int größe) {}
+    record Shoe(@Column("größe") int size$) {}
 
     record Price(@Column("Price (EUR)") int euros) {}
 
