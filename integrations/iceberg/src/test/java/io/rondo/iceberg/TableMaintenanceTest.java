@@ -145,7 +145,7 @@ class TableMaintenanceTest {
         assertEquals(List.of(8, 2, 2, 0), counts(maintain(true, Map.of())));
         assertEquals(3, lake.snapshots("t"));
 
-        assertEquals(List.of(8, 2, 3, 10), counts(maintain()));
+        assertEquals(List.of(8, 2, 3, 0), counts(maintain()));
         assertRows(table.scan(), 1, 3, 4, 5, 6, 7);
         assertEquals(2, files(".parquet").size());
         lake.assertTidy("t", "afterwards");
@@ -153,6 +153,20 @@ class TableMaintenanceTest {
         upsert(1, 4).run();
         assertRows(table.scan(), 1, 3, 4, 5, 6, 7);
         assertEquals(11, files(".metadata.json").size());
+    }
+
+    @Test
+    void aFileOfDeletionVectorsStaysWhileOneOfThemCounts() throws Exception {
+        long[] all = LongStream.range(0, 100).toArray();
+        new Job<>(table.append(Row.class).creatingTable(Map.of("format-version", "3"), "part"), some(all)).run();
+        maintain();
+        new Job<>(table.delete(Id.class), List.of(new Id(0), new Id(1))).run();
+        new Job<>(table.delete(Id.class), List.of(new Id(2))).run();
+        lake.load("t").newAppend().commit();
+
+        assertEquals(0, maintain().compactedFiles());
+
+        assertRows(table.scan(), LongStream.range(3, 100).toArray());
     }
 
     @Test
@@ -219,7 +233,7 @@ class TableMaintenanceTest {
         append(3).run();
         Job<Row> written = append(4).take(RESERVE, PREPARE);
         Job<Row> decided = upsert(1, 5).take(RESERVE, PUBLISH);
-        assertEquals(List.of(2, 0, 2, 3), counts(maintain())); // the library leaves the compacted files for later
+        assertEquals(List.of(2, 0, 2, 1), counts(maintain()));
 
         assertFalse(Files.exists(orphan));
         assertTrue(Files.exists(foreign));
@@ -246,6 +260,10 @@ class TableMaintenanceTest {
         append(3).run();
         assertWarns("would strand the position p", maintain(false, Map.of("p", List.of(at))));
         assertEquals(1, source.splitsAfter(Optional.of(at), 1 << 20).splits().size());
+        String id = at.split(" ", -1)[1];
+        assertWarns("would strand the position p", maintain(false, Map.of("p", List.of(id))));
+        assertEquals(
+                Long.parseLong(id), lake.load("t").snapshot(Long.parseLong(id)).snapshotId());
         assertWarns("--position", maintain());
         assertWarns("p is stranded", maintain(false, Map.of("p", List.of(at))));
         assertWarns("has not read this table", maintain(false, Map.of("p", List.of())));

@@ -44,6 +44,7 @@ final class Expiry {
     /** @param sources how far each source of the position has read */
     void sparePosition(String path, List<String> sources) {
         List<String> own = sources.stream()
+                .map(this::asStored)
                 .filter(text -> text.contains(table.uuid().toString()))
                 .toList();
         if (own.isEmpty()) {
@@ -58,6 +59,15 @@ final class Expiry {
                 warnings.add("The position " + path + " is stranded: the snapshots that follow it have expired.");
             }
         }
+    }
+
+    /** What a user has set names a snapshot, but no table. */
+    private String asStored(String text) {
+        String id = text.replaceFirst("^snapshot ", "").split(" without ", -1)[0];
+        boolean known = snapshots()
+                .anyMatch(snapshot -> id.equals(String.valueOf(snapshot.snapshotId()))
+                        || id.equals(String.valueOf(snapshot.parentId())));
+        return known ? "snapshot " + id + " of table " + table.uuid() : text;
     }
 
     void spareOverwrites() throws IOException {
@@ -85,7 +95,9 @@ final class Expiry {
                 .mapToLong(Snapshot::timestampMillis)
                 .min();
         if (next.isPresent()) {
-            before = Math.min(before, next.getAsLong());
+            // A reader needs its own snapshot too, to tell whether the next has removed any of its rows.
+            Snapshot own = id == null ? null : table.snapshot(id);
+            before = Math.min(before, Math.min(next.getAsLong(), own == null ? Long.MAX_VALUE : own.timestampMillis()));
             if (table.expireSnapshots().expireOlderThan(wanted).apply().stream()
                     .anyMatch(old -> old.timestampMillis() >= next.getAsLong())) {
                 warnings.add("The snapshots since " + Instant.ofEpochMilli(next.getAsLong()) + " are kept. " + reason);
@@ -109,6 +121,9 @@ final class Expiry {
             warnings.add("No snapshot expires, since the rule of a branch or tag would remove one that is needed.");
             return 0;
         } else if (!dryRun && !expired.isEmpty()) {
+            // With ids the library keeps each file that is still reachable. Its shortcut might take a file of deletion
+            // vectors of which only some have been replaced.
+            expired.forEach(snapshot -> expiry.expireSnapshotId(snapshot.snapshotId()));
             expiry.commit();
         }
         return expired.size();
