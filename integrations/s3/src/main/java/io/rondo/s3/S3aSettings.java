@@ -52,7 +52,7 @@ record S3aSettings(UnaryOperator<String> hadoop, String bucket) {
     private BucketOptions options(BucketOptions otherwise) {
         BucketOptions options = otherwise.paid(otherwise.requesterPays()
                 || get("requester.pays.enabled").filter(Boolean::parseBoolean).isPresent());
-        Optional<String> algorithm = get("encryption.algorithm").or(() -> get("server-side-encryption-algorithm"));
+        Optional<String> algorithm = get("encryption.algorithm", "server-side-encryption-algorithm");
         if (algorithm.isEmpty()) {
             return options;
         }
@@ -61,7 +61,7 @@ record S3aSettings(UnaryOperator<String> hadoop, String bucket) {
             throw unusable("Rondo uses its own client for the bucket " + bucket + ", for which"
                     + " fs.s3a.encryption.algorithm must be AES256, SSE-KMS or DSSE-KMS. Choose one, or unset it.");
         }
-        Optional<String> key = get("encryption.key").or(() -> get("server-side-encryption.key"));
+        Optional<String> key = get("encryption.key", "server-side-encryption.key");
         return options.encrypted(
                 header, key.filter(any -> header.startsWith("aws:kms")).orElse(""));
     }
@@ -91,6 +91,15 @@ record S3aSettings(UnaryOperator<String> hadoop, String bucket) {
         return token.isPresent()
                 ? AwsSessionCredentials.create(id, secret, token.get())
                 : AwsBasicCredentials.create(id, secret);
+    }
+
+    /** The bucket's own setting wins under either of its names. */
+    private Optional<String> get(String name, String older) {
+        return get(hadoop.apply("fs.s3a.bucket." + bucket + "." + name) == null
+                                && hadoop.apply("fs.s3a.bucket." + bucket + "." + older) != null
+                        ? older
+                        : name)
+                .or(() -> get(older));
     }
 
     private Optional<String> get(String name) {

@@ -48,6 +48,7 @@ class S3aSettingsTest {
                 "fs.s3a.encryption.algorithm", "SSE-KMS",
                 "fs.s3a.encryption.key", "alias/all",
                 "fs.s3a.bucket.b.encryption.algorithm", "AES256",
+                "fs.s3a.bucket.c.server-side-encryption.key", "alias/own",
                 "fs.s3a.bucket.b.requester.pays.enabled", "true");
         assertEquals(
                 BucketOptions.NONE.encrypted("aws:kms", "alias/all"),
@@ -55,6 +56,7 @@ class S3aSettingsTest {
         assertEquals(
                 BucketOptions.NONE.encrypted("AES256", "").paid(true),
                 access(hadoop, "b").options());
+        assertEquals("alias/own", access(hadoop, "c").options().kmsKey());
     }
 
     @ParameterizedTest
