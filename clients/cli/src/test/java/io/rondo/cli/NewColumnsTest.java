@@ -29,6 +29,9 @@ class NewColumnsTest extends DailyRuns {
 
     record Strict(long id, long day, String coupon, String name) {}
 
+    record Numbered(
+            long id, long day, @Column(optional = true) Long coupon, String name) {}
+
     record Retyped(
             String id, long day, @Column(optional = true) String coupon, String name) {}
 
@@ -46,6 +49,8 @@ class NewColumnsTest extends DailyRuns {
                                     Grown.class,
                                     "Strict",
                                     Strict.class,
+                                    "Numbered",
+                                    Numbered.class,
                                     "Retyped",
                                     Retyped.class)
                             .get(args.get(0).replace("+", "")));
@@ -90,6 +95,11 @@ class NewColumnsTest extends DailyRuns {
         }
 
         submit(SUCCEEDED, "--append", Convert.class, "Grown+" + second);
+        if (!format.equals("gzip")) {
+            assertSays(
+                    "has the columns",
+                    submit(BAD_USE, "--append", Convert.class, "Numbered+ csv @/1.csv " + format + " @/all"));
+        }
         submit(SUCCEEDED, "", Convert.class, "Grown " + format.replace("gzip", "csv") + " @/all csv @/out");
         assertEquals(List.of("1,7,,a", "2,7,SALE,b"), rows("out"));
     }

@@ -64,6 +64,25 @@ class PositionCommandTest extends DailyRuns {
     }
 
     @Test
+    void pathsThatMoveTogetherArePairedByTheirNames() throws IOException {
+        put("more/a.csv", "id\n2\n");
+        position(SUCCEEDED, "move", "@/position", "@/in,@/more");
+        load(SUCCEEDED, "", "@/in,@/more");
+        Files.move(
+                directory.resolve("in"),
+                Files.createDirectory(directory.resolve("z")).resolve("in"));
+        Files.move(
+                directory.resolve("more"),
+                Files.createDirectory(directory.resolve("y")).resolve("more"));
+
+        assertSays("not clear", position(BAD_USE, "move", "@/position", "@/y,@/z"));
+        position(SUCCEEDED, "move", "@/position", "@/y/more,@/z/in");
+        load(SUCCEEDED, "", "@/y/more,@/z/in");
+
+        assertEquals(List.of("1", "2"), rows("out"));
+    }
+
+    @Test
     void aJobGainsAndLosesAnInput() throws IOException {
         put("more/a.csv", "id\n2\n");
         assertSays("position set @/position @/more start", load(BAD_USE, "", "@/in @/more"));

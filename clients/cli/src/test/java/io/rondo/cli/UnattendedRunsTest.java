@@ -55,6 +55,17 @@ class UnattendedRunsTest extends DailyRuns {
     }
 
     @Test
+    void aFileThatIsRefusedByItsNameIsSetAsideToo() throws IOException {
+        put("in/backup.tgz", "no table");
+        put("in/a.csv", "id\n1\n");
+
+        load(SUCCEEDED, ASIDE, "@/in");
+
+        assertEquals(List.of("1"), rows("out"));
+        assertSays("backup.tgz", rows("bad").get(0));
+    }
+
+    @Test
     void aRunFailsOnRequestIfNothingIsGoodOrNew() throws IOException {
         String strict = ASIDE + "--fail-on-nothing-good --fail-on-nothing-new";
         put("in/README", "Ask Ann about these files.\n");

@@ -29,6 +29,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
     /** A later transaction hardly gets a time again that has a fraction of a second. If one does, the census tells. */
     private static final Pattern FINE_TIME = Pattern.compile("\\d:\\d\\d:\\d\\d\\.\\d*[1-9]");
 
+    private static final int DATE_CHARS = 10;
     private static final Pattern DATE = Pattern.compile("text:\\d{4}-\\d\\d-\\d\\d");
 
     private static final String NAME_ZONE = "the column's time zone as a ZoneId, the last argument of incrementalRows.";
@@ -110,6 +111,12 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         try {
             if (DATE.matcher(like).lookingAt() && !DATE.matcher(bound).lookingAt()) { // would be compared as any text
                 throw new IllegalArgumentException("no date");
+            }
+            int afterDate = like.indexOf(':') + 1 + DATE_CHARS;
+            if (DATE.matcher(like).lookingAt()
+                    && Math.min(like.length(), bound.length()) > afterDate
+                    && like.charAt(afterDate) != bound.charAt(afterDate)) {
+                throw new IllegalArgumentException("a T sorts after a space");
             }
             long passed = key.relation().count(key.compared("<=", List.of(bound)));
             return new Watermark(bound, Optional.empty(), passed, List.of(), Optional.empty(), Versions.NONE);

@@ -86,6 +86,16 @@ class IncrementalBucketTest {
                         counts(objects, bucket).stream()
                                 .filter(line -> line.contains("day"))
                                 .toList());
+
+                Commands.run(0, append);
+                List<String> unread = objects.keys(bucket).stream()
+                        .filter(key -> key.startsWith("days/part-"))
+                        .toList();
+                Commands.run(0, append);
+                unread.forEach(key -> objects.delete(bucket, key));
+                String refused =
+                        Commands.run(2, follow.formatted(root, renamed)).toString();
+                assertTrue(refused.contains("Deleted before any run has read them"), refused);
             }
         }
     }

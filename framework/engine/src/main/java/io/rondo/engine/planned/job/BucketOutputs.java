@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 final class BucketOutputs {
     private final Listings listings;
     private final boolean followed;
+    private final Set<String> expired = new TreeSet<>();
     private final Map<String, Optional<Output>> outputs = new HashMap<>();
     /** Those that have been met since they were last compared with the listings, to which a path may add. */
     private final Set<Output> unchecked = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -288,8 +290,13 @@ final class BucketOutputs {
         if (lost.isPresent() && !followed && all.stream().noneMatch(ofEarlier)) {
             throw notWhole(output, lost.get());
         }
+        deleted.stream().filter(ofEarlier).forEach(path -> expired.add(output.uri() + "/" + path));
         lost.ifPresent(path -> Warnings.give(
                 "Not read, since it was deleted after the last job had written it: " + output.uri() + "/" + path));
+    }
+
+    Set<String> expired() {
+        return expired;
     }
 
     private static Incomplete notWhole(Output output, String path) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Refuses to add files to a directory that no reader could then read as one table. It follows one path down to one file,
+ * Refuses to add files to a directory that no reader could then read as one table. It follows two paths down to one file each,
  * so its cost does not grow with the partitions.
  */
 final class EarlierOutput {
@@ -53,17 +53,29 @@ final class EarlierOutput {
     /** Throws USER {@code output-differs} for another partitioning, format or columns. */
     void requireAlike() throws IOException {
         Optional<Entry> top = storage.stat(output.place()).filter(Entry::directory);
-        Optional<Entry> sample = top.isPresent() ? sample(top.get(), 0) : Optional.empty();
-        boolean replacesAll = !partitioned && output.mode() == SaveMode.OVERWRITE_PARTITIONS;
-        if (sample.isPresent() && !replacesAll) {
-            requireFormat(sample.get());
+        if (top.isEmpty()) {
+            return;
+        }
+        Optional<Entry> first = sample(top.get(), 0, false);
+        if (first.isPresent() && (partitioned || output.mode() != SaveMode.OVERWRITE_PARTITIONS)) {
+            requireFormat(first.get());
+            Optional<Entry> newest = sample(top.get(), 0, true); // it has the columns that were added since
+            if (newest.isPresent() && !newest.equals(first)) {
+                requireFormat(newest.get());
+            }
         }
     }
 
     /** Finds a file with content, preferably one of a job, and checks the directories on the way. */
-    private Optional<Entry> sample(Entry directory, int depth) throws IOException {
+    private Optional<Entry> sample(Entry directory, int depth, boolean newest) throws IOException {
         List<Entry> children = storage.list(directory.uri()).stream()
                 .filter(child -> !InputFiles.hidden(name(child)))
+                .sorted(
+                        newest
+                                ? Comparator.comparingLong(Entry::modifiedMillis)
+                                        .thenComparing(Entry::uri)
+                                        .reversed()
+                                : Comparator.comparing(Entry::uri))
                 .toList();
         for (Entry child : children) {
             if (!fits(child, depth)) {
@@ -75,7 +87,7 @@ final class EarlierOutput {
                 .max(Comparator.comparing(child -> PART.matcher(name(child)).matches()));
         for (int i = 0; i < children.size() && file.isEmpty() && depth < MAX_DEPTH; i++) {
             if (children.get(i).directory()) {
-                file = sample(children.get(i), depth + 1);
+                file = sample(children.get(i), depth + 1, newest);
             }
         }
         return file;

@@ -191,12 +191,14 @@ final class Increments {
             Input<?, ?> input = input(places.get(0)).files().orElseThrow();
             String policy =
                     settings.getOrDefault(SettingKey.CHANGED_FILES.key(), SettingKey.CHANGED_FILES.defaultValue());
+            Set<String> expired = new TreeSet<>();
             NewFiles found = NewFiles.among(
-                    splitter.list(input, paths::uri, last.exists()),
+                    splitter.list(input, paths::uri, last.exists(), expired),
                     last.files().getOrDefault(owner, new ConsumedFiles()),
                     marks ? NewFiles.Changed.SKIP : NewFiles.Changed.valueOf(policy.toUpperCase(Locale.ROOT)),
                     new Uploads(input.paths(), minAge(), Instant.now()),
                     path);
+            found.pass(expired, last.exists() && !marks);
             places.forEach(place -> files.put(place, found.files()));
             if (!marks) {
                 List<Input<?, ?>> reads = places.stream()
@@ -223,7 +225,15 @@ final class Increments {
             }
             var source = (IncrementalSource<?, ?, ?>) input(places.get(0)).origin();
             Optional<String> from = Optional.ofNullable(last.sources().get(owner));
-            Increment<?> increment = splitter.increment(source, marks ? Optional.empty() : from);
+            Increment<?> increment;
+            try { // from the start, a source might stop short of what has been read
+                increment = splitter.increment(source, from);
+            } catch (IllegalPlan | RondoException refused) {
+                if (!marks) {
+                    throw refused;
+                }
+                increment = splitter.increment(source, Optional.empty());
+            }
             splits.put(places.get(0), increment.splits());
             move.next().sources().put(owner, increment.position());
             move.changes().add(SourceTexts.change(owner, from, increment.position()));

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -62,6 +63,11 @@ final class InputFiles {
         tables = new TableDirectories(listings);
         outputs = new BucketOutputs(listings, drained);
         additions = new Additions(listings);
+    }
+
+    /** The URIs of the files that a retention rule seems to have taken from the paths so far. */
+    Set<String> expired() {
+        return outputs.expired();
     }
 
     /** A file or directory and its storage. */

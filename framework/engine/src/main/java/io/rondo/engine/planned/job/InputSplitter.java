@@ -25,10 +25,12 @@ import io.rondo.plan.compress.Decompression;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -82,7 +84,10 @@ final class InputSplitter {
                 boolean uncut =
                         description.tapped().filter(TappedInput::setsFilesAside).isPresent();
                 splits.addAll(fromFiles(
-                        input, files, increments.files(input).orElseGet(() -> list(files, resolve, false)), uncut));
+                        input,
+                        files,
+                        increments.files(input).orElseGet(() -> list(files, resolve, false, new HashSet<>())),
+                        uncut));
             }
         }
         requireTaskLimit(splits.size());
@@ -140,8 +145,11 @@ final class InputSplitter {
         }
     }
 
-    /** @param drained whether the input was read before, and its files may have been taken away since */
-    List<Found> list(Input<?, ?> description, Function<String, String> resolve, boolean drained) {
+    /**
+     * @param drained whether the input was read before, and its files may have been taken away since
+     * @param expired gets the files that earlier jobs have added to a prefix, and that are deleted
+     */
+    List<Found> list(Input<?, ?> description, Function<String, String> resolve, boolean drained, Set<String> expired) {
         InputFiles files = new InputFiles(storages, resolve, versions, drained);
         List<Found> all = new ArrayList<>();
         for (String path : description.paths()) {
@@ -151,6 +159,7 @@ final class InputSplitter {
                 throw unreadable(path, e);
             }
         }
+        expired.addAll(files.expired());
         return all;
     }
 
@@ -181,6 +190,10 @@ final class InputSplitter {
         long most = Math.max(MIN_SLICE_BYTES, splitBytes);
         List<String> hosts = blocks.isEmpty() ? List.of() : blocks.get(0).hosts();
         FileSlice all = new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), hosts, compression);
+        if (uncut && !blocks.isEmpty()) { // its task judges it, whatever its name or its first bytes say
+            packer.add(all, file.length());
+            return;
+        }
         Optional<Decompression> named = format.decompresses() ? Compressions.declared(all) : Optional.empty();
         // A task that reads a later slice cannot see the first bytes, so a file that only they tell stays whole.
         boolean whole = named.isEmpty()
@@ -190,9 +203,9 @@ final class InputSplitter {
                 && compressed(storage, blocks);
         if (blocks.isEmpty()) {
             packer.add(new FileSlice(file.uri(), file.identity(), 0, 0, 0, List.of()));
-        } else if (!uncut && format.splittable() && named.isEmpty() && !whole) {
+        } else if (format.splittable() && named.isEmpty() && !whole) {
             blocks.forEach(block -> cut(block, compression, most, 1, packer));
-        } else if (!uncut && format.splittable() && !whole && cuttable(storage, blocks.get(0), named.get())) {
+        } else if (format.splittable() && !whole && cuttable(storage, blocks.get(0), named.get())) {
             // Compressed bytes take longer to process, so the pieces are smaller.
             blocks.forEach(block -> cut(block, compression, Math.max(1, splitBytes / GROWTH), GROWTH, packer));
         } else {

@@ -5,6 +5,7 @@ import io.rondo.base.text.Quantities;
 import io.rondo.engine.planned.job.InputFiles.Found;
 import io.rondo.engine.planned.position.ConsumedFiles;
 import io.rondo.engine.planned.position.ConsumedFiles.Version;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,16 +65,24 @@ final class MovedFiles {
                 .map(PositionDirectory::readable)
                 .filter(listed::containsKey)
                 .toList();
-        List<String> from =
-                oldPaths.stream().filter(path -> !newPaths.contains(path)).toList();
-        List<String> to =
-                newPaths.stream().filter(path -> !oldPaths.contains(path)).toList();
-        if (from.size() != to.size() && !from.isEmpty() && !to.isEmpty()) {
+        List<String> from = oldPaths.stream()
+                .filter(path -> !newPaths.contains(path))
+                .sorted(Comparator.comparing(MovedFiles::lastName))
+                .toList();
+        List<String> to = newPaths.stream()
+                .filter(path -> !oldPaths.contains(path))
+                .sorted(Comparator.comparing(MovedFiles::lastName))
+                .toList();
+        List<String> names = from.stream().map(MovedFiles::lastName).distinct().toList();
+        boolean paired = from.size() == to.size()
+                && (from.size() == 1
+                        || names.equals(to.stream().map(MovedFiles::lastName).toList()));
+        if (!paired && !from.isEmpty() && !to.isEmpty()) {
             throw RondoException.user(
                     "position-unchanged",
                     "It is not clear which of " + String.join(", ", from) + " has become which of "
                             + String.join(", ", to)
-                            + ". Move the paths first, and add or remove others in a second move.");
+                            + ". Paths that move together must keep their last names. Rename, add or remove one at a time.");
         }
         Map<String, String> places = new LinkedHashMap<>();
         for (int i = 0; i < Math.min(from.size(), to.size()); i++) {
@@ -83,6 +92,10 @@ final class MovedFiles {
             }
         }
         return places;
+    }
+
+    private static String lastName(String path) {
+        return beforeWildcard(path).replaceFirst("/$", "").replaceFirst(".*/", "");
     }
 
     private static String beforeWildcard(String path) {

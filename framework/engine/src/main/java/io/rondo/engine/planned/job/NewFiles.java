@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -84,6 +85,22 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting, boo
         next.keepUnseen(consumed);
         next.unreadColumns().addAll(consumed.unreadColumns());
         return new NewFiles(files, next, old, waiting, !changes.isEmpty());
+    }
+
+    /**
+     * Counts deleted files as read, so that each is reported only until a run commits.
+     *
+     * @param warns false if the reader begins only now, and so has missed nothing
+     */
+    void pass(Set<String> deleted, boolean warns) {
+        List<String> missed =
+                deleted.stream().filter(uri -> next.find(uri).isEmpty()).toList();
+        missed.forEach(uri -> next.add(uri, new Version(0, "deleted")));
+        if (warns && !missed.isEmpty()) {
+            Warnings.give("Deleted before any run has read them: "
+                    + some(missed.stream().map(PositionDirectory::readable).toList())
+                    + " Run the job more often, or keep its input for longer.");
+        }
     }
 
     /** A file that was moved, linked or copied with its time has a new name, and its rows would count twice. */
