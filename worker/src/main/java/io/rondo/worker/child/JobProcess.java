@@ -84,9 +84,9 @@ final class JobProcess {
                 .orElseGet(
                         () -> begin.token().isEmpty() ? Secrets.none() : Secrets.forTask(begin.job(), begin.token()));
         RpcNetwork rpc = new GrpcNetwork(PeerRole.TASK, secrets);
-        connections.add(rpc::close);
+        connections.add(rpc);
         BulkNetwork bulk = new TcpBulkNetwork(PeerRole.TASK, secrets);
-        connections.add(bulk::close);
+        connections.add(bulk);
         ToChild.Store how = begin.store();
         this.store = RondoFileStore.connect(
                 cluster,
@@ -94,7 +94,7 @@ final class JobProcess {
                 bulk,
                 new StoreSettings(
                         how.replication(), how.writeQuorum(), how.chunkSize(), Duration.ofMillis(how.timeoutMillis())));
-        connections.add(store::close);
+        connections.add(store);
         this.attempts = new Attempts(new AttemptEnvironment(
                 begin.worker(),
                 store,
