@@ -116,7 +116,7 @@ class InputSplitterTest {
         assertEquals(List.of("auto"), compressions(lines, "auto"));
         assertEquals(List.of("none", "none", "none"), compressions(lines, "none"));
         assertEquals(List.of("none", "none", "none"), compressions(lines.compressed("none"), "gzip"));
-        assertThrows(IllegalArgumentException.class, () -> lines.compressed("zip"));
+        assertThrows(IllegalArgumentException.class, () -> lines.compressed("rar"));
         assertThrows(IllegalPlan.class, () -> lines.compressed("none").compressed("gzip"));
     }
 
