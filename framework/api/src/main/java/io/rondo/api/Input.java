@@ -46,7 +46,7 @@ public record Input<K, V>(
      * {@code rondo.input-compression} decides.
      *
      * @param name {@code gzip}, {@code bzip2}, {@code zstd}, {@code xz}, {@code deflate}, {@code lz4}, {@code snappy},
-     *     {@code compress} or {@code none}
+     *     {@code compress}, {@code zip} or {@code none}
      * @throws IllegalPlan if the format does not decompress whole files, or the compression was named before
      * @throws IllegalArgumentException if there is no such compression; the message lists them
      */

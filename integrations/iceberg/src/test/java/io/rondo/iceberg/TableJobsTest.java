@@ -145,7 +145,7 @@ class TableJobsTest {
         }
         RondoException refusal = assertThrows(RondoException.class, () -> cluster.submit(newIds(address, "out")));
         assertEquals(ErrorKind.USER, refusal.kind());
-        assertTrue(refusal.getMessage().contains("only appends"), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains("skippingOverwrites()"), refusal.getMessage());
     }
 
     record Word(String word) {}

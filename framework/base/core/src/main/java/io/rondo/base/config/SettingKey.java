@@ -192,7 +192,8 @@ public enum SettingKey {
     INPUT_COMPRESSION(
             "rondo.input-compression",
             "auto",
-            SettingRule.oneOf("auto", "none", "gzip", "bzip2", "zstd", "xz", "deflate", "lz4", "snappy", "compress"),
+            SettingRule.oneOf(
+                    "auto", "none", "gzip", "bzip2", "zstd", "xz", "deflate", "lz4", "snappy", "compress", "zip"),
             "Compression of text inputs if the program names none, such as gzip or none;"
                     + " auto goes by each file's suffix and first bytes."),
     MAX_ATTEMPTS("rondo.max-attempts", "4", SettingRule.count(1), "Attempts of a task before its job fails."),
