@@ -36,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -267,15 +268,19 @@ class RandomWritingTest {
                 false,
                 List.of("", "", "N", "0").get(random.nextInt(4)));
         StringWriter expected = new StringWriter();
+        List<ScalarType> types = rows.type.scalars("CSV");
+        boolean quotesNull = types.size() == 1
+                && !Set.of(ScalarType.Kind.STRING, ScalarType.Kind.BYTES)
+                        .contains(types.get(0).kind());
         QuoteStrategy quotes = new QuoteStrategy() {
             @Override
             public boolean quoteEmpty(int line, int field) {
-                return rows.rows.get(line - 1).get(field) != null;
+                return quotesNull || rows.rows.get(line - 1).get(field) != null;
             }
 
             @Override
             public boolean quoteValue(int line, int field, String text) {
-                return quoteEmpty(line, field)
+                return rows.rows.get(line - 1).get(field) != null
                         && (text.equals(options.nullText()) || text.startsWith("\uFEFF") || text.matches("(?s)'.*'"));
             }
         };
