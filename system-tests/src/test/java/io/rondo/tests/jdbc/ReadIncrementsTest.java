@@ -376,10 +376,16 @@ class ReadIncrementsTest extends ReadDatabases {
         assertEquals(List.of(), runs.next());
         assertSays("position set", assertThrows(IllegalPlan.class, runs.from("nine")::next));
 
-        sql(kind, "CREATE TABLE days (n int, k date); INSERT INTO days VALUES (1, '2024-01-01'), (2, '2024-01-02')");
-        runs = new Runs(jdbc(kind), "days");
+        sql(kind, "CREATE TABLE dates (n int, k date); INSERT INTO dates VALUES (1, '2024-01-01'), (2, '2024-01-02')");
+        runs = new Runs(jdbc(kind), "dates");
         assertEquals(List.of(2), runs.from("2024-01-01").next());
         assertSays("such as '2024-01-02'", assertThrows(IllegalPlan.class, runs.from("1.1.2024")::next));
+        if (kind == Kind.SQLITE) { // which compares them as texts
+            sql(kind, "CREATE TABLE hours (n int, k timestamp); INSERT INTO hours VALUES (1, '2024-01-05 11:00:00')");
+            runs = new Runs(jdbc(kind), "hours");
+            assertSays("is no value", assertThrows(IllegalPlan.class, runs.from("2024-01-05T10:00:00")::next));
+            assertEquals(List.of(1), runs.from("2024-01-05 10:00:00").next());
+        }
     }
 
     @ParameterizedTest
