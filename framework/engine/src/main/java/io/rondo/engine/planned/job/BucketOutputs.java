@@ -290,7 +290,10 @@ final class BucketOutputs {
         if (lost.isPresent() && !followed && all.stream().noneMatch(ofEarlier)) {
             throw notWhole(output, lost.get());
         }
-        deleted.stream().filter(ofEarlier).forEach(path -> expired.add(output.uri() + "/" + path));
+        deleted.stream()
+                .filter(ofEarlier)
+                .filter(path -> output.files().orElseThrow().get(path).length() > 0)
+                .forEach(path -> expired.add(output.uri() + "/" + path));
         lost.ifPresent(path -> Warnings.give(
                 "Not read, since it was deleted after the last job had written it: " + output.uri() + "/" + path));
     }

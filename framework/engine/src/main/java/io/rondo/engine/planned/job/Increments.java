@@ -192,13 +192,14 @@ final class Increments {
             String policy =
                     settings.getOrDefault(SettingKey.CHANGED_FILES.key(), SettingKey.CHANGED_FILES.defaultValue());
             Set<String> expired = new TreeSet<>();
+            ConsumedFiles consumed = last.files().getOrDefault(owner, new ConsumedFiles());
             NewFiles found = NewFiles.among(
                     splitter.list(input, paths::uri, last.exists(), expired),
-                    last.files().getOrDefault(owner, new ConsumedFiles()),
+                    consumed,
                     marks ? NewFiles.Changed.SKIP : NewFiles.Changed.valueOf(policy.toUpperCase(Locale.ROOT)),
                     new Uploads(input.paths(), minAge(), Instant.now()),
                     path);
-            found.pass(expired, last.exists() && !marks);
+            found.pass(expired, consumed, last.exists() && !marks);
             places.forEach(place -> files.put(place, found.files()));
             if (!marks) {
                 List<Input<?, ?>> reads = places.stream()

@@ -92,10 +92,10 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting, boo
      *
      * @param warns false if the reader begins only now, and so has missed nothing
      */
-    void pass(Set<String> deleted, boolean warns) {
+    void pass(Set<String> deleted, ConsumedFiles consumed, boolean warns) {
         List<String> missed =
-                deleted.stream().filter(uri -> next.find(uri).isEmpty()).toList();
-        missed.forEach(uri -> next.add(uri, new Version(0, "deleted")));
+                deleted.stream().filter(uri -> consumed.find(uri).isEmpty()).toList();
+        deleted.forEach(uri -> next.add(uri, consumed.find(uri).orElse(new Version(0, "deleted"))));
         if (warns && !missed.isEmpty()) {
             Warnings.give("Deleted before any run has read them: "
                     + some(missed.stream().map(PositionDirectory::readable).toList())
