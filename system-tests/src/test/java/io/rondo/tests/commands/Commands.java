@@ -39,6 +39,14 @@ public final class Commands {
         }
     }
 
+    static boolean succeeds(String name, String... arguments) {
+        try {
+            return execute(BIN.resolve(name), arguments) == 0;
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+    }
+
     /** Requires the exit code, and one line with a JSON object as all of standard output. */
     public static JsonNode run(int exit, String line) throws Exception {
         String[] words = line.split(" +");

@@ -8,6 +8,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import io.rondo.minicluster.ThreadCluster;
+import io.rondo.testing.Conditions;
 import io.rondo.tests.commands.CommandWalk.Step;
 import io.rondo.tests.released.JsonFields;
 import io.rondo.tests.released.Listing;
@@ -180,6 +181,9 @@ class EveryCommandTest {
                 ProcessCluster.start(new MiniClusterSettings(directory.resolve("cluster"), false, 3, 1, 1, settings))) {
             List<String> masters = List.of(cluster.addresses().split(","));
             Commands.run(0, "jobs list --cluster " + cluster.addresses()); // waits for a leader
+            Conditions.until(
+                    "the new worker has reached a master",
+                    () -> Commands.succeeds("check", "--cluster", cluster.addresses()));
             JsonNode check = Commands.run(0, "check --cluster " + cluster.addresses());
             assertTrue(check.path("daemons").toString().contains("worker worker-"), check::toString);
             int leader = masters.indexOf(Commands.run(0, "ring status --cluster " + cluster.addresses())
