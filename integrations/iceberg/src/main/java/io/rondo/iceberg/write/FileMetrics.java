@@ -1,6 +1,5 @@
 package io.rondo.iceberg.write;
 
-import java.util.UUID;
 import io.rondo.formats.parquet.write.ColumnMetrics;
 import io.rondo.iceberg.read.StoredScalars;
 import java.math.BigInteger;
