@@ -19,6 +19,7 @@ import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.buckets.LakeTables;
 import io.rondo.tests.buckets.LakeTables.Row;
 import java.io.PrintStream;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -108,13 +109,13 @@ final class DoomedRuns {
         }
     }
 
-    /** Takes the arguments of {@code bin/submit}, and stops for ever before it removes its run's record. */
+    /** Takes a WHEN, and the arguments of {@code bin/submit}. */
     static final class Submit {
         private Submit() {}
 
         public static void main(String[] args) {
-            Faults.under(listener(FaultPoint.RUN_ENDING.name()), () -> {
-                SubmitCommand.main(args);
+            Faults.under(listener(args[0]), () -> {
+                SubmitCommand.main(Arrays.copyOfRange(args, 1, args.length));
                 return null;
             });
         }
@@ -129,7 +130,7 @@ final class DoomedRuns {
         }
     }
 
-    private static Consumer<FaultPoint> listener(String when) {
+    static Consumer<FaultPoint> listener(String when) {
         PrintStream out = System.out; // a command with --json replaces it
         if (when.matches("\\d+")) {
             AtomicInteger left = new AtomicInteger(Integer.parseInt(when));

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -115,6 +117,15 @@ abstract class KilledRuns {
                 objects.put(bucket, key, objects.text(bucket, key).replaceFirst(" .*", " " + millis));
             }
         }
+    }
+
+    /** For {@code bin/submit}, with a job whose class is on the class path. */
+    Path emptyJar() throws IOException {
+        Path jar = directory.resolve("job.jar");
+        if (!Files.exists(jar)) {
+            new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
+        }
+        return jar;
     }
 
     static String table(String name) {

@@ -29,8 +29,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
@@ -131,7 +129,7 @@ class KilledRunsTest extends KilledRuns {
     void aCommandThatIsKilledAfterPrintingItsResultDoesNotAppendAgain() throws Exception {
         String name = table("table_printed");
         String arguments = submission(directory.toString(), name);
-        BufferedReader lines = start(DoomedRuns.Submit.class, List.of(("--json " + arguments).split(" ")));
+        BufferedReader lines = start(DoomedRuns.Submit.class, List.of(("RUN_ENDING --json " + arguments).split(" ")));
         String result = lines.readLine();
         assertTrue(String.valueOf(result).contains("SUCCEEDED"), result + Files.readString(directory.resolve("log")));
         assertEquals(DoomedRuns.REACHED, lines.readLine());
@@ -140,14 +138,12 @@ class KilledRunsTest extends KilledRuns {
         assertOnce(name);
     }
 
-    /** The arguments of {@code bin/submit}. The job's class is on the class path, so its jar is empty. */
+    /** The arguments of {@code bin/submit}. */
     private String submission(String root, String name) throws IOException {
-        Path jar = directory.resolve("job.jar");
-        new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
         return String.join(
                 " ",
                 "-Drondo.run-directory=" + root + "/runs",
-                jar.toString(),
+                emptyJar().toString(),
                 DoomedRuns.Job.class.getName(),
                 root,
                 url,
