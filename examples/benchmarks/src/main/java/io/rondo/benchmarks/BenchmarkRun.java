@@ -52,6 +52,8 @@ final class BenchmarkRun {
                     try (PostgresLoad server = new PostgresLoad()) {
                         runRow(server.row(name, options, systems));
                     }
+                } else if (name.equals(LakeUpsert.NAME)) {
+                    runRow(new LakeUpsert(options, systems).row());
                 } else if (name.equals("hadoop-tiny")) {
                     try (StandingCluster threads = systems.cluster("cluster");
                             StandingCluster processes = systems.cluster("cluster-of-processes", "--processes")) {

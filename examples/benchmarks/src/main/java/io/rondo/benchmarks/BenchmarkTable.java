@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** All rows of the benchmark but the suites of {@link TpchTable} and {@link ShapeTable}. Inputs are generated when their row is requested. */
 final class BenchmarkTable {
-    /** In the order of execution. Two run only on request: tpch-spark needs another build, and sort-100m 40 GB of disk. */
+    /** In the order of execution. Three run only on request: tpch-spark and upsert need other builds, and sort-100m 40 GB of disk. */
     static final List<String> NAMES = List.of(
             "tpch",
             "tpch-decimals",
@@ -52,13 +52,14 @@ final class BenchmarkTable {
             "colliding-keys",
             "postgres",
             "postgres-key",
+            LakeUpsert.NAME,
             "store",
             "store-sync",
             "sort-100m");
 
     /** The rows that run by default. */
     static final List<String> DEFAULTS = NAMES.stream()
-            .filter(name -> !name.equals("sort-100m") && !name.equals("tpch-spark"))
+            .filter(name -> !List.of("sort-100m", "tpch-spark", LakeUpsert.NAME).contains(name))
             .toList();
 
     private static final long GIGABYTE = 1_000_000_000;

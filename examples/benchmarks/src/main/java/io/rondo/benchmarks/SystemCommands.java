@@ -194,7 +194,7 @@ final class SystemCommands {
     Contender spark(String program, Path... inputs) {
         String system = "Spark 4.2.0 local[2]";
         Path output = output(system);
-        List<String> first = sparkJava();
+        List<String> first = sparkJava("spark");
         first.add("io.rondo.peers.SparkJobs");
         first.add(program);
         return new Contender(system, true, words(first, List.of(inputs), output), output);
@@ -203,15 +203,9 @@ final class SystemCommands {
     /** A query on the files TABLE.parquet of a directory. */
     Contender sparkSql(String query, Path files, List<String> tables) {
         Path output = output(SPARK_SQL);
-        List<String> command = sparkJava();
-        command.set(command.indexOf(PEER_HEAP), "-XX:MaxRAMPercentage=" + SPARK_MEMORY_PERCENT);
+        List<String> command = sparkSqlJava("spark");
         command.addAll(List.of(
-                "-XX:+UseParallelGC",
-                "io.rondo.peers.SparkQuery",
-                query,
-                files.toString(),
-                String.join(",", tables),
-                output.toString()));
+                "io.rondo.peers.SparkQuery", query, files.toString(), String.join(",", tables), output.toString()));
         return new Contender(SPARK_SQL, true, command, output);
     }
 
@@ -223,8 +217,33 @@ final class SystemCommands {
                 .withVariables(List.of("SPARK_HOME=", "RONDO_HEAP_MB=" + (memory * SPARK_MEMORY_PERCENT / 100 >> 20)));
     }
 
-    private List<String> sparkJava() {
-        List<String> command = new ArrayList<>(java("spark"));
+    /** Statements on the Iceberg tables of a JDBC catalog. */
+    Contender sparkOnLake(String catalog, Path warehouse, List<String> statements) {
+        String system = "Spark SQL 4.1.2";
+        List<String> command = sparkSqlJava("lake");
+        command.addAll(List.of("io.rondo.peers.SparkLake", catalog, warehouse.toString()));
+        command.addAll(statements);
+        return new Contender(system, true, command, output(system));
+    }
+
+    /** The program is no class of this module, since all jobs of a jar that names Iceberg load it. */
+    Contender rondoUpsert(List<String> arguments) {
+        Path source = root.resolve("examples/benchmarks/peers/lake/UpsertOrders.java");
+        return rondoJar(
+                "Rondo",
+                Stream.concat(Stream.of("--quiet", source.toString()), arguments.stream())
+                        .toList());
+    }
+
+    private List<String> sparkSqlJava(String peer) {
+        List<String> command = sparkJava(peer);
+        command.set(command.indexOf(PEER_HEAP), "-XX:MaxRAMPercentage=" + SPARK_MEMORY_PERCENT);
+        command.add("-XX:+UseParallelGC");
+        return command;
+    }
+
+    private List<String> sparkJava(String peer) {
+        List<String> command = new ArrayList<>(java(peer));
         OPENED.forEach(name -> command.add(1, "--add-opens=java.base/" + name + "=ALL-UNNAMED"));
         return command;
     }
