@@ -90,6 +90,8 @@ class RealCatalogsTest {
             refused("no such table", () -> read(lake, "db.other"));
             assertFalse(refused("refuses", () -> read(Iceberg.jdbc(url + "&password=guess", "w"), "db.t"))
                     .contains("guess"));
+            String beside = database.newSchema("beside");
+            refused("another schema", () -> read(Iceberg.jdbc(beside, "w"), "db.t"));
             database.stop();
             refused("cannot be reached", () -> read(lake, "db.t"));
         }

@@ -42,6 +42,9 @@ public final class OpenCatalog implements Closeable {
     /** The classes of SQL states that say that login, database or rights are wrong. */
     private static final List<String> LASTING_STATES = List.of("28", "3D", "42");
 
+    /** PostgreSQL's state, and the standard one. */
+    private static final List<String> NO_SUCH_TABLE = List.of("42P01", "42S02");
+
     private final CatalogAddress address;
     private final Map<String, String> properties;
     private Catalog catalog;
@@ -203,6 +206,10 @@ public final class OpenCatalog implements Closeable {
                                 ? "AWS key, rest.signing-name and rest.signing-region, and the key's"
                                 : "secret token or credential, and its")
                         + " rights.");
+            } else if (cause instanceof SQLException e && lacksOwnTables(e)) {
+                return new IllegalPlan("The catalog's table iceberg_tables lies in another schema than the URL's, and"
+                        + " Iceberg keeps only one in a database. Name that schema in the URL; .name(…) tells the"
+                        + " catalogs in it apart.");
             } else if (cause instanceof BadRequestException
                     || cause instanceof NoSuchWarehouseException
                     || cause instanceof SQLException e && isLasting(e)) {
@@ -216,6 +223,13 @@ public final class OpenCatalog implements Closeable {
                 .findFirst()
                 .orElse(causes.get(causes.size() - 1));
         return new IOException("The catalog or a file of the table cannot be reached or used: " + said(reason));
+    }
+
+    /** The library creates its tables only if no schema has them. */
+    private static boolean lacksOwnTables(SQLException e) {
+        return e.getSQLState() != null
+                && NO_SUCH_TABLE.contains(e.getSQLState())
+                && String.valueOf(e.getMessage()).contains("iceberg_tables");
     }
 
     private static boolean isLasting(SQLException e) {
