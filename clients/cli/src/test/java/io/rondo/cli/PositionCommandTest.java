@@ -4,11 +4,20 @@ import static io.rondo.command.ExitCode.BAD_USE;
 import static io.rondo.command.ExitCode.SUCCEEDED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
+import io.rondo.api.io.Increment;
+import io.rondo.api.io.IncrementalSource;
+import io.rondo.api.io.RecordReader;
+import io.rondo.api.io.Split;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -126,6 +135,62 @@ class PositionCommandTest extends DailyRuns {
         Files.move(upload, upload.resolveSibling("d.csv"));
         load(SUCCEEDED, "", "@/in");
         assertEquals(List.of("1", "3", "4"), rows("out"));
+    }
+
+    record Span(long from, long to) implements Split {}
+
+    /** A feed that gives the next ten numbers to each run. */
+    record Feed(String path) implements IncrementalSource<Long, Void, Span> {
+        @Override
+        public String name() {
+            return "feed";
+        }
+
+        @Override
+        public Optional<String> positionPath() {
+            return Optional.of(path);
+        }
+
+        @Override
+        public Increment<Span> splitsAfter(Optional<String> position, long length) {
+            long from = position.map(Long::parseLong).orElse(0L);
+            return new Increment<>(List.of(new Span(from, from + 10)), Long.toString(from + 10));
+        }
+
+        @Override
+        public List<Span> splits(long length) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public RecordReader<Long, Void> open(Span span) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Class<Long> keyType() {
+            return Long.class;
+        }
+
+        @Override
+        public Class<Void> valueType() {
+            return Void.class;
+        }
+    }
+
+    public static final class LoadFeed implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(new Feed(args.get(0))).write(Text.table(args.get(1)));
+        }
+    }
+
+    @Test
+    void markingGoesOnFromThePositionAndNeverBack() throws IOException {
+        submit(SUCCEEDED, "--mark-read", LoadFeed.class, "@/fed @/numbers");
+        position(SUCCEEDED, "set", "@/fed", "50");
+        submit(SUCCEEDED, "--mark-read", LoadFeed.class, "@/fed @/numbers");
+        assertSays("\"at\":\"60\"", position(SUCCEEDED, "show", "--json", "@/fed"));
     }
 
     @Test
