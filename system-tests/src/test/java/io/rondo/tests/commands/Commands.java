@@ -49,7 +49,13 @@ public final class Commands {
 
     /** Requires the exit code, and one line with a JSON object as all of standard output. */
     public static JsonNode run(int exit, String line) throws Exception {
-        String[] words = line.split(" +");
+        return run(exit, List.of(line.split(" +")));
+    }
+
+    /** The same for words that may have spaces. */
+    public static JsonNode run(int exit, List<String> command) throws Exception {
+        String line = String.join(" ", command);
+        String[] words = command.toArray(String[]::new);
         String name = words[0];
         words[0] = "--json";
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
