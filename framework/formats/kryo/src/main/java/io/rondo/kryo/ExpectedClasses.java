@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * Admits the classes that a value may hold besides the registered ones: the JDK's collections and plain values, and the
@@ -25,10 +26,12 @@ final class ExpectedClasses extends DefaultClassResolver {
             Set.of(String.class, UUID.class, URI.class, Date.class, Locale.class, Optional.class);
 
     private final Class<?> value;
+    private final Predicate<Class<?>> hasCodec;
 
     /** @param value the class of the whole, whose loader is the job's */
-    ExpectedClasses(Class<?> value) {
+    ExpectedClasses(Class<?> value, Predicate<Class<?>> hasCodec) {
         this.value = value;
+        this.hasCodec = hasCodec;
     }
 
     @Override
@@ -44,7 +47,10 @@ final class ExpectedClasses extends DefaultClassResolver {
     private boolean isExpected(Class<?> type) {
         if (type.isArray()) {
             return type.componentType().isPrimitive() || isExpected(type.componentType());
-        } else if (type.isEnum() || PLAIN.contains(type) || PLAIN_PACKAGES.contains(type.getPackageName())) {
+        } else if (type.isEnum()
+                || hasCodec.test(type)
+                || PLAIN.contains(type)
+                || PLAIN_PACKAGES.contains(type.getPackageName())) {
             return true;
         } else if (type.getClassLoader() == null) {
             return JdkSerializers.isPlainCollection(type);

@@ -8,14 +8,17 @@ import com.esotericsoftware.kryo.util.DefaultInstantiatorStrategy;
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.FallbackCodecs;
+import io.rondo.engine.data.codec.RegisteredCodec;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.objenesis.strategy.StdInstantiatorStrategy;
 
 /**
@@ -34,14 +37,25 @@ public final class KryoCodecs implements FallbackCodecs {
     }
 
     private static Kryo kryo(Class<?> type) {
-        Kryo kryo = new Kryo(new ExpectedClasses(type), null);
+        List<RegisteredCodec> registered = RegisteredCodec.all(RegisteredCodec.jobLoader());
+        Predicate<Class<?>> hasCodec =
+                one -> registered.stream().anyMatch(codec -> codec.type().isAssignableFrom(one));
+        Kryo kryo = new Kryo(new ExpectedClasses(type, hasCodec), null);
         kryo.setRegistrationRequired(false);
         JdkSerializers.addTo(kryo);
+        for (RegisteredCodec codec : registered) {
+            if (codec.type().isAssignableFrom(type)) {
+                throw new IllegalPlan(
+                        "The codec of " + codec.type().getName() + " may not give back a " + type.getName()
+                                + ". Declare the value by the codec's class, or register a codec for this one.");
+            }
+            kryo.addDefaultSerializer(codec.type(), new CodecSerializer(codec.type()));
+        }
         kryo.setReferences(true);
         kryo.setClassLoader(type.getClassLoader() == null ? KryoCodecs.class.getClassLoader() : type.getClassLoader());
         kryo.setInstantiatorStrategy(new DefaultInstantiatorStrategy(new StdInstantiatorStrategy()));
         Set<Class<?>> reachable = new LinkedHashSet<>();
-        collect(type, reachable);
+        collect(type, hasCodec, reachable);
         reachable.forEach(one -> register(one, type, kryo));
         for (Class<?> common : new Class<?>[] {
             java.util.ArrayList.class, java.util.LinkedList.class, java.util.HashMap.class,
@@ -67,20 +81,21 @@ public final class KryoCodecs implements FallbackCodecs {
 
     private static String notSerialisable(Class<?> type, String why) {
         return "A value of " + type.getName() + " cannot be serialised: " + why
-                + ". Make it a record of standard types, or mark the fields that cannot be serialised as transient.";
+                + ". Make it a record of standard types, register a ValueCodec for the class, or mark the fields that"
+                + " may be lost as transient.";
     }
 
-    private static void collect(Class<?> type, Set<Class<?>> found) {
-        if (type == null || type == Object.class || type.isPrimitive() || !found.add(type)) {
+    private static void collect(Class<?> type, Predicate<Class<?>> hasCodec, Set<Class<?>> found) {
+        if (type == null || type == Object.class || type.isPrimitive() || !found.add(type) || hasCodec.test(type)) {
             return;
         }
         if (type.isArray()) {
-            collect(type.getComponentType(), found);
+            collect(type.getComponentType(), hasCodec, found);
         } else if (!type.isInterface() && !type.getName().startsWith("java.")) {
-            collect(type.getSuperclass(), found);
+            collect(type.getSuperclass(), hasCodec, found);
             for (Field field : type.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers())) {
-                    collect(field.getType(), found);
+                    collect(field.getType(), hasCodec, found);
                 }
             }
         }

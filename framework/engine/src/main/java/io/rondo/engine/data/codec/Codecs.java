@@ -21,6 +21,8 @@ public final class Codecs {
     /** Whether a codec is for keys, or for values. */
     private enum Use {
         KEY,
+        /** Keys whose lists are ordered. Their bytes differ from those that place the keys of groups in part files. */
+        SORT_KEY,
         /** Keys whose decimals keep their scales. */
         EXACT_KEY,
         VALUE;
@@ -47,6 +49,18 @@ public final class Codecs {
     public static <T> Codec<T> shuffleKey(DataType type) {
         Codec<T> codec = key(type);
         return type.type() == Void.class ? codec : new NullKeyCodec<>(codec);
+    }
+
+    /** The codec of {@link #key} if that is ordered. Otherwise one in which lists are, though other types may not be. */
+    public static <T> Codec<T> sortKey(DataType type) {
+        Codec<T> codec = key(type);
+        return codec.ordered() ? codec : find(type, Use.SORT_KEY, List.of());
+    }
+
+    /** That of {@link #sortKey}, and null. */
+    public static <T> Codec<T> sortedShuffleKey(DataType type) {
+        Codec<T> codec = shuffleKey(type);
+        return codec.ordered() ? codec : new NullKeyCodec<>(sortKey(type));
     }
 
     /** Like {@link #key}, but each key is read as it was written, so decimals of different scales differ. */
@@ -79,9 +93,14 @@ public final class Codecs {
     @SuppressWarnings("unchecked")
     private static <T> Codec<T> find(DataType type, Use use, List<DataType> around) {
         Class<?> raw = type.type();
-        Codec<?> scalar = use == Use.KEY && raw == BigDecimal.class ? BigDecimalCodec.BY_VALUE : ScalarCodecs.of(raw);
+        Codec<?> scalar = use.isKey() && use != Use.EXACT_KEY && raw == BigDecimal.class
+                ? BigDecimalCodec.BY_VALUE
+                : ScalarCodecs.of(raw);
         if (scalar != null) {
             return (Codec<T>) scalar;
+        }
+        if (type.isUnknown()) {
+            return (Codec<T>) open(use);
         }
         if (raw.isEnum()) {
             Object[] constants = raw.getEnumConstants();
@@ -92,7 +111,11 @@ public final class Codecs {
         if (singleton.isPresent()) {
             return (Codec<T>) singleton.get();
         }
-        Codec<?> structured = StructuredCodecs.of(type, use.isKey(), part -> find(part, use, around));
+        Codec<?> structured = StructuredCodecs.of(
+                type,
+                use.isKey(),
+                use == Use.SORT_KEY || (use.isKey() && type.isOpen()),
+                part -> find(part, use, around));
         if (structured != null) {
             return (Codec<T>) structured;
         }
@@ -121,14 +144,40 @@ public final class Codecs {
                     ? RecordCodec.of(type, properties.get(), parts)
                     : new RecordValueCodec<>(type, properties.get(), parts);
         }
+        Optional<RegisteredCodec> registered = RegisteredCodec.of(raw, RegisteredCodec.jobLoader());
+        if (registered.isPresent()) {
+            if (around.contains(type)) {
+                throw new NoCodecException("The codec of " + raw.getName()
+                        + " converts it to a type that contains it. Convert it to standard types.");
+            }
+            List<DataType> within = new ArrayList<>(around);
+            within.add(type);
+            return (Codec<T>) registered.get().around(find(registered.get().stored(), use, within));
+        }
         ScalaTypes.refuseUnsupported(type, use.isKey());
         if (use.isKey()) {
             throw new NoCodecException("The type " + type + " cannot be a key: Rondo compares the bytes of keys, and"
                     + " those of equal values may differ."
                     + " Make it a record of standard types, or use one of its fields as the"
-                    + " key, such as its name.");
+                    + " key, such as its name. Or register a ValueCodec for it.");
         }
         return fallback(type);
+    }
+
+    /** It finds codecs as objects come, perhaps on a thread that is not the job's. */
+    private static Codec<Object> open(Use use) {
+        ClassLoader loader = RegisteredCodec.jobLoader();
+        Function<DataType, Codec<Object>> later = type -> {
+            Thread thread = Thread.currentThread();
+            ClassLoader before = thread.getContextClassLoader();
+            thread.setContextClassLoader(loader);
+            try {
+                return find(type, use, List.of());
+            } finally {
+                thread.setContextClassLoader(before);
+            }
+        };
+        return new OpenCodec(later, use == Use.SORT_KEY, loader);
     }
 
     /** The codec of a record key that groups by its first components. */

@@ -8,6 +8,7 @@ import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,26 @@ public record DataType(Class<?> type, List<DataType> arguments) {
     public DataType {
         type = type.isPrimitive() ? MethodType.methodType(type).wrap().returnType() : type;
         arguments = List.copyOf(arguments);
+    }
+
+    /** A class whose type arguments Java has not kept, so that each object within has to show its own class. */
+    public static DataType open(Class<?> type) {
+        return new DataType(type, Collections.nCopies(type.getTypeParameters().length, of(WildcardType.class)));
+    }
+
+    /** Whether it is a type argument of an {@linkplain #open open} type. */
+    boolean isUnknown() {
+        return type == WildcardType.class;
+    }
+
+    /** Whether it is, or has among its type arguments, one that is not known. */
+    public boolean isOpen() {
+        for (DataType argument : arguments) {
+            if (argument.isOpen()) {
+                return true;
+            }
+        }
+        return isUnknown();
     }
 
     /** A class without type arguments. */
@@ -55,7 +76,7 @@ public record DataType(Class<?> type, List<DataType> arguments) {
     }
 
     /** The type arguments by type parameter; Object if the program does not name them. */
-    Map<TypeVariable<?>, DataType> bindings() {
+    public Map<TypeVariable<?>, DataType> bindings() {
         Map<TypeVariable<?>, DataType> bound = new HashMap<>();
         TypeVariable<?>[] variables = type.getTypeParameters();
         for (int i = 0; i < variables.length; i++) {
@@ -75,7 +96,7 @@ public record DataType(Class<?> type, List<DataType> arguments) {
     /** The type as written in source code. */
     @Override
     public String toString() {
-        return type.getTypeName()
+        return (isUnknown() ? "?" : type.getTypeName())
                 + (arguments.isEmpty()
                         ? ""
                         : arguments.stream().map(DataType::toString).collect(Collectors.joining(", ", "<", ">")));

@@ -31,6 +31,7 @@ public final class Decimals {
     private static boolean occurIn(DataType type, Set<Class<?>> seen) {
         Class<?> raw = type.type();
         return raw == BigDecimal.class
+                || type.isUnknown()
                 || type.arguments().stream().anyMatch(argument -> occurIn(argument, seen))
                 || seen.add(raw) && parts(type).anyMatch(part -> occurIn(part, seen));
     }

@@ -32,11 +32,16 @@ final class KeyComponent implements Codec<Object> {
     private final ByteInput nested = new ByteInput();
 
     KeyComponent(Properties.Property property, Codec<Object> codec, DataType record) {
+        this(codec, "component " + property.name() + " of " + record, property.descending(), property.primitive());
+    }
+
+    /** @param what names it in the message about one that is too large */
+    KeyComponent(Codec<Object> codec, String what, boolean descending, boolean primitive) {
         this.codec = codec;
-        this.what = "component " + property.name() + " of " + record;
-        this.flip = (byte) (property.descending() ? -1 : 0);
+        this.what = what;
+        this.flip = (byte) (descending ? -1 : 0);
         this.fixed = codec.fixedLength();
-        this.mark = property.primitive() || fixed < 0 ? 0 : 1;
+        this.mark = primitive || fixed < 0 ? 0 : 1;
     }
 
     @Override

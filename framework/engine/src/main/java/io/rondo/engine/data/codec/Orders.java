@@ -54,7 +54,7 @@ public final class Orders {
      * @throws IllegalPlan if the type has no order; the message begins with {@code step}
      */
     public static Codec<Object> codec(DataType type, String step) {
-        Codec<Object> codec = Codecs.key(type);
+        Codec<Object> codec = Codecs.sortKey(type);
         if (!codec.ordered()) {
             throw new IllegalPlan(step + " needs a type with an order, and " + type + " has none that Rondo knows."
                     + " Use a standard type or a record of standard types.");
@@ -64,7 +64,7 @@ public final class Orders {
 
     /** The codec whose bytes have the opposite order, with null last. */
     public static Codec<Object> reversed(DataType type) {
-        Codec<Reversed<Object>> codec = Codecs.key(new DataType(Reversed.class, List.of(type)));
+        Codec<Reversed<Object>> codec = Codecs.sortKey(new DataType(Reversed.class, List.of(type)));
         return new FunctionCodec<>(
                 codec.name(),
                 codec.ordered(),

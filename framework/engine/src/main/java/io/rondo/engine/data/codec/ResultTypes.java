@@ -30,6 +30,8 @@ public final class ResultTypes {
     private ResultTypes() {}
 
     /**
+     * A list, a pair or a generic record whose type arguments are lost is {@linkplain DataType#open open}.
+     *
      * @param step the step that was given the function, for the message
      * @throws IllegalPlan if Java has kept too little
      */
@@ -42,6 +44,10 @@ public final class ResultTypes {
                                         ofLambda(lambda, function.getClass().getClassLoader()))
                                 .orElseGet(() -> ofClass(function.getClass())));
         if (!isComplete(type)) {
+            Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
+            if (raw instanceof Class<?> plain && isListOrTuple(plain)) {
+                return DataType.open(plain);
+            }
             throw new IllegalPlan("The function of " + step + " returns " + type.getTypeName()
                     + ", and Java keeps no more of its type. Return a record without type parameters, or write a"
                     + " method that declares the full type and name that: MyClass::myMethod.");
@@ -85,9 +91,10 @@ public final class ResultTypes {
         }
         try {
             MethodType signature = MethodType.fromMethodDescriptorString(lambda.getImplMethodSignature(), loader);
-            return Class.forName(lambda.getImplClass().replace('/', '.'), false, loader)
+            Type declared = Class.forName(lambda.getImplClass().replace('/', '.'), false, loader)
                     .getDeclaredMethod(lambda.getImplMethodName(), signature.parameterArray())
                     .getGenericReturnType();
+            return isComplete(declared) || !isListOrTuple(inferred) ? declared : inferred;
         } catch (ReflectiveOperationException aConstructor) {
             return inferred;
         }
@@ -98,6 +105,12 @@ public final class ResultTypes {
                 .filter(method -> method.getName().equals("apply") && !method.isBridge())
                 .toList();
         return declared.size() == 1 ? declared.get(0).getGenericReturnType() : Object.class;
+    }
+
+    private static boolean isListOrTuple(Class<?> type) {
+        return StructuredCodecs.isListOrPair(type)
+                || type.isRecord()
+                || (Properties.isKotlin(type) && Properties.of(type).isPresent());
     }
 
     private static boolean isComplete(Type type) {

@@ -1,5 +1,6 @@
 package io.rondo.engine.data.codec;
 
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -30,20 +31,30 @@ final class StructuredCodecs {
     private static final Set<Class<?>> MAPS =
             Set.of(Map.class, HashMap.class, LinkedHashMap.class, SortedMap.class, NavigableMap.class, TreeMap.class);
 
+    private static final Set<Class<?>> PAIRS =
+            Set.of(Map.Entry.class, AbstractMap.SimpleEntry.class, AbstractMap.SimpleImmutableEntry.class);
+
     private StructuredCodecs() {}
+
+    static boolean isListOrPair(Class<?> type) {
+        return LISTS.containsKey(type) || PAIRS.contains(type);
+    }
 
     /**
      * Null if the type is not one of these.
      *
      * @param find finds the codec of a contained type
      * @param key whether equal values must have equal encodings
+     * @param sorted whether the encodings of lists must have their order
      */
-    static Codec<?> of(DataType type, boolean key, Function<DataType, Codec<Object>> find) {
+    static Codec<?> of(DataType type, boolean key, boolean sorted, Function<DataType, Codec<Object>> find) {
         Class<?> raw = type.type();
         if (raw == Optional.class) {
             return optional(type, find);
         } else if (LISTS.containsKey(raw)) {
-            return list(type, LISTS.get(raw), find);
+            return list(type, LISTS.get(raw), sorted, find);
+        } else if (PAIRS.contains(raw)) {
+            return pair(type, key, find);
         } else if (SETS.contains(raw) || MAPS.contains(raw)) {
             return new SetOrMapCodec(type, key, elements(type, SETS.contains(raw) ? 1 : 2, find));
         }
@@ -69,11 +80,11 @@ final class StructuredCodecs {
     }
 
     private static Codec<Collection<Object>> list(
-            DataType type, Supplier<Collection<Object>> empty, Function<DataType, Codec<Object>> find) {
-        return new CollectionCodec<>(
-                type.toString(),
+            DataType type, Supplier<Collection<Object>> empty, boolean sorted, Function<DataType, Codec<Object>> find) {
+        return sequence(
+                type,
                 elements(type, 1, find),
-                false,
+                sorted,
                 value -> {
                     if (CollectionKind.overridesRules(value.getClass())) {
                         throw SetOrMapCodec.ownRules(type, value);
@@ -85,6 +96,28 @@ final class StructuredCodecs {
                     result.addAll(all);
                     return result;
                 });
+    }
+
+    private static Codec<Map.Entry<?, ?>> pair(DataType type, boolean key, Function<DataType, Codec<Object>> find) {
+        return sequence(
+                type,
+                elements(type, 2, find),
+                key,
+                pair -> Arrays.asList(pair.getKey(), pair.getValue()),
+                both -> type.type() == AbstractMap.SimpleImmutableEntry.class
+                        ? new AbstractMap.SimpleImmutableEntry<>(both.get(0), both.get(1))
+                        : new AbstractMap.SimpleEntry<>(both.get(0), both.get(1)));
+    }
+
+    private static <T> Codec<T> sequence(
+            DataType type,
+            List<Codec<Object>> elements,
+            boolean sorted,
+            Function<T, List<?>> toElements,
+            Function<List<Object>, T> fromElements) {
+        return sorted
+                ? new SequenceCodec<>(type, elements, toElements, fromElements)
+                : new CollectionCodec<>(type.toString(), elements, false, toElements, fromElements);
     }
 
     private static Codec<Object> sealed(DataType type, Function<DataType, Codec<Object>> find) {
