@@ -3,6 +3,7 @@ package io.rondo.cli;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
+import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.planned.io.Passwords;
 import io.rondo.engine.planned.usage.NeededComponents;
 import io.rondo.engine.recorded.graph.Action;
@@ -34,8 +35,9 @@ record ColumnReport(List<Columns> inputs) {
                 List<RowType.Field> fields =
                         RowType.of(step.types().valueClass()).fields();
                 BitSet read = needed.after(step.id());
-                if (input.tapped().orElseThrow().isReaderTapped()) {
-                    read.set(0, fields.size()); // to find the bad rows
+                if (input.tapped().orElseThrow().isReaderTapped()
+                        || !PlainRecords.isPlainRow(step.types().valueClass())) {
+                    read.set(0, fields.size()); // to find the bad rows, or for the code of the class
                 }
                 inputs.add(new Columns(
                         Passwords.hiddenIn(String.join(", ", input.paths())),

@@ -41,6 +41,17 @@ public final class PlainRecords {
         return PLAIN.get(type);
     }
 
+    /**
+     * Whether this is a plain record or a {@linkplain PlainBeans plain bean}. A bean can change and have subclasses, so the
+     * caller must know besides where an object comes from, and who else has it.
+     */
+    public static boolean isPlainRow(Class<?> type) {
+        if (type.isRecord()) {
+            return isPlain(type);
+        }
+        return type.getClassLoader() != null && !type.getName().startsWith("io.rondo.api.") && PlainBeans.isPlain(type);
+    }
+
     private static boolean isPlain(ClassFile file, RecordComponent[] components) {
         Type[] types = new Type[components.length];
         List<String> wanted = new ArrayList<>();

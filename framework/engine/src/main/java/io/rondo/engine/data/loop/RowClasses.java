@@ -1,6 +1,7 @@
 package io.rondo.engine.data.loop;
 
 import io.rondo.engine.data.bytecode.Nestmates;
+import io.rondo.engine.data.bytecode.PlainRecords;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodHandles.Lookup;
 import java.util.Arrays;
@@ -14,7 +15,8 @@ final class RowClasses {
     private static final ClassValue<RowClasses> BY_TYPE = new ClassValue<>() {
         @Override
         protected RowClasses computeValue(Class<?> type) {
-            return new RowClasses(type.isRecord() ? Nestmates.of(type) : Optional.empty());
+            return new RowClasses(
+                    type.isRecord() || PlainRecords.isPlainRow(type) ? Nestmates.of(type) : Optional.empty());
         }
     };
 

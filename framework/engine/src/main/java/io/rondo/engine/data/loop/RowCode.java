@@ -1,10 +1,15 @@
 package io.rondo.engine.data.loop;
 
 import static org.objectweb.asm.Opcodes.*;
+import static org.objectweb.asm.Opcodes.POP;
 
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
+import io.rondo.engine.data.bytecode.Beans;
+import io.rondo.engine.data.bytecode.Component;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Label;
@@ -186,18 +191,52 @@ final class RowCode {
             String record = Type.getInternalName(shape.type());
             code.visitTypeInsn(NEW, record);
             code.visitInsn(DUP);
-            for (int i = 0; i < shape.width() - 1; i++) {
-                loadComponent(i);
+            if (shape.type().isRecord()) {
+                construct(record);
+            } else {
+                fill(record);
             }
-            MethodType constructor =
-                    MethodType.methodType(void.class, shape.columns().subList(0, shape.width() - 1));
-            code.visitMethodInsn(INVOKESPECIAL, record, "<init>", constructor.toMethodDescriptorString(), false);
         } else if (shape.width() == 0) {
             code.visitInsn(ACONST_NULL);
         } else {
             loadComponent(0);
         }
         end(ARETURN);
+    }
+
+    private void construct(String record) {
+        for (int i = 0; i < shape.width() - 1; i++) {
+            loadComponent(i);
+        }
+        MethodType constructor =
+                MethodType.methodType(void.class, shape.columns().subList(0, shape.width() - 1));
+        code.visitMethodInsn(INVOKESPECIAL, record, "<init>", constructor.toMethodDescriptorString(), false);
+    }
+
+    /** The properties that the shape leaves out keep their initial values. */
+    private void fill(String bean) {
+        code.visitMethodInsn(INVOKESPECIAL, bean, "<init>", "()V", false);
+        for (int i = 0; i < shape.width() - 1; i++) {
+            if (shape.has(i)) {
+                Component property = Beans.properties(shape.type()).get(i);
+                code.visitInsn(DUP);
+                loadComponent(i);
+                access(property, property.writer(), PUTFIELD);
+                if (property.writer() instanceof Method setter && setter.getReturnType() != void.class) {
+                    code.visitInsn(POP);
+                }
+            }
+        }
+    }
+
+    /** @param ofField the instruction if the member is no method */
+    private void access(Component property, Member member, int ofField) {
+        String bean = Type.getInternalName(shape.type());
+        if (member instanceof Method method) {
+            code.visitMethodInsn(INVOKEVIRTUAL, bean, method.getName(), Type.getMethodDescriptor(method), false);
+        } else {
+            code.visitFieldInsn(ofField, bean, property.name(), Type.getDescriptor(property.type()));
+        }
     }
 
     private void loadComponent(int column) {
@@ -286,10 +325,10 @@ final class RowCode {
             code.visitLabel(present);
             callWithRow("present");
         }
-        RecordComponent[] components = shape.isRecord() ? shape.type().getRecordComponents() : null;
+
         for (int i = 0; i < shape.width(); i++) {
             if (shape.has(i) && !isMarker(i)) {
-                storeComponent(i, components == null ? null : components[i]);
+                storeComponent(i);
             }
         }
         end(RETURN);
@@ -301,17 +340,16 @@ final class RowCode {
         code.visitMethodInsn(INVOKESPECIAL, parent, method, "(I)V", false);
     }
 
-    /** @param component null if the value itself is stored */
-    private void storeComponent(int column, RecordComponent component) {
+    private void storeComponent(int column) {
         if (isBox(column)) {
-            loadValue(component);
+            loadValue(column);
             code.visitVarInsn(ASTORE, COMPONENT);
             storeBox(column);
             return;
         }
         loadField("array", column, arrayType(column));
         loadIndex(column);
-        loadValue(component);
+        loadValue(column);
         if (holdsNumbers(column)) {
             toNumber(primitive(column));
         }
@@ -337,13 +375,17 @@ final class RowCode {
         code.visitLabel(done);
     }
 
-    private void loadValue(RecordComponent component) {
+    private void loadValue(int column) {
         String owner = Type.getInternalName(shape.type());
         code.visitVarInsn(ALOAD, VALUE);
         if (namesType(shape)) {
             code.visitTypeInsn(CHECKCAST, owner);
         }
-        if (component != null) {
+        if (shape.isRecord() && !shape.type().isRecord()) {
+            Component property = Beans.properties(shape.type()).get(column);
+            access(property, property.reader(), GETFIELD);
+        } else if (shape.isRecord()) {
+            RecordComponent component = shape.type().getRecordComponents()[column];
             code.visitFieldInsn(GETFIELD, owner, component.getName(), Type.getDescriptor(component.getType()));
         }
     }

@@ -11,6 +11,6 @@ public abstract class RowGetter {
 
     public abstract boolean isNull(int row);
 
-    /** The row's object. Components that the shape leaves out are 0 or null. */
+    /** The row's object. Components that the shape leaves out are 0 or null, or a bean's initial values. */
     public abstract Object get(int row);
 }

@@ -1,6 +1,7 @@
 package io.rondo.engine.data.loop;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.bytecode.Beans;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
@@ -27,6 +28,7 @@ import java.util.function.UnaryOperator;
  * <ul>
  *   <li>A plain record has a column for each component. That of a component which no step needs is null. One more
  *       column is 1 where the record itself is null; it is null as long as there is no such row.
+ *   <li>So has a plain bean, in the steps for which the planner asks {@link #ofComponents}.
  *   <li>{@code Void} has no column.
  *   <li>Any other type has one. It holds the objects themselves, unless the shape is {@linkplain #encoded encoded}.
  *   <li>A {@linkplain #ofPair pair} has the columns of two shapes side by side, all of which are always there.
@@ -98,16 +100,20 @@ public final class Shape {
     }
 
     /**
-     * The components of a record, plain or not, from which its getter builds it. Empty if the record's package is
-     * closed to the engine.
+     * The components of a record, plain or not, or the properties of a plain bean, from which its getter builds it. Empty
+     * if its package is closed to the engine.
      */
     public static Optional<Shape> ofComponents(Class<?> record) {
         if (!RowClasses.canBuild(record)) {
             return Optional.empty();
         }
         List<Class<?>> columns = new ArrayList<>();
-        for (RecordComponent component : record.getRecordComponents()) {
-            columns.add(component.getType());
+        if (record.isRecord()) {
+            for (RecordComponent component : record.getRecordComponents()) {
+                columns.add(component.getType());
+            }
+        } else {
+            Beans.properties(record).forEach(property -> columns.add(property.type()));
         }
         columns.add(boolean.class);
         return Optional.of(new Shape(record, true, List.copyOf(columns), first(columns.size() - 1)));

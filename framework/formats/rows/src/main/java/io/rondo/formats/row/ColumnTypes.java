@@ -1,113 +1,133 @@
 package io.rondo.formats.row;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.data.bytecode.Component;
 import io.rondo.engine.data.codec.DataType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.TypeVariable;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the column types of a record's components. */
+/** Finds the column type of one component of a record, a bean or a data class. */
 final class ColumnTypes {
     private static final int MAX_DEPTH = 64;
 
-    private ColumnTypes() {}
+    private final Class<?> owner;
+    private final Component component;
+
+    /** The number of records around the owner. */
+    private final int depth;
+
+    private ColumnTypes(Class<?> owner, Component component, int depth) {
+        this.owner = owner;
+        this.component = component;
+        this.depth = depth;
+    }
 
     /** @param depth the number of records around this one */
     static List<RowType.Field> fields(DataType record, int depth) {
         Class<?> type = record.type();
-        if (!type.isRecord() || type.getRecordComponents().length == 0) {
-            throw new IllegalPlan("Rows must be records whose components are the columns, and " + type.getTypeName()
-                    + " is not. Map the values to such a record.");
+        if (!RowClass.mayBeOne(type) || RowClass.of(type).components().isEmpty()) {
+            throw new IllegalPlan("Rows must be records, beans or data classes whose components are the columns, and "
+                    + type.getTypeName() + " is not. Map the values to such a record; mapWithKey has their keys too.");
         }
         if (depth > MAX_DEPTH) {
-            throw new IllegalPlan("The record " + type.getName()
+            throw new IllegalPlan("The " + (type.isRecord() ? "record " : "class ") + type.getName()
                     + " contains itself, so it has no fixed columns."
                     + " Put the nested values into a list of another type.");
         }
-        Map<TypeVariable<?>, DataType> bound = new HashMap<>();
-        TypeVariable<?>[] variables = type.getTypeParameters();
-        for (int i = 0; i < variables.length; i++) {
-            bound.put(
-                    variables[i],
-                    record.arguments().isEmpty()
-                            ? DataType.of(Object.class)
-                            : record.arguments().get(i));
+        Map<TypeVariable<?>, DataType> bound = new HashMap<>(record.bindings());
+        for (Class<?> level = type; level != Object.class; level = level.getSuperclass()) {
+            bound.putAll(DataType.of(level.getGenericSuperclass(), bound).bindings());
         }
-        return Arrays.stream(type.getRecordComponents())
-                .map(component -> field(component, bound, depth))
-                .toList();
+        RowClass row = RowClass.of(type);
+        List<RowType.Field> fields = new ArrayList<>();
+        for (Component component : row.components()) {
+            fields.add(new ColumnTypes(type, component, depth).field(bound, row.hasDefault(fields.size())));
+        }
+        return List.copyOf(fields);
     }
 
-    private static RowType.Field field(RecordComponent component, Map<TypeVariable<?>, DataType> bound, int depth) {
-        Column column = component.getAnnotation(Column.class);
+    private RowType.Field field(Map<TypeVariable<?>, DataType> bound, boolean hasDefault) {
+        Column column = component.annotation(Column.class);
         boolean optional = column != null && column.optional();
-        if (optional && component.getType().isPrimitive()) {
-            throw refusal(component, "is optional, but cannot be null. Use a boxed type.");
+        if (optional && !hasDefault && component.type().isPrimitive()) {
+            throw refusal("is optional, but cannot be null. Use a boxed type.");
         }
-        Decimal digits = component.getAnnotation(Decimal.class);
+        Decimal digits = component.annotation(Decimal.class);
         if (digits != null && (digits.precision() < 1 || digits.scale() < 0 || digits.scale() > digits.precision())) {
-            throw refusal(component, "needs a precision of 1 or more, and a scale from 0 to the precision.");
+            throw refusal("needs a precision of 1 or more, and a scale from 0 to the precision.");
         }
-        DataType type = DataType.of(component.getGenericType(), bound);
-        if (component.getType() == Optional.class && !type.arguments().isEmpty()) {
+        DataType type = DataType.of(component.generic(), bound);
+        StoredForm form = StoredForm.of(component.type(), owner);
+        if (form != null) {
+            type = form.type();
+        } else if (component.type() == Optional.class && !type.arguments().isEmpty()) {
             type = type.arguments().get(0);
+        } else if (component.generic() instanceof TypeVariable && type.type() == Object.class) {
+            throw refusal("has the type parameter " + component.generic()
+                    + ", of which Java keeps nothing. Map the values to a record without type parameters.");
         }
         return new RowType.Field(
-                column == null || column.value().isEmpty() ? component.getName() : column.value(),
-                component.getName(),
-                of(type, component.getType(), component, depth),
-                optional);
+                column == null || column.value().isEmpty() ? component.name() : column.value(),
+                component.name(),
+                of(type, hasDefault ? type.type() : component.type()),
+                optional || hasDefault);
     }
 
     /** @param declared shows whether the type is primitive, which a DataType does not */
-    private static ColumnType of(DataType type, Class<?> declared, RecordComponent component, int depth) {
+    private ColumnType of(DataType type, Class<?> declared) {
         Class<?> raw = type.type();
         Optional<TextParser> parser = TextParsers.of(raw);
         if (parser.isPresent()) {
-            return scalar(declared.isPrimitive() ? declared : raw, parser.get(), component);
-        } else if (raw.isRecord()) {
-            return new RowType<>(raw, fields(type, depth + 1));
+            return scalar(declared.isPrimitive() ? declared : raw, parser.get());
         } else if (raw.isArray()) {
-            return new ListType(raw, of(DataType.of(raw.componentType()), raw.componentType(), component, depth));
+            return new ListType(raw, of(DataType.of(raw.componentType()), raw.componentType()));
+        } else if (StoredForm.of(raw, owner) != null) {
+            throw refusal("holds " + type + " within another type, and only a component itself is converted."
+                    + " Put it into a record of its own.");
+        } else if (RowClass.mayBeOne(raw)) {
+            return nested(type);
         }
         List<DataType> parts = type.arguments();
         if ((raw == List.class || raw == Set.class) && !parts.isEmpty()) {
-            return new ListType(raw, of(parts.get(0), parts.get(0).type(), component, depth));
+            return new ListType(raw, of(parts.get(0), parts.get(0).type()));
         } else if (raw == Map.class && !parts.isEmpty()) {
             Class<?> key = parts.get(0).type();
             Optional<TextParser> keys = TextParsers.of(key);
             if (keys.isPresent()) {
                 return new MapType(
-                        new ScalarType(key, keys.get(), component.getAnnotation(Decimal.class), null, true),
-                        of(parts.get(1), parts.get(1).type(), component, depth));
+                        new ScalarType(key, keys.get(), component.annotation(Decimal.class), null, true),
+                        of(parts.get(1), parts.get(1).type()));
             }
         }
-        throw refusal(
-                component,
-                "holds " + type + ", which no column can. Use numbers, text, enums, times, UUID, byte[],"
-                        + " or records, arrays, List, Set and Map of them.");
+        throw refusal("holds " + type + ", which no column can. Use numbers, text, enums, times, UUID, URI, byte[],"
+                + " or records, beans, arrays, List, Set and Map of them, or register a ValueCodec for it.");
     }
 
-    private static ScalarType scalar(Class<?> declared, TextParser parser, RecordComponent component) {
+    private RowType<?> nested(DataType type) {
+        try {
+            RowClass.of(type.type());
+        } catch (IllegalPlan e) {
+            throw refusal(
+                    "holds " + type + ". " + e.getMessage() + " If it is not yours, register a ValueCodec for it.");
+        }
+        return new RowType<>(type.type(), fields(type, depth + 1));
+    }
+
+    private ScalarType scalar(Class<?> declared, TextParser parser) {
         try {
             return new ScalarType(
-                    declared,
-                    parser,
-                    component.getAnnotation(Decimal.class),
-                    component.getAnnotation(Column.class),
-                    false);
+                    declared, parser, component.annotation(Decimal.class), component.annotation(Column.class), false);
         } catch (IllegalArgumentException e) {
-            throw refusal(component, e.getMessage());
+            throw refusal(e.getMessage());
         }
     }
 
-    private static IllegalPlan refusal(RecordComponent component, String problem) {
-        return new IllegalPlan("The component " + component.getName() + " of "
-                + component.getDeclaringRecord().getName() + " " + problem);
+    private IllegalPlan refusal(String problem) {
+        return new IllegalPlan("The component " + component.name() + " of " + owner.getName() + " " + problem);
     }
 }

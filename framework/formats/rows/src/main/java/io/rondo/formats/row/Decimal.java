@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
  * Spark.
  */
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.RECORD_COMPONENT)
+@Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD})
 public @interface Decimal {
     /** The number of all digits, 1 or more. */
     int precision();

@@ -3,12 +3,6 @@ package io.rondo.formats.row;
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.DataType;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -17,13 +11,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The columns of a record class. A reader finds its columns with {@link #positionsIn}, converts their values with
+ * The columns of a record, a bean or a Kotlin data class, all of which are called records here. A reader finds its columns with {@link #positionsIn}, converts their values with
  * {@link ScalarType#convert} and calls {@link #create}; a writer calls {@link #get}. Safe for several threads.
  */
 public final class RowType<R> implements ColumnType {
@@ -51,25 +46,23 @@ public final class RowType<R> implements ColumnType {
     private final Map<String, Integer> byName = new HashMap<>();
     private final Map<String, Integer> byLooseName = new HashMap<>();
     /** Null if the type is {@link #untyped}. */
-    private final Constructor<R> canonical;
-
-    private final Method[] accessorMethods;
+    private final RowClass rowClass;
 
     /** The fields whose component is an Optional of their type. */
     private final BitSet wrapped = new BitSet();
 
-    /** Made when first used, which batches never do. Threads may race for them, since a handle is immutable. */
-    private MethodHandle constructor;
+    /** By field; null where a column holds the component's own value. */
+    private final StoredForm[] forms;
 
-    private final MethodHandle[] accessors;
+    private final boolean converts;
 
     /** By field: the value for an input without the column, or the {@link BadValue} if it does not fit. */
     private final Map<Integer, Object> defaults = new HashMap<>();
 
     /**
-     * Looks at a record class, which need not be public.
+     * Looks at a class, which need not be public.
      *
-     * @throws IllegalPlan if it is no record, or has a component that cannot be a column
+     * @throws IllegalPlan if it is of another kind, or has a component that cannot be a column
      */
     @SuppressWarnings("unchecked")
     public static <R> RowType<R> of(Class<R> type) {
@@ -91,27 +84,26 @@ public final class RowType<R> implements ColumnType {
             }
             byLooseName.merge(loose(name), i, (one, other) -> -1);
         }
-        RecordComponent[] components = javaClass.isRecord() ? javaClass.getRecordComponents() : new RecordComponent[0];
-        accessors = new MethodHandle[components.length];
-        accessorMethods = new Method[components.length];
-        Class<?>[] parameters = new Class<?>[components.length];
-        for (int i = 0; i < components.length; i++) {
-            parameters[i] = components[i].getType();
-            wrapped.set(i, parameters[i] == Optional.class);
-            accessorMethods[i] = components[i].getAccessor();
-            accessorMethods[i].setAccessible(true);
+        rowClass = javaClass == Object[].class ? null : RowClass.of(javaClass);
+        forms = new StoredForm[rowClass == null ? 0 : rowClass.components().size()];
+        for (int i = 0; i < forms.length; i++) {
+            Class<?> declared = rowClass.components().get(i).type();
+            wrapped.set(i, declared == Optional.class);
+            forms[i] = StoredForm.of(declared, javaClass);
         }
-        canonical = javaClass.isRecord() ? canonical(javaClass, parameters) : null;
+        converts = !wrapped.isEmpty() || Arrays.stream(forms).anyMatch(Objects::nonNull);
     }
 
-    private static <R> Constructor<R> canonical(Class<R> javaClass, Class<?>[] parameters) {
-        try {
-            Constructor<R> canonical = javaClass.getDeclaredConstructor(parameters);
-            canonical.setAccessible(true);
-            return canonical;
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalPlan("The record " + javaClass.getName() + " is not accessible.", e);
-        }
+    /** A copy without defaults. */
+    private RowType(RowType<R> other) {
+        javaClass = other.javaClass;
+        fields = other.fields;
+        byName.putAll(other.byName);
+        byLooseName.putAll(other.byLooseName);
+        rowClass = other.rowClass;
+        wrapped.or(other.wrapped);
+        forms = other.forms;
+        converts = other.converts;
     }
 
     /** The same type for an input that may lack these columns, and then has the given texts, or nulls, in all rows. */
@@ -119,7 +111,7 @@ public final class RowType<R> implements ColumnType {
         if (columns.isEmpty()) {
             return this;
         }
-        RowType<R> copy = new RowType<>(javaClass, fields);
+        RowType<R> copy = new RowType<>(this);
         columns.forEach((name, text) -> {
             int field = fieldOf(name);
             if (field >= 0 && fields.get(field).type() instanceof ScalarType scalar) {
@@ -163,8 +155,14 @@ public final class RowType<R> implements ColumnType {
      * @param positions as {@link #positionsIn} gives them
      */
     public boolean mayRefuse(int[] positions) {
-        return (canonical != null && !PlainRecords.isPlain(javaClass))
+        return runsCode()
                 || IntStream.range(0, positions.length).anyMatch(field -> positions[field] < 0 && refusesAbsent(field));
+    }
+
+    /** Whether {@link #create} runs code of the user's, which needs all values and may refuse them. */
+    public boolean runsCode() {
+        return rowClass != null
+                && (!PlainRecords.isPlainRow(javaClass) || Arrays.stream(forms).anyMatch(Objects::nonNull));
     }
 
     /** Whether {@link #withDefaults} has given a field a value, or a null. */
@@ -183,9 +181,12 @@ public final class RowType<R> implements ColumnType {
         return javaClass;
     }
 
-    /** Whether a component is an Optional. Its field has the type within, and null stands for an empty one. */
-    public boolean hasOptionals() {
-        return !wrapped.isEmpty();
+    /**
+     * Whether a component has another type than its field: an Optional, for which null stands if it is empty, a Date, or
+     * a class with a codec of the user's.
+     */
+    public boolean converts() {
+        return converts;
     }
 
     /** The components, in the order of their declaration. */
@@ -276,53 +277,43 @@ public final class RowType<R> implements ColumnType {
      * @throws BadValue if a primitive's value is null, or if the constructor refuses the values
      */
     public R create(Object[] values) {
-        if (canonical == null) {
+        if (rowClass == null) {
             return javaClass.cast(values.clone());
         }
         try {
-            Object[] arguments = wrapped.isEmpty() ? values : wrap(values);
-            return javaClass.cast((Object) constructor().invokeExact(arguments));
-        } catch (Error e) {
+            return javaClass.cast(rowClass.create(converts ? converted(values) : values));
+        } catch (BadValue | Error e) {
             throw e;
         } catch (Throwable e) {
             throw refusal(values, e);
         }
     }
 
-    private Object[] wrap(Object[] values) {
+    private Object[] converted(Object[] values) {
         Object[] arguments = values.clone();
-        for (int field = wrapped.nextSetBit(0); field >= 0; field = wrapped.nextSetBit(field + 1)) {
-            arguments[field] = Optional.ofNullable(values[field]);
+        for (int field = 0; field < arguments.length; field++) {
+            if (wrapped.get(field)) {
+                arguments[field] = Optional.ofNullable(values[field]);
+            } else if (forms[field] != null && values[field] != null) {
+                try {
+                    arguments[field] = forms[field].fromColumn().apply(values[field]);
+                } catch (RuntimeException e) {
+                    throw (e instanceof BadValue bad ? bad : new BadValue("its codec threw " + e, e))
+                            .in(fields.get(field).name());
+                }
+            }
         }
         return arguments;
-    }
-
-    private MethodHandle constructor() throws IllegalAccessException {
-        MethodHandle handle = constructor;
-        if (handle == null) {
-            handle = MethodHandles.lookup()
-                    .unreflectConstructor(canonical)
-                    .asFixedArity()
-                    .asSpreader(Object[].class, accessors.length)
-                    .asType(MethodType.methodType(Object.class, Object[].class));
-            constructor = handle;
-        }
-        return handle;
-    }
-
-    private MethodHandle accessor(int field) throws IllegalAccessException {
-        MethodHandle handle = accessors[field];
-        if (handle == null) {
-            handle = MethodHandles.lookup().unreflect(accessorMethods[field]).asType(MethodType.genericMethodType(1));
-            accessors[field] = handle;
-        }
-        return handle;
     }
 
     private BadValue refusal(Object[] values, Throwable cause) {
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null && fields.get(i).type() instanceof ScalarType scalar && !scalar.nullable()) {
                 return missing(i);
+            } else if (values[i] == null && rowClass.refusesNull(i)) {
+                return new BadValue("the value is missing, and " + fields.get(i).component() + " of " + this
+                                + " cannot be null. Put a ? after its type, or give it a default value")
+                        .in(fields.get(i).name());
             }
         }
         return refusal(cause);
@@ -330,7 +321,7 @@ public final class RowType<R> implements ColumnType {
 
     /** The failure of a row for which the constructor has thrown. */
     public BadValue refusal(Throwable cause) {
-        return new BadValue("the constructor of " + this + " threw " + cause, cause);
+        return new BadValue(rowClass.makers() + " of " + this + " threw " + cause, cause);
     }
 
     /** The failure of a row that has no value for a primitive field. */
@@ -348,8 +339,11 @@ public final class RowType<R> implements ColumnType {
     /** The value of a record's field; that within an Optional, or null. */
     public Object get(Object record, int field) {
         try {
-            Object value = (Object) accessor(field).invokeExact(record);
-            return value instanceof Optional<?> optional ? optional.orElse(null) : value;
+            Object given = rowClass.get(record, field);
+            Object value = given instanceof Optional<?> optional ? optional.orElse(null) : given;
+            return value == null || forms[field] == null
+                    ? value
+                    : forms[field].toColumn().apply(value);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
@@ -359,6 +353,6 @@ public final class RowType<R> implements ColumnType {
 
     @Override
     public String toString() {
-        return "the record " + javaClass.getSimpleName();
+        return (javaClass.isRecord() || rowClass == null ? "the record " : "the class ") + javaClass.getSimpleName();
     }
 }

@@ -4,6 +4,7 @@ import static io.rondo.formats.row.UnfitText.require;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URI;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -70,6 +71,7 @@ final class TextParsers {
             case "java.lang.Character" -> TextParsers::character;
             case "byte[]" -> Base64.getDecoder()::decode;
             case "java.util.UUID" -> TextParsers::uuid;
+            case "java.net.URI" -> URI::create;
             case "java.time.LocalDate" -> TimeTexts::date;
             case "java.time.LocalTime" -> TimeTexts::time;
             case "java.time.Instant",
