@@ -18,12 +18,12 @@ public final class Csv {
      * @param path a file, a directory or a pattern
      * @throws io.rondo.api.IllegalPlan if a component cannot be a column
      */
-    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type) {
+    public static <R> Input<Long, R> rows(String path, Class<R> type) {
         return rows(path, type, CsvOptions.DEFAULT);
     }
 
     /** The same with options, which win over what is found in a file. */
-    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type, CsvOptions options) {
+    public static <R> Input<Long, R> rows(String path, Class<R> type, CsvOptions options) {
         return new CsvInput<>(type, options).at(path);
     }
 

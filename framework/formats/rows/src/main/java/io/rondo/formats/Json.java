@@ -21,7 +21,7 @@ public final class Json {
      * @param path a file, a directory or a pattern
      * @throws io.rondo.api.IllegalPlan if a component cannot be a column
      */
-    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type) {
+    public static <R> Input<Long, R> rows(String path, Class<R> type) {
         return new JsonInput<>(type, List.of()).at(path);
     }
 
@@ -30,7 +30,7 @@ public final class Json {
      *
      * @param inner the names that lead on from there, if the rows lie deeper
      */
-    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type, String member, String... inner) {
+    public static <R> Input<Long, R> rows(String path, Class<R> type, String member, String... inner) {
         return new JsonInput<>(
                         type, Stream.concat(Stream.of(member), Stream.of(inner)).toList())
                 .at(path);
@@ -42,7 +42,7 @@ public final class Json {
      *
      * @param below the names that lead to that object, unless it is at the top
      */
-    public static <R extends Record> Input<Long, R> members(String path, Class<R> type, String... below) {
+    public static <R> Input<Long, R> members(String path, Class<R> type, String... below) {
         return new JsonInput<>(type, List.of(below), RowShape.MEMBERS).at(path);
     }
 
@@ -52,7 +52,7 @@ public final class Json {
      *
      * @param below the names that lead to the array of arrays, unless the rows are at the top
      */
-    public static <R extends Record> Input<Long, R> arrays(String path, Class<R> type, String... below) {
+    public static <R> Input<Long, R> arrays(String path, Class<R> type, String... below) {
         return new JsonInput<>(type, List.of(below), RowShape.ARRAYS).at(path);
     }
 

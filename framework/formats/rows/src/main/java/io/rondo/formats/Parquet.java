@@ -18,7 +18,7 @@ public final class Parquet {
      * @param path a file, a directory or a pattern
      * @throws io.rondo.api.IllegalPlan if a component cannot be a column
      */
-    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type) {
+    public static <R> Input<Long, R> rows(String path, Class<R> type) {
         return rows(path, type, Where.ALL);
     }
 
@@ -27,7 +27,7 @@ public final class Parquet {
      *
      * @throws io.rondo.api.IllegalPlan if the condition does not fit the record
      */
-    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type, Where condition) {
+    public static <R> Input<Long, R> rows(String path, Class<R> type, Where condition) {
         return new ParquetInput<>(type, condition).at(path);
     }
 

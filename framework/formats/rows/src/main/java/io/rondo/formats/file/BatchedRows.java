@@ -7,7 +7,6 @@ import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Ranges;
 import io.rondo.engine.data.batch.SkippingReader;
-import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.recorded.reject.RejectingReader;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
@@ -79,7 +78,7 @@ final class BatchedRows<R>
     /** A column holds no Optional, and a batch no null row. With another class, the engine asks for records. */
     @Override
     public Class<?> rowClass() {
-        return type.hasOptionals() || hasNullRows() ? Object.class : type.javaClass();
+        return type.converts() || hasNullRows() ? Object.class : type.javaClass();
     }
 
     private boolean hasNullRows() {
@@ -163,7 +162,7 @@ final class BatchedRows<R>
     }
 
     private void begin() throws IOException {
-        if (rejects != null && !PlainRecords.isPlain(type.javaClass())) {
+        if (rejects != null && type.runsCode()) {
             selected.set(0, primitive.length); // for the constructor
         }
         opened().reportTo(problems);
@@ -198,7 +197,7 @@ final class BatchedRows<R>
 
     /** Sets the bad rows of the batch aside, and returns the number of rows that are left. */
     private int sift(int[] rows, int count) throws IOException {
-        boolean constructs = !PlainRecords.isPlain(type.javaClass());
+        boolean constructs = type.runsCode();
         int left = withoutBad(rows, count);
         checked.clear();
         for (int field = 0; field < primitive.length && left > 0; field++) {

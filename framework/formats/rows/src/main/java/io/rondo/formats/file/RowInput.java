@@ -5,6 +5,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
+import io.rondo.engine.data.batch.FreshRows;
 import io.rondo.engine.planned.io.NamedColumns;
 import io.rondo.engine.recorded.reject.RejectingFormat;
 import io.rondo.formats.row.RowType;
@@ -14,7 +15,7 @@ import java.util.List;
 /**
  * A format whose values are records and whose keys are positions. It reports bad data as {@link WatchedFile} does.
  */
-public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingFormat, NamedColumns {
+public abstract class RowInput<R> implements InputFormat<Long, R>, RejectingFormat, NamedColumns, FreshRows {
     protected final RowType<R> type;
     private final String format;
 

@@ -24,7 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Writes values that are records, and drops the keys. */
+/** Writes values that are records, and drops the keys. Whatever its type says, it takes beans and data classes too. */
 public final class RowOutput implements OutputFormat<Object, Record>, ColumnCheck, TakesRowsInAnyOrder {
     private final RowEncoding encoding;
     /** Null if the program does not show the class. The first record of each file then does. */
@@ -79,7 +79,7 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
 
     @Override
     public RecordWriter<Object, Record> open(OutputFile file) {
-        return declared == null || declared.hasOptionals() ? new PartWriter(file) : new BatchPartWriter(file);
+        return declared == null || declared.converts() ? new PartWriter<>(file) : new BatchPartWriter<>(file);
     }
 
     @Override
@@ -177,7 +177,7 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
     }
 
     /** Batches need the class of their rows to be known. */
-    private final class BatchPartWriter extends PartWriter implements BatchWriter {
+    private final class BatchPartWriter<R> extends PartWriter<R> implements BatchWriter {
         BatchPartWriter(OutputFile file) {
             super(file);
         }
@@ -194,7 +194,7 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
     }
 
     /** Writes a single record as a batch of one, at once, since it may be refused and its lists may be used again. */
-    private class PartWriter implements RecordWriter<Object, Record> {
+    private class PartWriter<R> implements RecordWriter<Object, R> {
         private static final int[] ONLY_ROW = {0};
 
         private final OutputFile file;
@@ -218,7 +218,7 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
         }
 
         @Override
-        public void write(Object key, Record value) throws IOException {
+        public void write(Object key, R value) throws IOException {
             requireIntact();
             try {
                 if (value == null) {
@@ -227,7 +227,7 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
                 if (type == null) {
                     type = checked(value.getClass());
                 }
-                if (value.getClass() != type.javaClass()) {
+                if (!type.javaClass().isInstance(value)) {
                     throw new BadValue(
                             "it is a " + value.getClass().getName() + ", and the columns are those of " + type);
                 }
@@ -241,7 +241,7 @@ public final class RowOutput implements OutputFormat<Object, Record>, ColumnChec
             writeBatch(single, ONLY_ROW, 1);
         }
 
-        private void takeApart(Record value) {
+        private void takeApart(R value) {
             if (single == null) {
                 single = new Column[type.fields().size()];
                 for (int i = 0; i < single.length; i++) {
