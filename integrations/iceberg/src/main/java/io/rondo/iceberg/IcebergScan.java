@@ -114,7 +114,7 @@ public final class IcebergScan {
      *
      * @throws IllegalPlan if a component cannot be a column, or the condition does not fit the record
      */
-    public <R extends Record> Source<Long, R, ?> read(Class<R> type) {
+    public <R> Source<Long, R, ?> read(Class<R> type) {
         return new TableSource<>(table, version, condition, position, type);
     }
 }

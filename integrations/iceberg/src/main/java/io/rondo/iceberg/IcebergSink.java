@@ -20,7 +20,7 @@ import java.util.Map;
  * orders.write(lake.table("shop.orders").append(Order.class).creatingTable("day(placed)", "country"));
  * }</pre>
  */
-public final class IcebergSink<R extends Record> implements JointSink<Object, R> {
+public final class IcebergSink<R> implements JointSink<Object, R> {
     private final TableTarget target;
 
     IcebergSink(TableTarget target) {

@@ -27,7 +27,7 @@ public final class IcebergTable {
      *
      * @throws io.rondo.api.IllegalPlan if a component cannot be a column
      */
-    public <R extends Record> Source<Long, R, ?> read(Class<R> type) {
+    public <R> Source<Long, R, ?> read(Class<R> type) {
         return scan().read(type);
     }
 
@@ -41,17 +41,17 @@ public final class IcebergTable {
      *
      * @throws io.rondo.api.IllegalPlan if a component cannot be a column
      */
-    public <R extends Record> IcebergSink<R> append(Class<R> type) {
+    public <R> IcebergSink<R> append(Class<R> type) {
         return sink(type, Mode.APPEND);
     }
 
     /** Replaces all rows by a job's. The job must not read the table, and fails if others change it while it runs. */
-    public <R extends Record> IcebergSink<R> overwrite(Class<R> type) {
+    public <R> IcebergSink<R> overwrite(Class<R> type) {
         return sink(type, Mode.OVERWRITE);
     }
 
     /** As {@link #overwrite}, for the partitions to which the job writes a row. The others stay. */
-    public <R extends Record> IcebergSink<R> overwritePartitions(Class<R> type) {
+    public <R> IcebergSink<R> overwritePartitions(Class<R> type) {
         return sink(type, Mode.OVERWRITE_PARTITIONS);
     }
 
@@ -62,7 +62,7 @@ public final class IcebergTable {
      * @param key names a component of the record, as {@code more} do
      * @throws io.rondo.api.IllegalPlan if the record has no such component, or it cannot be a key
      */
-    public <R extends Record> IcebergSink<R> upsert(Class<R> type, String key, String... more) {
+    public <R> IcebergSink<R> upsert(Class<R> type, String key, String... more) {
         List<String> names = Stream.concat(Stream.of(key), Stream.of(more)).toList();
         return sink(type, Mode.UPSERT, Optional.of(Upsert.by(RowType.of(type), names)));
     }
@@ -73,15 +73,15 @@ public final class IcebergTable {
      * @param key a record whose components are the columns of the key
      * @throws io.rondo.api.IllegalPlan if a component cannot be part of a key
      */
-    public <R extends Record> IcebergSink<R> delete(Class<R> key) {
+    public <R> IcebergSink<R> delete(Class<R> key) {
         return sink(key, Mode.UPSERT, Optional.of(Upsert.deleting(RowType.of(key))));
     }
 
-    private <R extends Record> IcebergSink<R> sink(Class<R> type, Mode mode) {
+    private <R> IcebergSink<R> sink(Class<R> type, Mode mode) {
         return sink(type, mode, Optional.empty());
     }
 
-    private <R extends Record> IcebergSink<R> sink(Class<R> type, Mode mode, Optional<Upsert> upsert) {
+    private <R> IcebergSink<R> sink(Class<R> type, Mode mode, Optional<Upsert> upsert) {
         if (address.catalog().isMetadataFile()) {
             throw new IllegalPlan(
                     "A table that is named by its metadata.json can only be read. To write it, name it in its catalog.");

@@ -121,17 +121,17 @@ public final class Jdbc {
      *     values, but the query must not make it up, as {@code random()} or {@code row_number() OVER ()} do.
      * @throws IllegalPlan if a component cannot be a column
      */
-    public <R extends Record> Source<Long, R, ?> rows(String table, String key, Class<R> type) {
+    public <R> Source<Long, R, ?> rows(String table, String key, Class<R> type) {
         return rows(table, key.isBlank() ? List.of() : SqlWords.items(key), type);
     }
 
     /** The same with a list of the key's columns. If it is empty, one task reads all rows in the database's order. */
-    public <R extends Record> Source<Long, R, ?> rows(String table, List<String> key, Class<R> type) {
+    public <R> Source<Long, R, ?> rows(String table, List<String> key, Class<R> type) {
         return new TableSource<>(database, table, RowType.of(type), Optional.of(List.copyOf(key)));
     }
 
     /** The same by the table's primary key. One task reads a table without one, a view, or a query. */
-    public <R extends Record> Source<Long, R, ?> rows(String table, Class<R> type) {
+    public <R> Source<Long, R, ?> rows(String table, Class<R> type) {
         return new TableSource<>(database, table, RowType.of(type), Optional.empty());
     }
 
@@ -150,8 +150,7 @@ public final class Jdbc {
      * @param position where the position is kept: a path of its own, as that of an output
      * @throws IllegalPlan if a component cannot be a column, or a {@link #snapshot} is named
      */
-    public <R extends Record> Source<Long, R, ?> incrementalRows(
-            String table, String column, Class<R> type, String position) {
+    public <R> Source<Long, R, ?> incrementalRows(String table, String column, Class<R> type, String position) {
         return newRows(table, column, type, position, Optional.empty());
     }
 
@@ -159,12 +158,12 @@ public final class Jdbc {
      * The same for a column whose dates or times have no zone, and are those of the given one. It decides only which
      * rows lie beyond the clock: values are read as they are, and a stored position stays valid.
      */
-    public <R extends Record> Source<Long, R, ?> incrementalRows(
+    public <R> Source<Long, R, ?> incrementalRows(
             String table, String column, Class<R> type, String position, ZoneId zone) {
         return newRows(table, column, type, position, Optional.of(zone));
     }
 
-    private <R extends Record> Source<Long, R, ?> newRows(
+    private <R> Source<Long, R, ?> newRows(
             String table, String column, Class<R> type, String position, Optional<ZoneId> zone) {
         if (column.isBlank() || SqlWords.items(column).size() != 1 || position.isBlank()) {
             throw new IllegalPlan(
@@ -189,7 +188,7 @@ public final class Jdbc {
      *
      * @throws IllegalPlan if a component cannot be a column, or the database is of another kind
      */
-    public <R extends Record> Sink<Object, R> table(String table, Class<R> type) {
+    public <R> Sink<Object, R> table(String table, Class<R> type) {
         return table(table, type, WriteMode.append());
     }
 
@@ -198,7 +197,7 @@ public final class Jdbc {
      *
      * @throws IllegalPlan also if the mode names a component that the record lacks
      */
-    public <R extends Record> Sink<Object, R> table(String table, Class<R> type, WriteMode mode) {
+    public <R> Sink<Object, R> table(String table, Class<R> type, WriteMode mode) {
         return new TableSink<>(database, table, RowType.of(type), mode);
     }
 }

@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Increment;
 import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.RecordReader;
+import io.rondo.engine.data.batch.FreshRows;
 import io.rondo.formats.parquet.Condition;
 import io.rondo.formats.parquet.ParquetInput;
 import io.rondo.formats.parquet.Where;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The rows of one snapshot of a table, or those that were appended up to it. */
-public final class TableSource<R> implements IncrementalSource<Long, R, TableSplit> {
+public final class TableSource<R> implements IncrementalSource<Long, R, TableSplit>, FreshRows {
     private final TableAddress address;
     private final Version version;
     private final Where condition;
