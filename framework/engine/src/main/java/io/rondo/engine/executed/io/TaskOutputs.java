@@ -9,6 +9,7 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.planned.stage.Stage;
@@ -110,7 +111,7 @@ public final class TaskOutputs implements Closeable {
                     }
                 },
                 writer instanceof BatchWriter batches
-                                && plan.types().valueClass().isRecord()
+                                && PlainRecords.isPlainRow(plan.types().valueClass())
                         ? Optional.of(new OutputBatches(plan, batches, part.file))
                         : Optional.empty(),
                 () -> release(part.writer, part.file));

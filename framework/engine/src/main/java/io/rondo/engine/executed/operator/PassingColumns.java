@@ -41,7 +41,7 @@ final class PassingColumns {
     static Optional<PassingColumns> of(
             Object function, List<Shape> arguments, Shape result, int missing, Column[] computed) {
         if (!result.isRecord()
-                || arguments.stream().anyMatch(shape -> shape.type().isRecord() && !shape.isRecord())) {
+                || arguments.stream().anyMatch(shape -> shape.type().isRecord() != shape.isRecord())) {
             return Optional.empty();
         }
         List<Class<?>> types = arguments.stream().<Class<?>>map(Shape::type).toList();

@@ -1,6 +1,8 @@
 package io.rondo.engine.planned.stage;
 
 import io.rondo.api.Combiner;
+import io.rondo.engine.data.batch.FreshRows;
+import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.loop.Shape;
@@ -10,6 +12,7 @@ import io.rondo.engine.recorded.aggregate.Aggregation;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
@@ -21,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * In which columns the records of a plan's steps lie. A batch holds its objects while further rows are made, so a step
@@ -29,7 +33,8 @@ import java.util.function.UnaryOperator;
  *
  * <p>A function may return the same mutable object for every record, so steps with such types take single records. A
  * record is taken apart only if its constructor and accessors have no code of their own, since it is rebuilt for each
- * step. Nor do the steps that {@link ObjectSteps} has found work on batches.
+ * step. Nor do the steps that {@link ObjectSteps} has found work on batches. A plain bean lies in columns from its reader
+ * up to the first step that does more than read it, which gets an object of its own.
  */
 public final class Layouts {
     /** The columns of a step's records. */
@@ -75,6 +80,9 @@ public final class Layouts {
 
     private final BitSet takingObjects = new BitSet();
 
+    /** The steps whose values are plain beans as a reader has made them, which no function has changed or kept. */
+    private final BitSet freshBeans = new BitSet();
+
     /** The steps that make the results of folds, by the ids of their shuffles. */
     private final Map<Integer, Step> ends = new HashMap<>();
 
@@ -90,6 +98,9 @@ public final class Layouts {
                 .filter(Layouts::isEnd)
                 .forEach(end -> ends.put(end.inputs().get(0), end));
         this.needed = NeededComponents.of(plan);
+        for (Step step : plan.steps()) {
+            freshBeans.set(step.id(), leavesFreshBeans(step));
+        }
         plan.steps().stream()
                 .filter(step -> step.action() instanceof Action.Gather)
                 .forEach(gather -> shuffles.put(gather.inputs().get(0), gather));
@@ -101,6 +112,29 @@ public final class Layouts {
                         : runsUsersCode(step)
                                 || (step.action() instanceof Action.Each
                                         && ObjectStep.isAlone(step.id(), objectSteps)));
+    }
+
+    private boolean leavesFreshBeans(Step step) {
+        if (step.action() instanceof Action.Read read) {
+            Class<?> type = step.types().valueClass();
+            InputPlan<?, ?> input = plan.inputs().get(read.input());
+            return !type.isRecord()
+                    && PlainRecords.isPlainRow(type)
+                    && (input.files().isPresent() ? input.files().get().format() : input.origin()) instanceof FreshRows
+                    && Shape.ofComponents(type).isPresent();
+        } else if (freshBeans.isEmpty()) {
+            return false;
+        }
+        Form form = formOf(step.action());
+        return (form instanceof Form.Filter || form instanceof Form.KeyBy || step.action() instanceof Action.Union)
+                && IntStream.range(0, step.inputs().size())
+                        .allMatch(input -> takesFreshBeans(step, input)
+                                && input(step, input).types().valueClass()
+                                        == step.types().valueClass());
+    }
+
+    private boolean takesFreshBeans(Step step, int input) {
+        return freshBeans.get(step.inputs().get(input)) && needed.onlyReads(step, input);
     }
 
     NeededComponents needed() {
@@ -152,12 +186,12 @@ public final class Layouts {
 
     /** The same for records that nobody else has, as a reader makes them. */
     public Optional<Layout> evenIfMutable(Step step) {
-        return layout(step.types(), needed.after(step.id()));
+        return layout(step.types(), freshBeans.get(step.id()), needed.after(step.id()));
     }
 
     /** The records that a step takes from one of its inputs. */
     public Optional<Layout> before(Step step, int input) {
-        return layout(input(step, input).types(), needed.ofSide(step.id(), input))
+        return layout(input(step, input).types(), takesFreshBeans(step, input), needed.ofSide(step.id(), input))
                 .filter(layout -> layout.isImmutable() && !takingObjects.get(step.id()));
     }
 
@@ -165,11 +199,13 @@ public final class Layouts {
         return plan.steps().get(step.inputs().get(index));
     }
 
-    private static Optional<Layout> layout(StepTypes types, BitSet components) {
+    private static Optional<Layout> layout(StepTypes types, boolean beans, BitSet components) {
         return StepTypes.known(types.keys())
                 .flatMap(keys -> StepTypes.known(types.values())
                         .map(values -> new Layout(
-                                Shape.of(keys.type()), Shape.of(values.type()).with(components))));
+                                Shape.of(keys.type()),
+                                (beans ? Shape.ofComponents(values.type()).orElseThrow() : Shape.of(values.type()))
+                                        .with(components))));
     }
 
     /**

@@ -73,7 +73,7 @@ public final class Modes {
     public Optional<Shape> columnsRead(Operator read) {
         return layouts.evenIfMutable(read.step())
                 .filter(layout -> layout.keys().type() == Long.class
-                        && layout.values().type().isRecord())
+                        && (layout.values().isRecord() || layout.values().type().isRecord()))
                 .map(Layout::values)
                 .flatMap(rows -> rows.isRecord() ? Optional.of(rows) : Shape.ofComponents(rows.type()));
     }

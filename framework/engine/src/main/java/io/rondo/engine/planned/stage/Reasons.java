@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.stage;
 
+import io.rondo.engine.data.bytecode.Component;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
@@ -8,8 +9,8 @@ import io.rondo.engine.planned.usage.NeededComponents;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
-import java.lang.reflect.RecordComponent;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,18 +74,18 @@ public record Reasons(StageGraph graph) {
 
     private String columns(Step read, Shape rows) {
         NeededComponents needed = graph.modes().layouts().needed();
-        RecordComponent[] all = rows.type().getRecordComponents();
+        List<Component> all = Component.allOf(rows.type());
         BitSet used = needed.after(read.id());
-        if (!PlainRecords.isPlain(rows.type())) {
+        if (!PlainRecords.isPlainRow(rows.type())) {
             return "all columns: " + rows.type().getSimpleName() + " has code in a constructor or accessor";
-        } else if (used.cardinality() >= all.length) {
+        } else if (used.cardinality() >= all.size()) {
             return "all columns"
                     + needed.takerOfAll(read)
                             .map(taker -> ": " + taker.shown() + " needs them")
                             .orElse("");
         }
-        return used.cardinality() + " of " + all.length + " columns" + (used.isEmpty() ? "" : ": ")
-                + used.stream().mapToObj(i -> all[i].getName()).collect(Collectors.joining(", "));
+        return used.cardinality() + " of " + all.size() + " columns" + (used.isEmpty() ? "" : ": ")
+                + used.stream().mapToObj(i -> all.get(i).name()).collect(Collectors.joining(", "));
     }
 
     private String objects(Operator operator) {

@@ -2,11 +2,13 @@ package io.rondo.engine.planned.usage;
 
 import io.rondo.api.Function1;
 import io.rondo.engine.data.bytecode.ClassFile;
+import io.rondo.engine.data.bytecode.Component;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
-import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Method;
+import java.util.List;
 import java.util.OptionalInt;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -17,7 +19,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Recognises the functions that only return a component of a plain record: {@code Sale::shop} and
+ * Recognises the functions that only return a component of a plain record or bean: {@code Sale::shop} and
  * {@code sale -> sale.shop()}. Their results are that component's column, and they need not be called.
  */
 public final class Accessors {
@@ -25,23 +27,24 @@ public final class Accessors {
 
     /** The position of the component; empty if the function may do anything else. */
     public static OptionalInt componentOf(Function1<?, ?> function, Class<?> record) {
-        SerializedLambda lambda = PlainRecords.isPlain(record) ? FunctionUse.lambda(function) : null;
+        SerializedLambda lambda = PlainRecords.isPlainRow(record) ? FunctionUse.lambda(function) : null;
         if (lambda == null
                 || lambda.getCapturedArgCount() > 0
                 || !lambda.getFunctionalInterfaceMethodName().equals("apply")) {
             return OptionalInt.empty();
         }
-        RecordComponent[] components = record.getRecordComponents();
+        List<Component> components = Component.allOf(record);
         MethodNode body =
                 lambda.getImplMethodKind() == MethodHandleInfo.REF_invokeStatic ? bodyOf(lambda, function) : null;
-        for (int i = 0; i < components.length; i++) {
+        for (int i = 0; i < components.size(); i++) {
             boolean refers = lambda.getImplMethodKind() == MethodHandleInfo.REF_invokeVirtual
                     && isAccessor(
                             lambda.getImplClass(),
                             lambda.getImplMethodName(),
                             lambda.getImplMethodSignature(),
-                            components[i]);
-            if (refers || (body != null && onlyReturns(body.instructions.toArray(), components[i]))) {
+                            components.get(i),
+                            record);
+            if (refers || (body != null && onlyReturns(body.instructions.toArray(), components.get(i), record))) {
                 return OptionalInt.of(i);
             }
         }
@@ -60,29 +63,43 @@ public final class Accessors {
     }
 
     /** {@code return record.component();} or the same with the field, and with a box for a primitive. */
-    private static boolean onlyReturns(AbstractInsnNode[] code, RecordComponent component) {
-        boolean boxes = component.getType().isPrimitive();
+    private static boolean onlyReturns(AbstractInsnNode[] code, Component component, Class<?> record) {
+        boolean boxes = component.type().isPrimitive();
         return code.length == (boxes ? 4 : 3)
                 && code[0] instanceof VarInsnNode parameter
                 && parameter.var == 0
-                && reads(code[1], component)
-                && (!boxes || isBoxing(code[2], component.getType()))
+                && reads(code[1], component, record)
+                && (!boxes || isBoxing(code[2], component.type()))
                 && code[code.length - 1].getOpcode() == Opcodes.ARETURN;
     }
 
-    private static boolean reads(AbstractInsnNode instruction, RecordComponent component) {
+    private static boolean reads(AbstractInsnNode instruction, Component component, Class<?> record) {
         if (instruction instanceof FieldInsnNode field) {
-            return field.getOpcode() == Opcodes.GETFIELD && isNamed(field.owner, field.name, component);
+            return field.getOpcode() == Opcodes.GETFIELD
+                    && field.name.equals(component.name())
+                    && isOwner(field.owner, component.reader().getDeclaringClass(), record);
         }
-        return instruction instanceof MethodInsnNode call && isAccessor(call.owner, call.name, call.desc, component);
+        return instruction instanceof MethodInsnNode call
+                && call.getOpcode() == Opcodes.INVOKEVIRTUAL
+                && isAccessor(call.owner, call.name, call.desc, component, record);
     }
 
-    private static boolean isAccessor(String owner, String name, String descriptor, RecordComponent component) {
-        return isNamed(owner, name, component) && descriptor.equals(Type.getMethodDescriptor(component.getAccessor()));
+    private static boolean isAccessor(
+            String owner, String name, String descriptor, Component component, Class<?> record) {
+        return component.reader() instanceof Method accessor
+                && isOwner(owner, accessor.getDeclaringClass(), record)
+                && name.equals(accessor.getName())
+                && descriptor.equals(Type.getMethodDescriptor(accessor));
     }
 
-    private static boolean isNamed(String owner, String name, RecordComponent component) {
-        return name.equals(component.getName()) && owner.equals(Type.getInternalName(component.getDeclaringRecord()));
+    /** An inherited member may be named by any class from the one that declares it down to the row's. */
+    private static boolean isOwner(String named, Class<?> declaring, Class<?> record) {
+        for (Class<?> type = record; type != declaring.getSuperclass(); type = type.getSuperclass()) {
+            if (named.equals(Type.getInternalName(type))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isBoxing(AbstractInsnNode instruction, Class<?> primitive) {

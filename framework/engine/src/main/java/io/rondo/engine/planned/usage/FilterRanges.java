@@ -75,7 +75,7 @@ public final class FilterRanges {
         List<Step> reads = plan.steps().stream()
                 .filter(step -> step.action() instanceof Action.Read read && read.input() == input)
                 .toList();
-        if (reads.size() != 1 || !PlainRecords.isPlain(reads.get(0).types().valueClass())) {
+        if (reads.size() != 1 || !PlainRecords.isPlainRow(reads.get(0).types().valueClass())) {
             return Ranges.ALL;
         }
         FilterRanges search = new FilterRanges(reads.get(0).types().valueClass());
@@ -85,7 +85,7 @@ public final class FilterRanges {
 
     /** The ranges of one filter. */
     public static <R> Ranges of(Function1<R, Boolean> test, Class<R> record) {
-        if (!PlainRecords.isPlain(record)) {
+        if (!PlainRecords.isPlainRow(record)) {
             return Ranges.ALL;
         }
         FilterRanges search = new FilterRanges(record);

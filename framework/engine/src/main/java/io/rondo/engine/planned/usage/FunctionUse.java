@@ -4,6 +4,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.api.Mapper;
+import io.rondo.engine.data.bytecode.Beans;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.ResultTypes;
 import java.lang.invoke.MethodHandleInfo;
@@ -24,8 +25,9 @@ import org.objectweb.asm.tree.analysis.AnalyzerException;
  *
  * @param read the components that it may read; must not be changed
  * @param returned whether its result may be that record
+ * @param escapes whether it may do more than read and return it: keep it, compare it, or change it if it is a bean
  */
-record FunctionUse(BitSet read, boolean returned) {
+record FunctionUse(BitSet read, boolean returned, boolean escapes) {
     /** The method by which the engine calls the functions of an interface. */
     private record Entry(Class<?> function, String name, MethodType type) {}
 
@@ -46,16 +48,20 @@ record FunctionUse(BitSet read, boolean returned) {
         }
     };
 
-    /** The use of which nothing is known. What is no record counts as one component. */
+    /** The use of which nothing is known. What is neither a record nor a plain bean counts as one component. */
     static FunctionUse whole(Class<?> type) {
         BitSet all = new BitSet();
-        all.set(0, type.isRecord() ? type.getRecordComponents().length : 1);
-        return new FunctionUse(all, false);
+        if (type.isRecord()) {
+            all.set(0, type.getRecordComponents().length);
+        } else {
+            all.set(0, PlainRecords.isPlainRow(type) ? Beans.properties(type).size() : 1);
+        }
+        return new FunctionUse(all, false, true);
     }
 
     /** @param function a Function1, Function2 or Mapper, or the exact class of one */
     static FunctionUse of(Object function, int parameter, Class<?> record) {
-        if (!PlainRecords.isPlain(record)) {
+        if (!PlainRecords.isPlainRow(record)) {
             return whole(record);
         }
         Class<?> type = function instanceof Class<?> given ? given : function.getClass();
@@ -98,7 +104,7 @@ record FunctionUse(BitSet read, boolean returned) {
         } catch (AnalyzerException | NoSuchMethodException | RuntimeException | LinkageError uncertain) {
             return whole(record);
         }
-        return called ? new FunctionUse(tracer.read(), returned) : whole(record);
+        return called ? new FunctionUse(tracer.read(), returned, false) : whole(record);
     }
 
     /** Null if the function is no serializable lambda or method reference. */

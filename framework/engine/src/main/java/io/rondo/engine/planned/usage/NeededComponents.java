@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * The top-level components of its values that a plan needs after each step, by their positions in the record. An engine
  * may leave the others 0 or null. All are needed of a record that is not {@linkplain PlainRecords plain}, and whenever
- * there is doubt; a value that is no record counts as one component. Keys are always needed whole.
+ * there is doubt; any other value but a plain bean counts as one component. Keys are always needed whole.
  *
  * <p>The steps are visited from the last to the first. Each needs of its input what its function reads and, if it may
  * pass the value on, what the later steps need. Immutable; each result is a new set.
@@ -28,7 +28,7 @@ public final class NeededComponents {
         this.after = new BitSet[types.length];
         for (Step step : plan.steps()) {
             types[step.id()] = step.types().valueClass();
-            after[step.id()] = PlainRecords.isPlain(types[step.id()]) ? new BitSet() : all(types[step.id()]);
+            after[step.id()] = PlainRecords.isPlainRow(types[step.id()]) ? new BitSet() : all(types[step.id()]);
         }
         BitSet running = plan.needed();
         for (int id = running.length() - 1; id >= 0; id = running.previousSetBit(id - 1)) {
@@ -52,6 +52,41 @@ public final class NeededComponents {
     public static BitSet readBy(Object function, int parameter, Class<?> record) {
         FunctionUse use = FunctionUse.of(function, parameter, record);
         return use.returned() ? all(record) : (BitSet) use.read().clone();
+    }
+
+    /**
+     * Whether a step does nothing with the values of an input but read their components, and hand them on if it is a
+     * filter or gives them keys. It cannot tell a bean from one that was built again.
+     *
+     * @param input a position in {@link Step#inputs}
+     */
+    public boolean onlyReads(Step step, int input) {
+        Class<?> type = types[step.inputs().get(input)];
+        if (step.action() instanceof Action.Join join) {
+            return join.type() != JoinType.COGROUP
+                    && onlyReads(join.result(), join.exchanged() ? 1 - input : input, type);
+        }
+        Form form = step.action() instanceof Action.Each each ? each.form() : Form.OPAQUE;
+        if (form instanceof Form.MapValue map) {
+            return onlyReads(map.function(), 0, type);
+        } else if (form instanceof Form.MapWithKey map) {
+            return onlyReads(map.function(), 1, type);
+        } else if (form instanceof Form.Filter filter) {
+            return onlyReads(filter.test(), 0, type);
+        } else if (form instanceof Form.KeyBy keyBy) {
+            return onlyReads(keyBy.function(), 0, type);
+        } else if (form instanceof Form.Start start) {
+            return start.aggregation()
+                    .readers()
+                    .filter(all -> all.stream().allMatch(reader -> onlyReads(reader, 0, type)))
+                    .isPresent();
+        }
+        return step.action() instanceof Action.Write || step.action() instanceof Action.Union;
+    }
+
+    private static boolean onlyReads(Object function, int parameter, Class<?> type) {
+        FunctionUse use = FunctionUse.of(function, parameter, type);
+        return !use.escapes() && !use.returned();
     }
 
     /** The components of the values that this step leaves which any later step may read. */
@@ -82,7 +117,7 @@ public final class NeededComponents {
     public BitSet ofSide(int id, int input) {
         Step step = plan.steps().get(id);
         Class<?> type = types[step.inputs().get(input)];
-        if (!PlainRecords.isPlain(type)) {
+        if (!PlainRecords.isPlainRow(type)) {
             return all(type);
         } else if (step.action() instanceof Action.Each each) {
             return ofEach(id, each.form(), type);

@@ -1,8 +1,9 @@
 package io.rondo.engine.planned.usage;
 
-import java.lang.reflect.RecordComponent;
+import io.rondo.engine.data.bytecode.Component;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,17 +46,23 @@ final class RecordTracer {
     private final Map<String, Integer> fields = new HashMap<>();
     private final BitSet read = new BitSet();
 
+    /** The classes by which an instruction may name its fields. */
+    private final Set<String> owners = new HashSet<>();
+
     /** Whether a method may return the record, by the method, the argument and the class of its receiver. */
     private final Map<List<Object>, Boolean> returning = new HashMap<>();
 
     private int depth;
 
-    /** @param record a plain one */
+    /** @param record a plain one, or the exact class of a plain bean */
     RecordTracer(Class<?> record) {
         this.record = record;
         this.recordName = Type.getInternalName(record);
-        for (RecordComponent component : record.getRecordComponents()) {
-            fields.put(component.getName(), fields.size());
+        for (Component component : Component.allOf(record)) {
+            fields.put(component.name(), fields.size());
+        }
+        for (Class<?> owner = record; owner != null; owner = owner.getSuperclass()) {
+            owners.add(Type.getInternalName(owner));
         }
     }
 
@@ -78,7 +85,11 @@ final class RecordTracer {
         if (onRecord && call.name.equals("getClass") && call.desc.equals("()Ljava/lang/Class;")) {
             return false;
         }
-        if (onRecord && call.owner.equals(recordName) && call.desc.startsWith("()") && fields.containsKey(call.name)) {
+        if (onRecord
+                && record.isRecord()
+                && call.owner.equals(recordName)
+                && call.desc.startsWith("()")
+                && fields.containsKey(call.name)) {
             read.set(fields.get(call.name)); // an accessor
             return false;
         }
@@ -167,7 +178,7 @@ final class RecordTracer {
         }
 
         private void readField(FieldInsnNode field) throws AnalyzerException {
-            if (field.owner.equals(recordName)) { // otherwise the value is another object
+            if (owners.contains(field.owner)) { // otherwise the value is another object
                 Integer component = fields.get(field.name);
                 if (component == null) {
                     throw escape();

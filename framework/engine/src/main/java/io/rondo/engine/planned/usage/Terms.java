@@ -14,7 +14,6 @@ import io.rondo.engine.planned.usage.Term.Unknown;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -184,10 +183,10 @@ final class Terms extends Interpreter<Term> implements Opcodes {
     }
 
     private Term component(String name, AbstractInsnNode access) throws AnalyzerException {
-        RecordComponent[] components = record.getRecordComponents();
-        for (int i = 0; i < components.length; i++) {
-            Class<?> type = components[i].getType();
-            if (components[i].getName().equals(name)
+        var components = io.rondo.engine.data.bytecode.Component.allOf(record);
+        for (int i = 0; i < components.size(); i++) {
+            Class<?> type = components.get(i).type();
+            if (components.get(i).name().equals(name)
                     && ORDERED.contains(MethodType.methodType(type).wrap().returnType())) {
                 return new Component(i, name, type, !type.isPrimitive());
             }
