@@ -258,7 +258,9 @@ class WorkerTest {
         Report.Failed failed = master.awaitReport(Report.Failed.class);
         assertEquals(ErrorKind.USER, failed.kind());
         assertTrue(failed.message().startsWith("java.lang.IllegalStateException: the word was fail"), failed::message);
-        assertEquals("input " + directory.resolve("in-2").toUri() + ", record at byte offset 4", failed.where());
+        assertEquals(
+                "input " + directory.resolve("in-2").toUri() + ", record at byte offset 4, line 2: and fail",
+                failed.where());
     }
 
     @Test

@@ -55,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TaskProcessesTest {
     private static final String INPUT = "one two two\nthree three three\n";
     private static final String AT_LINE_2 = "input rondo:/in, record at byte offset 12";
+    private static final String WITH_ITS_TEXT = AT_LINE_2 + ", line 2: three three three";
 
     @TempDir
     static Path directory;
@@ -318,7 +319,7 @@ class TaskProcessesTest {
     void aJobGetsTheMemoryAndTheOptionsThatItAsksFor() {
         asked.put("rondo.task-memory", "320m");
         asked.put("rondo.task-java-options", "-Duser.timezone=Asia/Tokyo -XX:+UseG1GC '-Dwords=a b'");
-        assertFailure(failureOf(TellsItsJvm.class), AT_LINE_2, "Asia/Tokyo, a b, large true");
+        assertFailure(failureOf(TellsItsJvm.class), WITH_ITS_TEXT, "Asia/Tokyo, a b, large true");
     }
 
     @Test
@@ -349,7 +350,7 @@ class TaskProcessesTest {
     void anExceptionIsReportedWithItsPosition() {
         Failure failure = failureOf(Throws.class);
         assertEquals("USER", failure.kind());
-        assertFailure(failure, AT_LINE_2, "java.io.IOException: three is too many", "atThree");
+        assertFailure(failure, WITH_ITS_TEXT, "java.io.IOException: three is too many", "atThree");
         assertTrue(failure.log().contains("mapping three"), failure::toString);
     }
 

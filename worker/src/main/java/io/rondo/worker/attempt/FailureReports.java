@@ -93,7 +93,11 @@ final class FailureReports {
         } else if (users) {
             kind = ErrorKind.USER;
             code = "user-code-failed";
-            message = withAdvice(cause);
+            message = withAdvice(cause)
+                    + (cause instanceof NullPointerException
+                                    && attempt.position().isInOuterJoin()
+                            ? "\nAn outer join gives its function null for a side without a partner. Test for that."
+                            : "");
         } else if (cause instanceof UnreadableInput) {
             kind = ErrorKind.USER;
             code = "file-corrupt";

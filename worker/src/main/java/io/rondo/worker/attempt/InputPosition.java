@@ -3,6 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.base.text.Excerpt;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Cursor;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -19,6 +20,13 @@ public final class InputPosition implements Cursor.Origins {
     private Object key;
     private Object failedKey;
     private String kept;
+
+    /** The key of the record that was read last. */
+    private Object readKey;
+
+    private Row keptRow;
+    private String found = "";
+    private boolean joinsOuter;
     private long changes;
     private BooleanSupplier inBytes = () -> true;
 
@@ -38,6 +46,44 @@ public final class InputPosition implements Cursor.Origins {
         changes++;
         uri = inputUri;
         offset = byteOffset;
+    }
+
+    void read(Object recordKey) {
+        readKey = recordKey;
+    }
+
+    /** A record of a file, by its key. */
+    record Row(String uri, long offset, long position) {}
+
+    /** The record at which the attempt has failed, if it is that of a file. */
+    Optional<Row> failedRow() {
+        boolean atRecord = foreign == null && failedKey == null;
+        return Optional.ofNullable(!atRecord ? null : kept != null ? keptRow : row(place(0), offset(0), position(0)));
+    }
+
+    private static Row row(Object place, long at, long position) {
+        return place instanceof String file && at != Cursor.BY_KEY && position != Cursor.BY_KEY
+                ? new Row(file, at, position)
+                : null;
+    }
+
+    /** Adds the line and the text of that record. */
+    void found(String row) {
+        found = ", " + row;
+    }
+
+    /** Says that a function of the attempt may be given null for the side of a join. */
+    void joinsOuter() {
+        joinsOuter = true;
+    }
+
+    boolean isInOuterJoin() {
+        return joinsOuter && failedKey != null;
+    }
+
+    @Override
+    public long position(int row) {
+        return readKey instanceof Long position ? position : Cursor.BY_KEY;
     }
 
     void group(Object groupKey) {
@@ -71,6 +117,7 @@ public final class InputPosition implements Cursor.Origins {
     void keepCursor() {
         if (cursor.isInBatch() && kept == null) {
             kept = describe(cursor.place(), cursor.offset());
+            keptRow = row(cursor.place(), cursor.offset(), cursor.position());
         }
     }
 
@@ -94,7 +141,7 @@ public final class InputPosition implements Cursor.Origins {
         if (failedKey != null) {
             return "the join of key " + shortened(failedKey);
         }
-        return kept != null ? kept : describe(place(0), offset(0));
+        return (kept != null ? kept : describe(place(0), offset(0))) + found;
     }
 
     private String describe(Object place, long at) {

@@ -92,7 +92,9 @@ final class SplitInput implements TaskInput {
             }
             context.setPosition(reader.input(), reader.offset());
             try {
-                pipeline.accept(reader.key(), reader.value());
+                Object key = reader.key();
+                attempt.position().read(key);
+                pipeline.accept(key, reader.value());
             } catch (Exception | Error e) {
                 throw task.failure(e);
             }

@@ -10,6 +10,8 @@ import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.io.RowSearch;
+import io.rondo.engine.executed.io.SplitReader;
 import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.resources.DataSettings;
@@ -28,6 +30,8 @@ import io.rondo.engine.planned.stage.Stage;
 import io.rondo.engine.planned.stage.StageGraph;
 import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.engine.recorded.InputSplit;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ShuffleCounters;
@@ -124,7 +128,33 @@ final class TaskAttempt implements TaskHost {
                 return runPipeline();
             } catch (IOException e) {
                 throw shuffles.cause(e);
+            } catch (UserCode.Failed e) {
+                describeFailure();
+                throw e;
             }
+        }
+    }
+
+    /** Tells the attempt's position what is worth finding out only after a function has failed. */
+    private void describeFailure() {
+        InputPosition position = attempt.position();
+        if (graph.plan().steps().stream()
+                .anyMatch(step -> step.action() instanceof Action.Join join
+                        && (join.type() == JoinType.LEFT || join.type() == JoinType.FULL))) {
+            position.joinsOuter();
+        }
+        if (input instanceof SplitInput && position.failedRow().isPresent()) {
+            InputPosition.Row row = position.failedRow().get();
+            InputSplit split = split(id.task());
+            SplitReader.Opener opener =
+                    slice -> services.storages().of(slice.uri()).open(slice);
+            graph.plan()
+                    .inputs()
+                    .get(split.input())
+                    .files()
+                    .flatMap(files -> new RowSearch(files.format(), opener, attempt::checkCancelled)
+                            .describe(split.slices(), row.uri(), row.offset(), row.position()))
+                    .ifPresent(position::found);
         }
     }
 

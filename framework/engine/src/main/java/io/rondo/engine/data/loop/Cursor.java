@@ -15,6 +15,11 @@ public final class Cursor {
 
         /** The row's offset in its file or source, or {@link #BY_KEY}. */
         long offset(int row);
+
+        /** The key that the row had when it was read, if that is a number; else {@link #BY_KEY}. */
+        default long position(int row) {
+            return BY_KEY;
+        }
     }
 
     private final Origins single;
@@ -38,6 +43,10 @@ public final class Cursor {
 
     public Object place() {
         return origins.place(row);
+    }
+
+    public long position() {
+        return origins.position(row);
     }
 
     public long offset() {

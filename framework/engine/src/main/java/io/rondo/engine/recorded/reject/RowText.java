@@ -14,7 +14,8 @@ public final class RowText {
         return text == null ? "" : "\n  The row: " + excerpt(text);
     }
 
-    static String excerpt(String text) {
+    /** The text as a message may have it. */
+    public static String excerpt(String text) {
         return ControlCharacters.escaped(Excerpt.shortened(text, MAX_CHARS));
     }
 }
