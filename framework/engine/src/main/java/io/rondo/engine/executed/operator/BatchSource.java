@@ -119,5 +119,10 @@ public final class BatchSource {
         public long offset(int row) {
             return reader.offset(row);
         }
+
+        @Override
+        public long position(int row) {
+            return reader.key(row);
+        }
     }
 }

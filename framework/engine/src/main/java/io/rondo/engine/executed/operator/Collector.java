@@ -29,6 +29,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
     private final TaskThread thread = new TaskThread();
     private final Object[] places = new Object[Column.BATCH_ROWS];
     private final long[] offsets = new long[Column.BATCH_ROWS];
+    private final long[] positions = new long[Column.BATCH_ROWS];
     private int count;
     /** While a record is taken or a batch is passed on, and after a failure. */
     private boolean busy;
@@ -69,6 +70,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
     public void filled() {
         places[count] = cursor.place();
         offsets[count] = cursor.offset();
+        positions[count] = cursor.position();
         if (++count >= sizer.rows() || (packed != null && packed.position > PACKED_BYTES)) {
             flush();
         }
@@ -131,5 +133,10 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
     @Override
     public long offset(int row) {
         return offsets[row];
+    }
+
+    @Override
+    public long position(int row) {
+        return positions[row];
     }
 }

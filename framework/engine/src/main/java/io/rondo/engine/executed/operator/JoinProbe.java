@@ -304,6 +304,11 @@ final class JoinProbe implements BatchSink {
         }
 
         @Override
+        public long position(int row) {
+            return source.origins().position(leftRows[row]);
+        }
+
+        @Override
         public long offset(int row) {
             return source.origins().offset(leftRows[row]);
         }
