@@ -317,6 +317,16 @@ public interface Dataset<K, V> extends Mapped<K, V> {
     Dataset<K, V> write(Destination<? super K, ? super V> sink);
 
     /**
+     * Writes rows that are records, beans or Kotlin data classes, in a format such as {@code Csv.rows(path)}.
+     *
+     * @param components those by whose values the rows go to directories, as in {@code country=NL}; usually none
+     * @throws IllegalPlan if the values are no such rows, or lack one of the components
+     */
+    default Dataset<K, V> write(Output<? super K, Record> rows, String... components) {
+        throw LaterSteps.missing(this, "write");
+    }
+
+    /**
      * Writes each record to a directory for its value of a column, as Hive and Spark do: {@code write(output,
      * "country", Sale::country)} fills {@code country=NL}. A component of that name is left out of files with columns,
      * since readers take it from the directory.

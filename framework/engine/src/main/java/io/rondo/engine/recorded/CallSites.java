@@ -1,5 +1,7 @@
 package io.rondo.engine.recorded;
 
+import io.rondo.api.Args;
+import io.rondo.api.IllegalPlan;
 import io.rondo.base.integration.Integrations;
 import io.rondo.engine.recorded.graph.Call;
 import java.lang.StackWalker.StackFrame;
@@ -12,7 +14,24 @@ final class CallSites {
     private static final Pattern NOT_PROGRAM =
             Pattern.compile("(java|io\\.rondo\\.(api|engine))\\..*|io\\.rondo\\.client\\.[^.]*");
 
+    /** The other classes that may refuse what a program gives them. */
+    private static final String REFUSING = "(jdk|io\\.rondo\\.(formats|plan|kryo|jdbc|iceberg))\\..*";
+
     private CallSites() {}
+
+    /** The refusal with the line of its step. One that the program has made itself, or that is about its arguments, stays. */
+    static IllegalPlan located(IllegalPlan refusal) {
+        StackTraceElement[] frames = refusal.getStackTrace();
+        String sentence = sentenceFor(refusal);
+        if (sentence.isEmpty()
+                || sentence.endsWith(" " + frames[0].getFileName() + ":" + frames[0].getLineNumber() + ".")
+                || Arrays.stream(frames).anyMatch(frame -> frame.getClassName().equals(Args.class.getName()))) {
+            return refusal;
+        }
+        IllegalPlan longer = new IllegalPlan(refusal.getMessage() + sentence, refusal.getCause());
+        longer.setStackTrace(frames);
+        return longer;
+    }
 
     static Call of(String verb, String subject) {
         return StackWalker.getInstance()
@@ -27,7 +46,9 @@ final class CallSites {
     static String sentenceFor(Throwable refusal) {
         return Arrays.stream(refusal.getStackTrace())
                 .takeWhile(frame -> !frame.getClassName().equals(Plans.class.getName()))
-                .filter(frame -> isOfProgram(frame.getClassName()) && frame.getLineNumber() > 0)
+                .filter(frame -> isOfProgram(frame.getClassName())
+                        && !frame.getClassName().matches(REFUSING)
+                        && frame.getLineNumber() > 0)
                 .findFirst()
                 .map(frame -> " The step is at " + frame.getFileName() + ":" + frame.getLineNumber() + ".")
                 .orElse("");

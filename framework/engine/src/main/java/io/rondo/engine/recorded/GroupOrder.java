@@ -30,12 +30,13 @@ record GroupOrder(Function1<Object, Object> rank, boolean descending, boolean ti
         return descending ? "sortedByDescending" : "sortedBy";
     }
 
-    Codec<Object> wholeKeys(DataType keyType) {
+    /** @param sorted whether the groups are sorted too */
+    Codec<Object> wholeKeys(DataType keyType, boolean sorted) {
         DataType rankType = ResultTypes.of(rank, verb());
         Orders.codec(rankType, verb());
         DataType composite =
                 new DataType(descending ? DescendingKey.class : AscendingKey.class, List.of(keyType, rankType));
-        return Codecs.key(composite);
+        return sorted || !Codecs.key(rankType).ordered() ? Codecs.sortKey(composite) : Codecs.key(composite);
     }
 
     /** Emits a record under its composite key. */

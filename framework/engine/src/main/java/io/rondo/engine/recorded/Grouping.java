@@ -137,8 +137,9 @@ record Grouping(
     }
 
     ShuffleFormat format(DataType keyType, Codec<Object> values) {
-        Codec<Object> keys =
-                order == null ? Codecs.shuffleKey(keyType) : Codecs.grouped(order.wholeKeys(keyType), List.of("key"));
+        Codec<Object> keys = order != null
+                ? Codecs.grouped(order.wholeKeys(keyType, totalOrder), List.of("key"))
+                : totalOrder ? Codecs.sortedShuffleKey(keyType) : Codecs.shuffleKey(keyType);
         if (totalOrder && !keys.ordered()) {
             throw new IllegalPlan("sorted() needs keys with an order, and " + keyType
                     + " has none that Rondo knows. Use a standard type or a record of standard types as the key.");
@@ -151,6 +152,8 @@ record Grouping(
                         order == null || partitioner == null ? partitioner : GroupOrder.ofOwnKeys(partitioner)),
                 totalOrder,
                 reducers,
-                order != null && order.tiesApart() ? Optional.of(order.wholeKeys(keyType)) : Optional.empty());
+                order != null && order.tiesApart()
+                        ? Optional.of(order.wholeKeys(keyType, totalOrder))
+                        : Optional.empty());
     }
 }

@@ -261,7 +261,7 @@ final class PlanRecorder implements Plan {
             }
         }
         Destination<?, ?> typed = sink instanceof Output<?, ?> files
-                ? new Output<>(files.path(), files.format().forValues(types.valueClass()), files.mode())
+                ? new Output<>(files.path(), files.format().forValues(types.rawValueClass()), files.mode())
                 : sink;
         outputs.add(new OutputPlan<>(outputName, main, typed, types, directory));
     }

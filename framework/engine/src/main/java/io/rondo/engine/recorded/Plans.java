@@ -100,7 +100,7 @@ public final class Plans {
             requireNoOptionAsPath(finished, words);
             return finished;
         } catch (IllegalPlan e) {
-            throw e;
+            throw traced ? CallSites.located(e) : e;
         } catch (NoCodecException e) {
             throw new IllegalPlan(e.getMessage() + CallSites.sentenceFor(e), e);
         } catch (Exception e) {

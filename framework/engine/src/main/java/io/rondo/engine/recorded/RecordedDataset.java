@@ -408,6 +408,10 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
 
     private Action action(String verb, JoinType type, Flow that, Function2<?, ?, ?> result) {
         common(verb, "keys", flow.types().keys(), that.types().keys());
+        if (!flow.keyType().equals(that.keyType())) { // their bytes would differ
+            throw new IllegalPlan(verb + " needs keys of one type, not " + flow.keyType() + " and " + that.keyType()
+                    + ". Make both with lambdas, or both with methods that declare the full type.");
+        }
         return new Action.Join(
                 type,
                 flow.hashed(verb),
@@ -531,6 +535,16 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
             Function1<? super V, ?> thirdValue) {
         return writeByEach(
                 sink, Arrays.asList(first, second, third), Arrays.asList(firstValue, secondValue, thirdValue));
+    }
+
+    @Override
+    public Dataset<K, V> write(Output<? super K, Record> rows, String... components) {
+        Output<K, V> sink = (Output<K, V>) (Output<?, ?>) rows;
+        if (components.length == 0) {
+            return write(sink);
+        }
+        return write(
+                sink, List.of(components), new ComponentValues(flow.valueType().type(), List.of(components)));
     }
 
     private Dataset<K, V> writeByEach(

@@ -54,6 +54,9 @@ final class Emitters {
 
     private static Optional<UnaryOperator<Object>> copies(Supplier<DataType> type) {
         try {
+            if (type.get().isOpen()) {
+                return Optional.of(UntypedCopies::of); // its elements may have no codec
+            }
             return Optional.of(type.get()).filter(Copies::needed).map(Copies::of);
         } catch (IllegalPlan | NoCodecException e) {
             return Optional.of(UntypedCopies::of); // within a stage, records need no codec

@@ -31,10 +31,11 @@ public record StepTypes(Supplier<DataType> keys, Supplier<DataType> values, bool
         return new StepTypes(keys, others, positions);
     }
 
-    /** Empty if the type cannot be found. */
+    /** Empty if the type cannot be found, or not its type arguments. */
     public static Optional<DataType> known(Supplier<DataType> type) {
         try {
-            return Optional.of(type.get());
+            DataType found = type.get();
+            return found.isOpen() ? Optional.empty() : Optional.of(found);
         } catch (IllegalPlan unknown) {
             return Optional.empty();
         }
@@ -43,6 +44,16 @@ public record StepTypes(Supplier<DataType> keys, Supplier<DataType> values, bool
     /** Encodes whole records as {@link Pair}s. */
     public Codec<Object> pairs() {
         return Pair.codec(Codecs.value(keys.get()), Codecs.value(values.get()));
+    }
+
+    /** The class of the values, even if its type arguments are not known; Object if the program does not show it. */
+    public Class<?> rawValueClass() {
+        try {
+            DataType found = values.get();
+            return found.isOpen() && found.arguments().isEmpty() ? Object.class : found.type();
+        } catch (IllegalPlan unknown) {
+            return Object.class;
+        }
     }
 
     /** The class of the values; Object if the program does not show it. */
