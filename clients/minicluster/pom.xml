@@ -92,6 +92,8 @@
       <groupId>io.rondo</groupId>
       <artifactId>rondo-logging</artifactId>
       <scope>runtime</scope>
+      <!-- An application has its own provider, and a second one may keep it from starting. -->
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
