@@ -43,6 +43,11 @@
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
+      <artifactId>rondo-logging</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
       <artifactId>rondo-s3</artifactId>
       <scope>test</scope>
     </dependency>

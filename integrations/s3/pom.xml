@@ -56,6 +56,11 @@
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
+      <artifactId>rondo-logging</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
       <artifactId>rondo-simulation</artifactId>
       <scope>test</scope>
     </dependency>
