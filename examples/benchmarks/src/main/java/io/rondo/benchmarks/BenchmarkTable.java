@@ -25,6 +25,7 @@ final class BenchmarkTable {
             "groupings",
             "joins",
             "chores",
+            "beans",
             "csv-query",
             "csv-to-parquet",
             "small",
@@ -101,6 +102,7 @@ final class BenchmarkTable {
         return switch (name) {
             case "csv-query" -> tpch.csvQuery(name);
             case "csv-to-parquet" -> tpch.csvToParquet(name);
+            case "beans" -> new ShapeTable(directory, systems, scale).beans(name);
             case "small" -> small();
             case "warm" -> warm();
             case "dispatch" -> dispatch();
