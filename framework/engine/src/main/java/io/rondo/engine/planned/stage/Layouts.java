@@ -1,7 +1,6 @@
 package io.rondo.engine.planned.stage;
 
 import io.rondo.api.Combiner;
-import io.rondo.engine.data.batch.FreshRows;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Copies;
@@ -12,7 +11,6 @@ import io.rondo.engine.recorded.aggregate.Aggregation;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
-import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
@@ -117,10 +115,10 @@ public final class Layouts {
     private boolean leavesFreshBeans(Step step) {
         if (step.action() instanceof Action.Read read) {
             Class<?> type = step.types().valueClass();
-            InputPlan<?, ?> input = plan.inputs().get(read.input());
+
             return !type.isRecord()
                     && PlainRecords.isPlainRow(type)
-                    && (input.files().isPresent() ? input.files().get().format() : input.origin()) instanceof FreshRows
+                    && plan.inputs().get(read.input()).makesFreshRows()
                     && Shape.ofComponents(type).isPresent();
         } else if (freshBeans.isEmpty()) {
             return false;

@@ -2,6 +2,7 @@ package io.rondo.engine.planned.usage;
 
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -23,8 +24,13 @@ public final class Effects {
 
     /** @param functions the user's objects, the engine's that hold such, or the class of a mapper or reducer */
     public static Effects of(Iterable<Object> functions) {
+        return of(functions, List.of());
+    }
+
+    /** @param rows the exact classes of values that they may be given, although these are not final */
+    static Effects of(Iterable<Object> functions, List<Class<?>> rows) {
         Effects effects = new Effects();
-        ReachableCode code = new ReachableCode(effects);
+        ReachableCode code = new ReachableCode(effects, rows);
         try {
             new CapturedObjects(effects, code).visitAll(functions);
             code.follow();

@@ -52,12 +52,15 @@ final class ReachableCode {
     /** The classes of the objects, and the interfaces of the lambdas. */
     private final Set<Class<?>> receivers = new LinkedHashSet<>();
 
-    ReachableCode(Effects effects) {
+    /** @param rows classes whose methods, as those of a record, run only where the program calls them */
+    ReachableCode(Effects effects, List<Class<?>> rows) {
         this.effects = effects;
+        this.receivers.addAll(rows);
     }
 
     void addObjectOf(Class<?> type) {
-        if (receivers.add(type)) {
+        receivers.add(type);
+        if (found.add(List.of(type))) {
             if (ClassFile.of(type).isEmpty()) {
                 effects.unseen("the code of " + type.getSimpleName());
             }

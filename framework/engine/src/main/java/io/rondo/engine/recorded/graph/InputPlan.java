@@ -4,6 +4,7 @@ import io.rondo.api.Input;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.Source;
+import io.rondo.engine.data.batch.FreshRows;
 import io.rondo.engine.recorded.reject.TappedInput;
 import io.rondo.plan.format.Configurable;
 import java.util.List;
@@ -42,6 +43,11 @@ public record InputPlan<K, V>(Origin<K, V> origin, Optional<TappedInput> tapped)
     /** Empty if it reads files. */
     public Optional<Source<K, V, ?>> source() {
         return origin instanceof Source<K, V, ?> source ? Optional.of(source) : Optional.empty();
+    }
+
+    /** Whether its format or source is marked as {@link FreshRows}. */
+    public boolean makesFreshRows() {
+        return (origin instanceof Input<K, V> files ? files.format() : origin) instanceof FreshRows;
     }
 
     /** The paths of its files; none if it reads a source. */
