@@ -2,6 +2,7 @@ package io.rondo.minicluster.programs;
 
 import static io.rondo.api.Aggregates.sum;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,8 @@ import io.rondo.api.RejectLimit;
 import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.engine.planned.stage.Layouts;
+import io.rondo.engine.planned.stage.ObjectSteps;
+import io.rondo.engine.planned.usage.PlanEffects;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.Avro;
@@ -259,6 +262,20 @@ class BeansTest {
                         .mapToObj(step ->
                                 layouts.before(defined.steps().get(step), 0).isPresent())
                         .toList());
+    }
+
+    @Test
+    void theGettersOfAClassThatIsNotFinalAreSeenUnlessAStepMayMakeASubclass() {
+        Function<Dataset<Long, Sale>, Dataset<?, ?>> totals = all ->
+                all.filter(sale -> sale.getId() > 0).groupBy(Sale::getShop).aggregate(sum(Sale::getCents));
+        JobPlan read = Plans.define((plan, args) -> totals.apply(sales(plan)).write(Text.values("out")), List.of());
+        JobPlan made = Plans.define(
+                (plan, args) ->
+                        totals.apply(sales(plan).map(sale -> new Refund())).write(Text.values("out")),
+                List.of());
+
+        assertEquals(List.of(), ObjectSteps.of(read, new PlanEffects(read)));
+        assertNotEquals(List.of(), ObjectSteps.of(made, new PlanEffects(made)));
     }
 
     @Test

@@ -6,25 +6,35 @@ import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
-import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.RegisteredCodec;
 
 /** Writes an object within a bean by the codec that the job has registered for its class. */
 final class CodecSerializer extends Serializer<Object> {
-    private final Codec<Object> codec;
+    private final RegisteredCodec registered;
 
-    CodecSerializer(Class<?> type) {
-        this.codec = Codecs.value(DataType.of(type));
+    /** Found when first used, since the stored form may need a Kryo of its own. */
+    private Codec<Object> stored;
+
+    CodecSerializer(RegisteredCodec registered) {
+        this.registered = registered;
+    }
+
+    private Codec<Object> stored() {
+        if (stored == null) {
+            stored = Codecs.value(registered.stored());
+        }
+        return stored;
     }
 
     @Override
     public void write(Kryo kryo, Output output, Object value) {
-        byte[] bytes = codec.encode(value);
+        byte[] bytes = stored().encode(registered.encode(value));
         output.writeVarInt(bytes.length, true);
         output.writeBytes(bytes);
     }
 
     @Override
     public Object read(Kryo kryo, Input input, Class<?> type) {
-        return codec.decode(input.readBytes(input.readVarInt(true)));
+        return registered.decode(stored().decode(input.readBytes(input.readVarInt(true))));
     }
 }

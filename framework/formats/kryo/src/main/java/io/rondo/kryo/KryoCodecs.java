@@ -49,7 +49,7 @@ public final class KryoCodecs implements FallbackCodecs {
                         "The codec of " + codec.type().getName() + " may not give back a " + type.getName()
                                 + ". Declare the value by the codec's class, or register a codec for this one.");
             }
-            kryo.addDefaultSerializer(codec.type(), new CodecSerializer(codec.type()));
+            kryo.addDefaultSerializer(codec.type(), new CodecSerializer(codec));
         }
         kryo.setReferences(true);
         kryo.setClassLoader(type.getClassLoader() == null ? KryoCodecs.class.getClassLoader() : type.getClassLoader());

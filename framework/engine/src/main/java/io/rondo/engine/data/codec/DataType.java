@@ -27,7 +27,11 @@ public record DataType(Class<?> type, List<DataType> arguments) {
 
     /** A class whose type arguments Java has not kept, so that each object within has to show its own class. */
     public static DataType open(Class<?> type) {
-        return new DataType(type, Collections.nCopies(type.getTypeParameters().length, of(WildcardType.class)));
+        return new DataType(type, Collections.nCopies(type.getTypeParameters().length, unknown()));
+    }
+
+    static DataType unknown() {
+        return of(WildcardType.class);
     }
 
     /** Whether it is a type argument of an {@linkplain #open open} type. */

@@ -47,6 +47,8 @@ public final class ResultTypes {
             Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
             if (raw instanceof Class<?> plain && isListOrTuple(plain)) {
                 return DataType.open(plain);
+            } else if (raw == Object.class && function.getClass().getName().contains("$sam$")) {
+                return DataType.unknown(); // Kotlin wraps a lambda whose type has no name, as that of listOf("a", 1)
             }
             throw new IllegalPlan("The function of " + step + " returns " + type.getTypeName()
                     + ", and Java keeps no more of its type. Return a record without type parameters, or write a"

@@ -59,6 +59,12 @@ final class RowClass {
         this.type = type;
         boolean isData = isDataClass(type);
         this.isBean = !isData && !type.isRecord();
+        if (isBean
+                && Properties.isKotlin(type)
+                && Arrays.stream(type.getDeclaredConstructors()).allMatch(made -> made.getParameterCount() > 0)) {
+            throw new IllegalPlan("The class " + type.getName() + " cannot be a row. Make it a data class that has no"
+                    + " var in its body, and whose first property is no value class.");
+        }
         this.components = isData ? parametersOf(type) : Component.allOf(type);
         this.constructor = isBean
                 ? Beans.constructor(type)
