@@ -45,6 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Beans are rows of every format, and no function can tell if they lie in columns on the way. */
+@SuppressWarnings("JavaUtilDate") // as beans have them
 class BeansTest {
     private static final int ROWS = 3000;
     private static final long SUM = ROWS * (ROWS + 1L) / 2;

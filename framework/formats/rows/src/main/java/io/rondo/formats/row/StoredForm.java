@@ -3,6 +3,7 @@ package io.rondo.formats.row;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.RegisteredCodec;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,6 @@ import java.util.function.UnaryOperator;
  * @param type of the column's values
  */
 record StoredForm(DataType type, UnaryOperator<Object> toColumn, UnaryOperator<Object> fromColumn) {
-    private static final int NANOS_PER_MILLI = 1_000_000;
 
     /** Null if a column holds such values as they are, or not at all. */
     static StoredForm of(Class<?> declared, Class<?> row) {
@@ -34,6 +34,7 @@ record StoredForm(DataType type, UnaryOperator<Object> toColumn, UnaryOperator<O
                 .orElse(null);
     }
 
+    @SuppressWarnings("JavaUtilDate") // the bean has it
     private static Object instant(Object date) {
         try {
             return ((Date) date).toInstant(); // with the nanoseconds of a Timestamp
@@ -43,7 +44,7 @@ record StoredForm(DataType type, UnaryOperator<Object> toColumn, UnaryOperator<O
     }
 
     private static Object date(Object instant) {
-        if (((Instant) instant).getNano() % NANOS_PER_MILLI != 0) {
+        if (!((Instant) instant).truncatedTo(ChronoUnit.MILLIS).equals(instant)) {
             throw new BadValue("a Date has whole milliseconds, and " + instant + " has not. Declare it as Instant");
         }
         return Date.from((Instant) instant);
