@@ -22,7 +22,7 @@ import java.util.Map;
  * <p>It always has a key: separate types with and without one would double the API.
  */
 @SuppressWarnings("deprecation") // programs may still name the earlier types
-public interface Dataset<K, V> extends Mapped<K, V> {
+public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
 
     // One record after the other
 
@@ -315,16 +315,6 @@ public interface Dataset<K, V> extends Mapped<K, V> {
      */
     @Override
     Dataset<K, V> write(Destination<? super K, ? super V> sink);
-
-    /**
-     * Writes rows that are records, beans or Kotlin data classes, in a format such as {@code Csv.rows(path)}.
-     *
-     * @param components those by whose values the rows go to directories, as in {@code country=NL}; usually none
-     * @throws IllegalPlan if the values are no such rows, or lack one of the components
-     */
-    default Dataset<K, V> write(Output<? super K, Record> rows, String... components) {
-        throw LaterSteps.missing(this, "write");
-    }
 
     /**
      * Writes each record to a directory for its value of a column, as Hive and Spark do: {@code write(output,

@@ -405,6 +405,43 @@ class BeansTest {
         }
     }
 
+    static class Named {
+        private long id;
+        String first;
+
+        long getId() {
+            return id;
+        }
+
+        String getInitial() {
+            return first.substring(0, 1);
+        }
+
+        void setInitial(String initial) {
+            first = initial;
+        }
+    }
+
+    static class Login {
+        long id;
+        private transient String password = "secret";
+
+        String getPassword() {
+            return password;
+        }
+
+        void setPassword(String password) {
+            this.password = password;
+        }
+    }
+
+    @Test
+    void aTransientFieldIsLeftOutDespiteItsAccessors() throws Exception {
+        Path file = written(
+                "csv", plan -> sales(plan).filter(sale -> sale.getId() == 1).map(sale -> new Login()));
+        assertEquals(List.of("id", "0"), Files.readAllLines(file));
+    }
+
     static class Threaded {
         Thread owner;
     }
@@ -425,6 +462,7 @@ class BeansTest {
     void whatCannotBeARowIsRefusedWithItsMemberAndLine() {
         assertRefused("Frozen cannot be a row.*Add one", (plan, args) -> Csv.rows(sales, Frozen.class));
         assertRefused("field token of .*Secretive.*transient", (plan, args) -> Csv.rows(sales, Secretive.class));
+        assertRefused("field id of .*Named", (plan, args) -> Csv.rows(sales, Named.class));
         assertRefused("owner of .*Threaded holds java.lang.Thread", (plan, args) -> Json.rows(sales, Threaded.class));
         assertRefused("frozen of .*Holder.*no constructor", (plan, args) -> Json.rows(sales, Holder.class));
         assertRefused("lines of .*Order.*no nested values", (plan, args) -> Csv.rows(sales, Order.class));

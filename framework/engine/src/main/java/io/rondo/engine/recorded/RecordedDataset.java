@@ -117,9 +117,10 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
 
     @Override
     public <R> Dataset<K, R> flatMap(Function1<? super V, R[]> function) {
-        StepTypes types = flow.types()
-                .withValues(() ->
-                        DataType.of(ResultTypes.of(function, "flatMap").type().getComponentType()));
+        StepTypes types = flow.types().withValues(() -> {
+            DataType arrays = ResultTypes.of(function, "flatMap");
+            return arrays.type().isArray() ? DataType.of(arrays.type().getComponentType()) : arrays;
+        });
         Form form = new Form.FlatMap((Function1<Object, Object>) (Function1<?, ?>) function);
         Flow mapped = use("flatMap", function).mapValues("flatMap", types, function, form, (key, value, out) -> {
             for (Object element :

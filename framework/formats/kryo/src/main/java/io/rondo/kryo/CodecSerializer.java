@@ -35,6 +35,11 @@ final class CodecSerializer extends Serializer<Object> {
 
     @Override
     public Object read(Kryo kryo, Input input, Class<?> type) {
-        return registered.decode(stored().decode(input.readBytes(input.readVarInt(true))));
+        Object value = registered.decode(stored().decode(input.readBytes(input.readVarInt(true))));
+        if (!type.isInstance(value)) { // Kryo would store it in a field of that class unchecked
+            throw new IllegalPlan("A " + type.getName() + " does not come back from the codec of "
+                    + registered.type().getName() + ". Let that codec decode its subclasses too.");
+        }
+        return value;
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Finds the properties of a bean: a class with a constructor without parameters, all of whose fields can be read and
@@ -118,6 +119,7 @@ public final class Beans {
             ofField(field).ifPresentOrElse(all::add, () -> hidden.add(field));
         }
         int withFields = all.size();
+        getters.keySet().removeIf(this::isTransient);
         getters.forEach((name, getter) -> {
             Method setter = setter(name, getter.getReturnType());
             if (setter != null) {
@@ -130,13 +132,26 @@ public final class Beans {
                         List.of(getter, setter)));
             }
         });
-        // The other properties may be kept in fields of other names, as in mName.
-        if (hidden.size() > all.size() - withFields) {
+        for (Component property : all.subList(withFields, all.size())) {
+            hidden.removeIf(field -> keeps(field, property.name()));
+        }
+        if (!hidden.isEmpty()) {
             throw new IllegalPlan("The field " + hidden.get(0).getName() + " of " + type.getName()
                     + " cannot be a column, since it lacks a getter or a setter. Add them, or mark it as transient to"
                     + " leave it out.");
         }
         return List.copyOf(all);
+    }
+
+    private boolean isTransient(String property) {
+        return levels(type).stream()
+                .flatMap(level -> Arrays.stream(level.getDeclaredFields()))
+                .anyMatch(field -> Modifier.isTransient(field.getModifiers()) && keeps(field, property));
+    }
+
+    /** Whether a field has a property's name, perhaps with a prefix as in mName, _name or isPaid. */
+    private static boolean keeps(Field field, String property) {
+        return field.getName().replace("_", "").matches("(?i)(m|f|my|is)?" + Pattern.quote(property.replace("_", "")));
     }
 
     private Optional<Component> ofField(Field field) {

@@ -54,8 +54,8 @@ final class Emitters {
 
     private static Optional<UnaryOperator<Object>> copies(Supplier<DataType> type) {
         try {
-            if (type.get().isOpen()) {
-                return Optional.of(UntypedCopies::of); // its elements may have no codec
+            if (type.get().isOpen() || type.get().type() == Map.Entry.class) {
+                return Optional.of(UntypedCopies::of); // its elements may have no codec, and an entry keeps its class
             }
             return Optional.of(type.get()).filter(Copies::needed).map(Copies::of);
         } catch (IllegalPlan | NoCodecException e) {

@@ -99,6 +99,13 @@ final class RowClass {
     }
 
     private static List<Component> parametersOf(Class<?> type) throws NoSuchFieldException {
+        // Kotlin appends a hash to the names of methods that return value classes.
+        if (Arrays.stream(type.getDeclaredMethods())
+                .anyMatch(method -> method.getName().matches("component\\d+-.*")
+                        && method.getReturnType().isPrimitive())) {
+            throw new IllegalPlan("The class " + type.getName() + " cannot be a row, since a property is a value"
+                    + " class of a number, such as UInt or Duration. Declare it as Long.");
+        }
         List<Component> all = new ArrayList<>();
         for (Properties.Property property : Properties.of(type).orElseThrow().all()) {
             all.add(Component.of(type.getDeclaredField(property.name())));
