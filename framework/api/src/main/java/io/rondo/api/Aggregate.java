@@ -25,7 +25,13 @@ public record Aggregate<V, A>(Kind kind, Function1<? super V, ?> of, List<Object
         COUNT_DISTINCT,
         DECIMAL_MEAN,
         PERCENTILE,
-        FOLD
+        FOLD,
+        MIN_BY,
+        MAX_BY,
+        CORR,
+        PIVOT,
+        /** Made by {@link Aggregate#filter}. */
+        FILTER
     }
 
     public Aggregate {
@@ -35,5 +41,13 @@ public record Aggregate<V, A>(Kind kind, Function1<? super V, ?> of, List<Object
     /** An aggregate without further arguments. */
     public Aggregate(Kind kind, Function1<? super V, ?> of) {
         this(kind, of, List.of());
+    }
+
+    /**
+     * This aggregate of only those values that pass the test, as with {@code FILTER} in SQL: {@code
+     * sum(Sale::amount).filter(Sale::online)}. A group in which none passes stays, with a count of 0 or else null.
+     */
+    public <W extends V> Aggregate<W, A> filter(Function1<? super W, Boolean> test) {
+        return new Aggregate<>(Kind.FILTER, test, List.of(this));
     }
 }

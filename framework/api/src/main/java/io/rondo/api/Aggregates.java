@@ -2,7 +2,10 @@ package io.rondo.api;
 
 import io.rondo.api.Aggregate.Kind;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Aggregates for {@link Grouped#aggregate} and {@link Dataset#aggregate}, to be imported statically. As in SQL, they
@@ -29,6 +32,20 @@ public final class Aggregates {
     /** The largest, in the order of keys. */
     public static <V, C> Aggregate<V, C> max(Function1<? super V, C> of) {
         return new Aggregate<>(Kind.MAX, of);
+    }
+
+    /** Like {@link #maxBy}, for the value with the smallest result of {@code by}. */
+    public static <V, R, C> Aggregate<V, R> minBy(Function1<? super V, R> of, Function1<? super V, C> by) {
+        return new Aggregate<>(Kind.MIN_BY, of, List.of(required(by, "minBy")));
+    }
+
+    /**
+     * The result of {@code of}, which may be null, for the value with the largest result of {@code by}: {@code
+     * maxBy(Sale::amount, Sale::time)} is the latest amount. Values for which {@code by} gives null are skipped, and NaN is
+     * the largest number. Ties are broken by the bytes of the results, so each run gives the same one.
+     */
+    public static <V, R, C> Aggregate<V, R> maxBy(Function1<? super V, R> of, Function1<? super V, C> by) {
+        return new Aggregate<>(Kind.MAX_BY, of, List.of(required(by, "maxBy")));
     }
 
     /**
@@ -62,6 +79,16 @@ public final class Aggregates {
     }
 
     /**
+     * Pearson's correlation, from -1 to 1, of the values for which neither function gives null. It is null if all these
+     * have the same x or the same y, as a single one has; otherwise NaN if a number is NaN or infinite. Its last digits
+     * depend on how the input is split.
+     */
+    public static <V> Aggregate<V, Double> corr(
+            Function1<? super V, ? extends Number> x, Function1<? super V, ? extends Number> y) {
+        return new Aggregate<>(Kind.CORR, x, List.of(required(y, "corr")));
+    }
+
+    /**
      * The exact percentile, as SQL's {@code percentile_cont}: between two numbers it is interpolated. A task holds all
      * numbers of one group as doubles, in 8 bytes each, for each percentile.
      *
@@ -91,25 +118,39 @@ public final class Aggregates {
     }
 
     /**
+     * An aggregate for each of several columns, to which a function assigns the values: {@code pivot(Sale::quarter,
+     * List.of(1, 2, 3, 4), sum(Sale::amount))}. The result has an entry for each column, in their order; one without
+     * values has a count of 0, or else null. Values of other columns are skipped.
+     *
+     * @param columns different results of the function, of a type that can be sorted. They are compared as keys are, so
+     *     decimals are equal by value, and null and NaN can be columns.
+     */
+    public static <V, C, A> Aggregate<V, Map<C, A>> pivot(
+            Function1<? super V, C> column, List<C> columns, Aggregate<? super V, A> aggregate) {
+        List<C> kept = Collections.unmodifiableList(new ArrayList<>(required(columns, "pivot")));
+        return new Aggregate<>(Kind.PIVOT, column, List.of(required(aggregate, "pivot"), kept));
+    }
+
+    /**
      * An aggregate of your own: each value becomes a state, and the states are folded into one. Records of primitives
      * are the quickest states.
      *
      * @param merge may change and return one of its arguments; must not return null
      */
     public static <V, S> Aggregate<V, S> fold(Function1<? super V, S> of, Combiner<S> merge) {
-        return new Aggregate<>(Kind.FOLD, of, List.of(required(merge)));
+        return new Aggregate<>(Kind.FOLD, of, List.of(required(merge, "fold")));
     }
 
     /** The same with a function that makes the result of the last state. It is not called if there is no state. */
     public static <V, S, A> Aggregate<V, A> fold(
             Function1<? super V, S> of, Combiner<S> merge, Function1<? super S, A> finish) {
-        return new Aggregate<>(Kind.FOLD, of, List.of(required(merge), required(finish)));
+        return new Aggregate<>(Kind.FOLD, of, List.of(required(merge, "fold"), required(finish, "fold")));
     }
 
-    private static Object required(Object function) {
-        if (function == null) {
-            throw new IllegalPlan("fold is given null in place of a function.");
+    private static <T> T required(T argument, String aggregate) {
+        if (argument == null) {
+            throw new IllegalPlan(aggregate + " is given null in place of a function or another argument.");
         }
-        return function;
+        return argument;
     }
 }

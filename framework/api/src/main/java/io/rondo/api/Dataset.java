@@ -3,6 +3,7 @@ package io.rondo.api;
 import io.rondo.api.io.Destination;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Records, each a key and a value, as a plan describes them; no data is read yet.
@@ -41,11 +42,40 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
         throw LaterSteps.missing(this, "mapWithRejects");
     }
 
+    /**
+     * Like {@link #map(Function1)} for a function that waits, as for a service: each task makes several calls at a
+     * time, on threads of its own. The results keep the order of the records.
+     *
+     * <p>The function must be thread-safe, gets a copy of a mutable value, and cannot use counters or lookups. Of the
+     * records for which it throws, the first fails the task. The other calls are then interrupted, and the task ends when
+     * they have.
+     *
+     * @param calls the most calls at a time in each task, from 1 to 1,000. A task holds four times as many records.
+     */
+    default <R> Dataset<K, R> mapConcurrent(int calls, Function1<? super V, R> function) {
+        throw LaterSteps.missing(this, "mapConcurrent");
+    }
+
     /** Replaces each value by the function's result for key and value. */
     <R> Dataset<K, R> mapWithKey(Function2<? super K, ? super V, R> function);
 
     /** Replaces each value by all elements of the array that the function returns. */
     <R> Dataset<K, R> flatMap(Function1<? super V, R[]> function);
+
+    /**
+     * Replaces each value by all elements of the list, set or other iterable that the function returns.
+     *
+     * @param type the class of the elements, which Java does not keep for a lambda
+     */
+    default <R> Dataset<K, R> flatMap(Function1<? super V, ? extends Iterable<? extends R>> function, Class<R> type) {
+        throw LaterSteps.missing(this, "flatMap");
+    }
+
+    /** The same for a stream, which is read element by element on the task's thread, and then closed. */
+    default <R> Dataset<K, R> flatMapStream(
+            Function1<? super V, ? extends Stream<? extends R>> function, Class<R> type) {
+        throw LaterSteps.missing(this, "flatMapStream");
+    }
 
     /** The records whose value passes the test. */
     Dataset<K, V> filter(Function1<? super V, Boolean> test);
@@ -120,14 +150,37 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     Dataset<K, V> sorted();
 
     /**
-     * Like {@link #sorted}, in the order of the function's results, null first. To sort by several fields, return a
-     * record; its components may be {@link io.rondo.api.codec.Descending}.
+     * Like {@link #sorted}, in the order of the function's results, null first. A record sorts by its components,
+     * which may be {@link io.rondo.api.codec.Descending}; {@link #orderBy} needs no record for that.
      */
     <O> Dataset<K, V> sortedBy(Function1<? super V, O> order);
 
     /** Like {@link #sortedBy}, the largest first and null last. */
     default <O> Dataset<K, V> sortedByDescending(Function1<? super V, O> order) {
         throw LaterSteps.missing(this, "sortedByDescending");
+    }
+
+    /**
+     * Like {@link #sortedBy}, by several functions, each with its own direction and place for nulls: {@code
+     * orderBy(desc(Sale::amount).thenAsc(Sale::shop))}.
+     */
+    default Dataset<K, V> orderBy(SortOrder<? super V> order) {
+        throw LaterSteps.missing(this, "orderBy");
+    }
+
+    /**
+     * A result for each value and its place in the whole dataset, from 1 and without gaps. It takes one more shuffle, and
+     * keeps the order. The records must have an order that does not depend on the number of tasks:
+     *
+     * <ul>
+     *   <li>that of {@link #sortedBy}, {@link #sortedByDescending} or {@link #orderBy} right before it. Ties are then
+     *       broken by the records' bytes, so each run gives the same numbers.
+     *   <li>that of one input, if only steps for single records lie between: its paths as they are given, the files of
+     *       each by name, and their rows in turn.
+     * </ul>
+     */
+    default <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result) {
+        throw LaterSteps.missing(this, "rowNumber");
     }
 
     /**
@@ -147,7 +200,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * At most this many records, in one part file. Of sorted records, mapped or filtered ones too, these are the first,
      * in their order; of others any, but the same in each run. Right after the sort, a count of up to 1,000 spares
      * the sorting, as {@link #bottom} does: this many records must fit into memory, and any of those that tie may be kept.
-     * All input is read in any case.
+     * All input is read in any case, unlike for {@link #show}.
      *
      * @param count 0 or more
      */
@@ -235,6 +288,36 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     }
 
     /**
+     * A result for each value here and the latest value there that has the same key and is not later, such as an order
+     * and the price that held on its day. Values without such a match are left out. Both sides are shuffled, and neither
+     * need fit into memory.
+     *
+     * <p>Times may be of any type that can be sorted, the same on both sides, and compare as in {@link #sortedBy}: NaN is
+     * the largest number. A null time has no match, like a null key. Of several values there with the same key and time,
+     * their bytes choose one, the same in each run.
+     */
+    default <K2, T, W, R> Dataset<K2, R> asofJoin(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function1<? super V, T> time,
+            Function1<? super W, T> otherTime,
+            Function2<? super V, ? super W, R> result) {
+        throw LaterSteps.missing(this, "asofJoin");
+    }
+
+    /** Like {@link #asofJoin}, and a result with null on the right for each value here that has no match. */
+    default <K2, T, W, R> Dataset<K2, R> asofLeftJoin(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function1<? super V, T> time,
+            Function1<? super W, T> otherTime,
+            Function2<? super V, ? super W, R> result) {
+        throw LaterSteps.missing(this, "asofLeftJoin");
+    }
+
+    /**
      * A result for each key of either dataset, from all its values here and there. Both can be iterated over any number
      * of times during the call, and need not fit into memory. Null is a key like any other here.
      */
@@ -302,6 +385,22 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      */
     default Dataset<K, V> check(String claim, Function1<? super V, Boolean> test) {
         throw LaterSteps.missing(this, "check");
+    }
+
+    /**
+     * Prints a few records as a table: the first ones of sorted records, as {@link #limit} finds them, and any of others.
+     * A program that shows records needs no output. The table goes to the terminal of {@code bin/submit}, and to a task's
+     * log.
+     *
+     * <p>Each task stops the steps that lead only here when it has this many records, and stops reading if no other step
+     * needs its input. Those steps then do not count, check or call a service for the other records. A shuffle or a join
+     * before them still takes all its input.
+     *
+     * @param count from 1 to 1,000
+     * @return this dataset
+     */
+    default Dataset<K, V> show(int count) {
+        throw LaterSteps.missing(this, "show");
     }
 
     /**

@@ -25,6 +25,11 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     /** Like {@link #sortedBy}, the largest first. */
     <O> Grouped<K, V> sortedByDescending(Function1<? super V, O> order);
 
+    /** Like {@link #sortedBy}, by several functions; see {@link Dataset#orderBy}. */
+    default Grouped<K, V> orderBy(SortOrder<? super V> order) {
+        throw LaterSteps.missing(this, "orderBy");
+    }
+
     /** Cuts each sorted group between two neighbouring values that pass the test. The parts are groups with one key. */
     Grouped<K, V> splitWhen(Function2<? super V, ? super V, Boolean> between);
 

@@ -2,6 +2,7 @@ package io.rondo.api;
 
 import io.rondo.api.io.Destination;
 import io.rondo.api.io.Origin;
+import java.util.List;
 
 /**
  * Takes the description of a job. A {@link Program} gets one and begins its datasets with {@link #read}. What can be
@@ -31,6 +32,16 @@ public interface Plan {
      * @throws IllegalPlan if the source names no path
      */
     <K, V> Dataset<K, V> read(Origin<K, V> source);
+
+    /**
+     * The values of a list, keyed by their positions in it. One task reads them in their order, and hands on copies of
+     * mutable ones. That task runs {@code define} again, which must make the same list there.
+     *
+     * @param values may have nulls
+     */
+    default <V> Dataset<Long, V> createDataset(List<? extends V> values, Class<V> type) {
+        throw LaterSteps.missing(this, "createDataset");
+    }
 
     /**
      * The rows of files in CSV, JSON, Avro or Parquet, with the bad ones set aside: those with a wrong shape, a value

@@ -1,8 +1,13 @@
 package io.rondo.api.local;
 
+import io.rondo.api.Dataset;
+import io.rondo.api.Function1;
+import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.plan.spi.LocalEngine;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
@@ -66,6 +71,23 @@ public final class LocalJobRunner {
                 () -> program,
                 TestJob.of(program.getClass(), (Object[]) arguments).reducers(reducers),
                 false);
+    }
+
+    /**
+     * Runs the steps that lead to a dataset, with two reducers, and returns its values: in their order if they are sorted.
+     *
+     * <pre>{@code
+     * List<Report> reports = LocalJobRunner.collect(plan -> Shops.reports(plan.createDataset(sales, Sale.class)));
+     * }</pre>
+     *
+     * @param query is called again for each task, as {@code define} is
+     * @throws Exception as above
+     */
+    public static <V> List<V> collect(Function1<Plan, Dataset<?, V>> query) throws Exception {
+        LocalEngine engine = engine();
+        List<V> values = new ArrayList<>();
+        run(engine.collecting(query, values), 2);
+        return values;
     }
 
     private static LocalEngine engine() {

@@ -1,5 +1,8 @@
 package io.rondo.plan.spi;
 
+import io.rondo.api.Dataset;
+import io.rondo.api.Function1;
+import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,6 +38,9 @@ public interface LocalEngine {
 
     /** Makes a program as a task does. Throws an {@link io.rondo.api.IllegalPlan} if its class does not allow that. */
     Program newProgram(Class<? extends Program> type);
+
+    /** A program that adds copies of a dataset's values to a list, task after task. */
+    <V> Program collecting(Function1<Plan, Dataset<?, V>> query, List<V> values);
 
     /** @throws Exception unchanged from the program's mappers and reducers */
     Outcome run(Job job) throws Exception;

@@ -13,6 +13,7 @@ import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.NullFirstCodec;
 import io.rondo.engine.data.codec.Pair;
 import io.rondo.engine.data.codec.ResultTypes;
+import io.rondo.engine.recorded.aggregate.Extractions;
 import io.rondo.engine.recorded.aggregate.NamedResults;
 import io.rondo.engine.recorded.aggregate.Statistics;
 import io.rondo.engine.recorded.graph.Action;
@@ -110,7 +111,8 @@ record AggregateSteps(
      * values of a group, and all tasks share those of a large one.
      */
     private boolean onlyCountsDistinct() {
-        return aggregates.size() == 1 && aggregates.get(0).kind() == Aggregate.Kind.COUNT_DISTINCT;
+        return aggregates.size() == 1
+                && Extractions.unfiltered(aggregates.get(0)).kind() == Aggregate.Kind.COUNT_DISTINCT;
     }
 
     /** These steps with a count of the values that are not null in place of the only aggregate. */
@@ -119,11 +121,10 @@ record AggregateSteps(
     }
 
     /** Replaces each value by what the only aggregate extracts from it. */
-    @SuppressWarnings("unchecked")
     private Flow extracted(Flow input) {
-        Function1<Object, Object> of =
-                (Function1<Object, Object>) aggregates.get(0).of();
-        DataType values = ResultTypes.of(of, "countDistinct");
+        Aggregate<?, ?> only = aggregates.get(0);
+        Function1<Object, Object> of = Extractions.of(only);
+        DataType values = ResultTypes.of(Extractions.unfiltered(only).of(), "countDistinct");
         return input.mapValues(
                 VERB,
                 input.types().withValues(() -> values),

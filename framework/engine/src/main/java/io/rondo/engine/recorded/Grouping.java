@@ -78,7 +78,7 @@ record Grouping(
     }
 
     Grouping sortedBy(GroupOrder sort) {
-        Refusals.refuseRepeated(order != null, "sortedBy", "Sort by a record that has all fields of the order.");
+        Refusals.refuseRepeated(order != null, "sortedBy", "Give orderBy all fields of the order.");
         return new Grouping(combiner, partitioner, totalOrder, reducers, components, sort, split);
     }
 

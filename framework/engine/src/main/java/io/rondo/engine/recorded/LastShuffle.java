@@ -18,7 +18,10 @@ sealed interface LastShuffle {
     /**
      * A shuffle of {@link WholeDatasetSteps}, of which only the number of partitions can be chosen.
      *
-     * @param first finds this many of its first records without the shuffle; null unless it is a sort
+     * @param sort null unless it is one
      */
-    record ByOtherKey(IntFunction<Flow> withPartitions, IntFunction<Flow> first) implements LastShuffle {}
+    record ByOtherKey(IntFunction<Flow> withPartitions, Sort sort) implements LastShuffle {}
+
+    /** A sort by a function. A step that needs only its first records, or no ties, does the sorting itself. */
+    record Sort(String verb, Flow input, RecordOrder order) {}
 }

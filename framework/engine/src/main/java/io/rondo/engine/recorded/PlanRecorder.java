@@ -19,6 +19,7 @@ import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Call;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.NoOutput;
 import io.rondo.engine.recorded.graph.OutputPlan;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
@@ -27,6 +28,7 @@ import io.rondo.engine.recorded.reject.TappedInput;
 import io.rondo.plan.format.GeneratedRecords;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,9 @@ final class PlanRecorder implements Plan {
     private final List<OutputPlan<?, ?>> outputs = new ArrayList<>();
     /** By the steps that make their tables. */
     private final Map<Integer, Lookup<?, ?>> lookups = new TreeMap<>();
+
+    /** Those that only the engine has, with the same steps. */
+    private final Map<Object, Integer> ownLookups = new IdentityHashMap<>();
 
     private final TaskBinding binding = new TaskBinding();
     private final LooseEnds looseEnds = new LooseEnds();
@@ -81,6 +86,13 @@ final class PlanRecorder implements Plan {
     @Override
     public <K, V> Dataset<K, V> read(Origin<K, V> source) {
         return new RecordedDataset<>(reading(source));
+    }
+
+    @Override
+    public <V> Dataset<Long, V> createDataset(List<? extends V> values, Class<V> type) {
+        Refusals.requireArgument(values, "createDataset");
+        Refusals.requireArgument(type, "createDataset");
+        return read(new ListSource<>(values, type));
     }
 
     @Override
@@ -166,8 +178,9 @@ final class PlanRecorder implements Plan {
 
     /** The earlier calls and the present one, unless they have its verb. */
     List<Call> withCall(List<Call> earlier, String verb, String subject) {
-        // The step that sorts groups is sortedBy in either direction, since its name is part of the fingerprint.
-        if (!traced || earlier.stream().map(Call::verb).anyMatch(List.of(verb, verb + "Descending")::contains)) {
+        // The step that sorts groups is sortedBy whichever call has chosen the order: its name is in the fingerprint.
+        List<String> alike = verb.equals("sortedBy") ? List.of(verb, "sortedByDescending", "orderBy") : List.of(verb);
+        if (!traced || earlier.stream().map(Call::verb).anyMatch(alike::contains)) {
             return earlier;
         }
         List<Call> calls = new ArrayList<>(earlier);
@@ -188,6 +201,11 @@ final class PlanRecorder implements Plan {
             if (CapturedLookups.mayAsk(objects, lookup.getValue())) {
                 asked.add(lookup.getKey());
                 looseEnds.remove(lookup.getValue());
+            }
+        }
+        for (Object function : given) {
+            if (ownLookups.containsKey(function)) {
+                asked.add(ownLookups.get(function));
             }
         }
         Step step = new Step(steps.size(), verb, from, asked, action, types, given, withCall(earlier, verb, ""));
@@ -214,6 +232,13 @@ final class PlanRecorder implements Plan {
         Lookup<K, V> lookup = binding.lookup(table.id());
         lookups.put(table.id(), lookup);
         looseEnds.add(lookup, table.verb());
+        return lookup;
+    }
+
+    /** A lookup that no function of the user can reach. A step asks it if it is among the step's functions. */
+    <K, V> Lookup<K, V> ownLookup(Step table) {
+        Lookup<K, V> lookup = binding.lookup(table.id());
+        ownLookups.put(lookup, table.id());
         return lookup;
     }
 
@@ -273,6 +298,10 @@ final class PlanRecorder implements Plan {
             throw new IllegalPlan("The program describes nothing to write. End its chain of steps with write(...).");
         }
         looseEnds.refuse();
+        if (outputs.isEmpty() && steps.stream().anyMatch(ShowSteps::prints)) {
+            Sink<?, ?> none = new NoOutput<>((key, value) -> {});
+            addOutput(JobPlan.OF_SHOW, true, none, StepTypes.unknown("No records are written."), Optional.empty());
+        }
         rejects.finish();
         return new JobPlan(name.orElse(otherwise), inputs, steps, outputs, speculation.orElse(true), binding);
     }

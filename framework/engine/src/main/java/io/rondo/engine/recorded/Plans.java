@@ -8,6 +8,7 @@ import io.rondo.api.Program;
 import io.rondo.base.text.ShellWords;
 import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -76,6 +77,11 @@ public final class Plans {
     public static RecordTypes types(Dataset<?, ?> dataset) {
         Flow flow = ((RecordedDataset<?, ?>) dataset).use();
         return new RecordTypes(flow.keyType(), flow.valueType(), flow.types().positions());
+    }
+
+    /** The same for a caller that can do without those that the program does not show. */
+    public static StepTypes lazyTypes(Dataset<?, ?> dataset) {
+        return ((RecordedDataset<?, ?>) dataset).use().types();
     }
 
     /**

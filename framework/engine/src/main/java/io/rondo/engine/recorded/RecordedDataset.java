@@ -14,6 +14,7 @@ import io.rondo.api.Output;
 import io.rondo.api.Partitioner;
 import io.rondo.api.Reducer;
 import io.rondo.api.RejectLimit;
+import io.rondo.api.SortOrder;
 import io.rondo.api.WithRejects;
 import io.rondo.api.io.Destination;
 import io.rondo.engine.data.codec.DataType;
@@ -37,10 +38,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** A dataset that adds the program's steps to its plan. Immutable. */
 @SuppressWarnings("unchecked") // the plan holds records as objects; the API's signatures have checked their types
 final class RecordedDataset<K, V> implements Dataset<K, V> {
+    /** Each takes a thread. */
+    private static final int MAX_CALLS = 1000;
+
     private final Flow flow;
     private final LastShuffle last;
 
@@ -104,6 +109,22 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     }
 
     @Override
+    public <R> Dataset<K, R> mapConcurrent(int calls, Function1<? super V, R> function) {
+        String verb = "mapConcurrent";
+        if (calls < 1 || calls > MAX_CALLS) {
+            throw new IllegalPlan(
+                    verb + "(" + calls + ", …): a task makes from 1 to " + MAX_CALLS + " calls at a time.");
+        }
+        return new RecordedDataset<>(use(verb, function)
+                .mapValues(
+                        verb,
+                        resultsOf(verb, function),
+                        function,
+                        new Form.MapConcurrently((Function1<Object, Object>) function, calls),
+                        (key, value, out) -> out.emit(key, function.apply((V) value))));
+    }
+
+    @Override
     public <R> Dataset<K, R> mapWithKey(Function2<? super K, ? super V, R> function) {
         String verb = "mapWithKey";
         return new RecordedDataset<>(use(verb, function)
@@ -121,14 +142,46 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
             DataType arrays = ResultTypes.of(function, "flatMap");
             return arrays.type().isArray() ? DataType.of(arrays.type().getComponentType()) : arrays;
         });
-        Form form = new Form.FlatMap((Function1<Object, Object>) (Function1<?, ?>) function);
-        Flow mapped = use("flatMap", function).mapValues("flatMap", types, function, form, (key, value, out) -> {
+        return flatMapped("flatMap", types, function, (key, value, out) -> {
             for (Object element :
                     Objects.requireNonNull(function.apply((V) value), "flatMap was given null for an array")) {
                 out.emit(key, element);
             }
         });
-        return new RecordedDataset<>(mapped.repeatingKeys());
+    }
+
+    @Override
+    public <R> Dataset<K, R> flatMap(Function1<? super V, ? extends Iterable<? extends R>> function, Class<R> type) {
+        return flatMapped("flatMap", elements("flatMap", type), function, (key, value, out) -> {
+            for (Object element :
+                    Objects.requireNonNull(function.apply((V) value), "flatMap was given null for an iterable")) {
+                out.emit(key, element);
+            }
+        });
+    }
+
+    @Override
+    public <R> Dataset<K, R> flatMapStream(
+            Function1<? super V, ? extends Stream<? extends R>> function, Class<R> type) {
+        return flatMapped("flatMapStream", elements("flatMapStream", type), function, (key, value, out) -> {
+            try (Stream<?> elements =
+                    Objects.requireNonNull(function.apply((V) value), "flatMapStream was given null for a stream")) {
+                elements.sequential().forEachOrdered(element -> out.emit(key, element));
+            }
+        });
+    }
+
+    private StepTypes elements(String verb, Class<?> type) {
+        Refusals.requireArgument(type, verb);
+        return flow.types().withValues(() -> DataType.of(type));
+    }
+
+    private <R> Dataset<K, R> flatMapped(
+            String verb, StepTypes types, Function1<?, ?> function, Mapper<Object, Object, Object, Object> mapper) {
+        Form form = new Form.FlatMap((Function1<Object, Object>) function);
+        return new RecordedDataset<>(use(verb, function)
+                .mapValues(verb, types, function, form, mapper)
+                .repeatingKeys());
     }
 
     @Override
@@ -249,12 +302,23 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
         return sortedBy("sortedByDescending", order, true);
     }
 
+    @Override
+    public Dataset<K, V> orderBy(SortOrder<? super V> order) {
+        return sortedBy("orderBy", new OrderRanks(order), false);
+    }
+
     private Dataset<K, V> sortedBy(String verb, Function1<? super V, ?> order, boolean descending) {
         Flow records = use(verb, order).calling(verb, "");
         RecordOrder sort = RecordOrder.byValues(verb, (Function1<Object, Object>) order, descending);
         IntFunction<Flow> sorted = partitions -> WholeDatasetSteps.sortedBy(verb, records, sort, partitions);
-        IntFunction<Flow> first = count -> WholeDatasetSteps.first("limit", records, count, sort);
-        return new RecordedDataset<>(sorted.apply(0), new LastShuffle.ByOtherKey(sorted, first));
+        return new RecordedDataset<>(
+                sorted.apply(0), new LastShuffle.ByOtherKey(sorted, new LastShuffle.Sort(verb, records, sort)));
+    }
+
+    @Override
+    public <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result) {
+        return new RecordedDataset<>(NumberSteps.of(
+                use("rowNumber", result), last, (Function2<Object, Object, Object>) (Function2<?, ?, ?>) result));
     }
 
     @Override
@@ -378,8 +442,48 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
         return side("antiJoin", key).antiJoin(other("antiJoin", other).side("antiJoin", otherKey));
     }
 
+    @Override
+    public <K2, T, W, R> Dataset<K2, R> asofJoin(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function1<? super V, T> time,
+            Function1<? super W, T> otherTime,
+            Function2<? super V, ? super W, R> result) {
+        String verb = "asofJoin";
+        return asof(verb, false, timed(verb, key, time), other(verb, other).timed(verb, otherKey, otherTime), result);
+    }
+
+    @Override
+    public <K2, T, W, R> Dataset<K2, R> asofLeftJoin(
+            Dataset<?, W> other,
+            Function1<? super V, K2> key,
+            Function1<? super W, K2> otherKey,
+            Function1<? super V, T> time,
+            Function1<? super W, T> otherTime,
+            Function2<? super V, ? super W, R> result) {
+        String verb = "asofLeftJoin";
+        return asof(verb, true, timed(verb, key, time), other(verb, other).timed(verb, otherKey, otherTime), result);
+    }
+
+    private <K2> AsofSteps.Side timed(String verb, Function1<? super V, K2> key, Function1<? super V, ?> time) {
+        return new AsofSteps.Side(side(verb, key).use(verb, time), (Function1<Object, Object>) time);
+    }
+
+    private static <K, R> Dataset<K, R> asof(
+            String verb, boolean outer, AsofSteps.Side left, AsofSteps.Side right, Function2<?, ?, R> result) {
+        Refusals.requireArgument(result, verb);
+        common(
+                verb,
+                "keys",
+                left.records().types().keys(),
+                right.records().types().keys());
+        return new RecordedDataset<>(
+                new AsofSteps(verb, outer, left, right, (Function2<Object, Object, Object>) result).joined());
+    }
+
     /** These values under the keys of a join. */
-    private <K2> Dataset<K2, V> side(String verb, Function1<? super V, K2> key) {
+    private <K2> RecordedDataset<K2, V> side(String verb, Function1<? super V, K2> key) {
         Flow keyed = keyed(verb, key);
         // For an int and a long, the compiler infers their common superclass, and accepts the program.
         if (keyed.keyType().type() == Number.class) {
@@ -494,6 +598,12 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
                 throw TooManyRejects.byCheck(claim, value);
             }
         });
+        return this;
+    }
+
+    @Override
+    public Dataset<K, V> show(int count) {
+        ShowSteps.add(use(), last, count);
         return this;
     }
 

@@ -12,6 +12,7 @@ import io.rondo.api.Grouped;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Partitioner;
 import io.rondo.api.Reducer;
+import io.rondo.api.SortOrder;
 import io.rondo.api.io.Destination;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.Copies;
@@ -78,6 +79,12 @@ final class RecordedGroups<K, V> implements Grouped<K, V> {
     @Override
     public <O> Grouped<K, V> sortedByDescending(Function1<? super V, O> order) {
         return sortedBy(order, true);
+    }
+
+    @Override
+    public Grouped<K, V> orderBy(SortOrder<? super V> order) {
+        Function1<?, ?> ranks = new OrderRanks(order);
+        return choose("orderBy", grouping.sortedBy(new GroupOrder((Function1<Object, Object>) ranks, false, false)));
     }
 
     @Override

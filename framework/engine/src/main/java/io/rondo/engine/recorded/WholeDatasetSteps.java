@@ -1,6 +1,7 @@
 package io.rondo.engine.recorded;
 
 import io.rondo.api.Function2;
+import io.rondo.api.codec.Descending;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.Copies;
@@ -15,7 +16,11 @@ import io.rondo.engine.recorded.graph.Action.Code;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.StepTypes;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Records the steps over all records of a dataset. Each shuffles the records under another key, and restores them. */
@@ -23,7 +28,14 @@ final class WholeDatasetSteps {
     private static final DataType VOID = DataType.of(Void.class);
 
     /** A larger limit of sorted records is taken from a real sort, which needs no memory for them. */
-    private static final int MAX_SELECTED = 1000;
+    static final int MAX_SELECTED = 1000;
+
+    /** Of a longer record, a digest follows these bytes in its key, since the client holds a sample of the keys. */
+    private static final int TIE_BYTES = 64;
+
+    private record Untied<R>(R rank, byte[] record) {}
+
+    private record UntiedDescending<R>(@Descending R rank, byte[] record) {}
 
     private WholeDatasetSteps() {}
 
@@ -88,6 +100,37 @@ final class WholeDatasetSteps {
                 .withSorted(true);
     }
 
+    /** A sort whose order does not depend on that of its input, since the records' bytes break ties. */
+    static Flow sortedWithoutTies(LastShuffle.Sort sort) {
+        Flow flow = sort.input();
+        RecordOrder order = sort.order();
+        Codec<Object> valueFirst = Pair.codec(Codecs.value(flow.valueType()), Codecs.value(flow.keyType()));
+        DataType untied =
+                new DataType(order.descending() ? UntiedDescending.class : Untied.class, List.of(order.type()));
+        ShuffleFormat format =
+                ShuffleFormat.inOrder(Codecs.key(untied), flow.types().pairs(), 0);
+        return flow.mapKeys(sort.verb(), Flow.INTERNAL, order.function(), (key, value, out) -> {
+                    Object rank = order.rank().apply(key, value);
+                    byte[] record = shortened(valueFirst.encode(new Pair(value, key)));
+                    out.emit(
+                            order.descending() ? new UntiedDescending<>(rank, record) : new Untied<>(rank, record),
+                            new Pair(key, value));
+                })
+                .gather(sort.verb(), format, Flow.INTERNAL)
+                .mapKeys(sort.verb(), flow.types(), null, Pair::unpack)
+                .withSorted(true);
+    }
+
+    private static byte[] shortened(byte[] record) throws NoSuchAlgorithmException {
+        if (record.length <= TIE_BYTES) {
+            return record;
+        }
+        byte[] digest = MessageDigest.getInstance("SHA-256").digest(record);
+        byte[] both = Arrays.copyOf(record, TIE_BYTES + digest.length);
+        System.arraycopy(digest, 0, both, TIE_BYTES, digest.length);
+        return both;
+    }
+
     /** The first records of an order. Each task keeps its own first ones in memory, and sends only these. */
     static Flow first(String verb, Flow flow, int count, RecordOrder order) {
         UnaryOperator<Object> keys = Copies.of(flow.keyType());
@@ -112,18 +155,25 @@ final class WholeDatasetSteps {
      * @param last the shuffle that the records come straight from; null if there is none
      */
     static Flow limit(Flow flow, LastShuffle last, int count) {
+        return selected("limit", flow, last, count).orElseGet(() -> inTurn("limit", flow, count));
+    }
+
+    /** The first records of a sort, found without it. Empty unless they come straight from one, and are few. */
+    static Optional<Flow> selected(String verb, Flow flow, LastShuffle last, int count) {
         if (count > 0 && count <= MAX_SELECTED) {
-            if (last instanceof LastShuffle.ByOtherKey sort && sort.first() != null) {
-                return sort.first().apply(count);
+            if (last instanceof LastShuffle.ByOtherKey shuffle && shuffle.sort() != null) {
+                return Optional.of(first(
+                        verb, shuffle.sort().input(), count, shuffle.sort().order()));
             }
             if (last instanceof LastShuffle.ByKey sort
                     && sort.grouping().totalOrder()
                     && sort.grouping().combiner() == null
                     && !Decimals.occurIn(flow.keyType())) { // only a shuffle gives these their shortest form
-                return first("limit", sort.input().replacing(flow), count, RecordOrder.byKeys(flow.keyType()));
+                return Optional.of(
+                        first(verb, sort.input().replacing(flow), count, RecordOrder.byKeys(flow.keyType())));
             }
         }
-        return inTurn("limit", flow, count);
+        return Optional.empty();
     }
 
     /** Brings the first records together in one partition: those of the first task, then those of the second. */

@@ -8,6 +8,7 @@ import io.rondo.api.Reducer;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.ResultTypes;
 import io.rondo.engine.recorded.aggregate.Aggregation;
+import io.rondo.engine.recorded.aggregate.Extractions;
 import io.rondo.engine.recorded.aggregate.Statistics;
 import io.rondo.engine.recorded.graph.Action.Code;
 import io.rondo.engine.recorded.graph.StepTypes;
@@ -59,7 +60,7 @@ record WindowSteps(String verb, GroupSteps groups, Function2<?, ?, ?> result) {
 
     <K, R> Dataset<K, R> running(Aggregate<?, ?> aggregate) {
         Refusals.requireArgument(aggregate == null ? null : aggregate.of(), verb);
-        if (aggregate.kind() == Aggregate.Kind.PERCENTILE || aggregate.kind() == Aggregate.Kind.COUNT_DISTINCT) {
+        if (Extractions.keepsValues(aggregate)) {
             throw new IllegalPlan("running takes no percentile and no exact distinct count, which keep a whole group"
                     + " in memory. Use approximateDistinct, or a reducer.");
         }

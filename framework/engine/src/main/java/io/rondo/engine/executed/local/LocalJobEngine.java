@@ -1,5 +1,9 @@
 package io.rondo.engine.executed.local;
 
+import io.rondo.api.Dataset;
+import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.SaveMode;
 import io.rondo.base.config.Settings;
@@ -8,16 +12,19 @@ import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.executed.connector.HeldResources;
 import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.executed.task.Emitters;
 import io.rondo.engine.planned.io.RecordLimits;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.graph.NoOutput;
 import io.rondo.plan.format.RecordLimit;
 import io.rondo.plan.spi.LocalEngine;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.List;
 import java.util.Map;
 
 /** Plans a job as for a cluster, and runs its tasks one after the other. */
@@ -27,6 +34,17 @@ public final class LocalJobEngine implements LocalEngine {
     @Override
     public Program newProgram(Class<? extends Program> type) {
         return Plans.program(type);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the values are those of the dataset
+    public <V> Program collecting(Function1<Plan, Dataset<?, V>> query, List<V> values) {
+        return (plan, args) -> {
+            Dataset<?, V> dataset = query.apply(plan);
+            Emitter<Object, Object> keep =
+                    Emitters.copying(Plans.lazyTypes(dataset), (key, value) -> values.add((V) value));
+            dataset.write(new NoOutput<>(keep::emit));
+        };
     }
 
     @Override

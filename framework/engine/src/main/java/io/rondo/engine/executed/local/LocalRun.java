@@ -140,9 +140,9 @@ final class LocalRun {
             try (SplitReader reader = SplitReader.of(
                     graph.plan(), split, slice -> storages.apply(slice.uri()).open(slice))) {
                 if (pipeline.source().isPresent()) {
-                    readBatches(reader, pipeline.source().get());
+                    readBatches(reader, pipeline);
                 }
-                while (reader.next()) {
+                while (!pipeline.hasEnough() && reader.next()) {
                     context.at(reader.input(), reader.offset());
                     BorrowedView<?> key = BorrowedView.of(reader.key());
                     BorrowedView<?> value = BorrowedView.of(reader.value());
@@ -153,13 +153,17 @@ final class LocalRun {
             }
         }
 
-        private void readBatches(SplitReader reader, BatchSource source) throws Exception {
+        private void readBatches(SplitReader reader, Pipeline pipeline) throws Exception {
+            BatchSource source = pipeline.source().orElseThrow();
             int[] rows = new int[Column.BATCH_ROWS];
             for (BatchReader slice; (slice = reader.nextInBatches(source.rowClass())) != null; ) {
                 source.begin(slice, reader.input());
                 for (int count; (count = slice.nextBatch(rows)) >= 0; ) {
                     context.at(reader.input(), reader.offset());
                     source.accept(rows, count);
+                    if (pipeline.hasEnough()) {
+                        return;
+                    }
                 }
             }
         }

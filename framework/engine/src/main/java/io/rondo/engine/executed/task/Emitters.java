@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Connects the operators of a task. */
-final class Emitters {
+public final class Emitters {
     private Emitters() {}
 
     /** Gives each record to a mapper. */
@@ -41,7 +41,7 @@ final class Emitters {
     }
 
     /** Gives copies of mutable records. */
-    static Emitter<Object, Object> copying(StepTypes types, Emitter<Object, Object> out) {
+    public static Emitter<Object, Object> copying(StepTypes types, Emitter<Object, Object> out) {
         Optional<UnaryOperator<Object>> keys = copies(types.keys());
         Optional<UnaryOperator<Object>> values = copies(types.values());
         if (keys.isEmpty() && values.isEmpty()) {

@@ -22,6 +22,7 @@ import io.rondo.engine.planned.stage.StageGraph;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.pipe.PipeMapper;
 import io.rondo.engine.recorded.reject.RejectTally;
 import io.rondo.engine.recorded.reject.RejectTap;
@@ -46,6 +47,10 @@ public final class Pipeline implements AutoCloseable {
     private final Stage stage;
     private final TaskHost host;
     private final IntPredicate steps;
+    private final Demand demand;
+    /** The step that reads the task's input, if the demand for its records is limited; otherwise null. */
+    private final Step limitedRead;
+
     /** By the operators' ids, so that each is cleaned up before those that take its records. */
     private final Map<Integer, Link> links = new TreeMap<>();
 
@@ -77,6 +82,8 @@ public final class Pipeline implements AutoCloseable {
         this.steps = steps;
         Operator head = graph.head(stage, task);
         Operation.Receive receive = head.operation() instanceof Operation.Receive one ? one : null;
+        this.demand = new Demand(graph.plan());
+        this.limitedRead = receive == null && demand.isLimited(head.step()) ? head.step() : null;
         this.reducer =
                 receive == null ? null : receive.reducer().map(Supplier::get).orElse(null);
         this.batches = host.batchHost()
@@ -206,12 +213,19 @@ public final class Pipeline implements AutoCloseable {
         boolean ofUser = operation instanceof Operation.Each each && each.each().code() == Action.Code.USER;
         Link link = new Link(mapper(operation), output(operator, ofUser));
         links.put(operator.id(), link);
-        return Emitters.through(link.mapper(), link.out());
+        Emitter<Object, Object> input = Emitters.through(link.mapper(), link.out());
+        if (link.mapper() instanceof ConcurrentCalls) { // which keeps records that the step before may use again
+            Step before = graph.plan().steps().get(operator.step().inputs().get(0));
+            input = Emitters.copying(before.types(), input);
+        }
+        return operation instanceof Operation.Each ? demand.before(operator.step(), input) : input;
     }
 
     private Mapper<Object, Object, Object, Object> mapper(Operation operation) throws Exception {
         if (operation instanceof Operation.Each each) {
-            return each.each().mapper().get();
+            return each.each().form() instanceof Form.MapConcurrently form && batches != null
+                    ? new ConcurrentCalls(form, host.batchHost().orElseThrow().cursor())
+                    : each.each().mapper().get();
         } else if (operation instanceof Operation.MergeJoin join) {
             return new MergeJoin(join.join(), host.partition(join.right()), host);
         } else if (operation instanceof Operation.Sample sample) {
@@ -244,6 +258,11 @@ public final class Pipeline implements AutoCloseable {
         return source;
     }
 
+    /** Whether the rest of the task's split need not be read, since its records would only be shown. */
+    public boolean hasEnough() {
+        return limitedRead != null && demand.isMet(limitedRead);
+    }
+
     /** Takes a record of a split, or of a shuffle that has no reducer. */
     public void accept(Object key, Object value) throws Exception {
         first.emit(key, value);
@@ -271,7 +290,10 @@ public final class Pipeline implements AutoCloseable {
                 batches.finish(id);
             }
             Link link = links.get(id);
-            if (link != null) {
+            boolean needless = link != null
+                    && link.mapper() instanceof ConcurrentCalls
+                    && demand.isMet(graph.operators().get(id).step());
+            if (link != null && !needless) {
                 link.mapper().cleanup(link.out());
                 if (link.mapper() instanceof RejectTally tally) {
                     host.count(CounterNames.REJECTED_ROWS, tally.count());
@@ -301,12 +323,14 @@ public final class Pipeline implements AutoCloseable {
         return planning.choose(maxBytes);
     }
 
-    /** Ends commands, and deletes temporary files. */
+    /** Ends commands and threads, and deletes temporary files. */
     @Override
     public void close() throws IOException {
         for (Link link : links.values()) {
             if (link.mapper() instanceof PipeMapper pipe) {
                 pipe.close();
+            } else if (link.mapper() instanceof ConcurrentCalls calls) {
+                calls.close();
             }
         }
         try (batches) {
@@ -336,7 +360,7 @@ public final class Pipeline implements AutoCloseable {
 
         @Override
         public Optional<Link> link(Operator operator) {
-            return Optional.ofNullable(links.get(operator.id()));
+            return demand.isLimited(operator.step()) ? Optional.empty() : Optional.ofNullable(links.get(operator.id()));
         }
 
         @Override

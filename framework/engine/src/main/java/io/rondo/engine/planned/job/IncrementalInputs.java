@@ -37,6 +37,10 @@ final class IncrementalInputs {
                 used = true;
             }
         }
+        if (plan.onlyShows() && !(option.isEmpty() && positions.isEmpty())) {
+            throw new IllegalPlan("The program only shows rows, and would count all of its incremental input as read."
+                    + " Leave out incremental while you look, or write a dataset too.");
+        }
         if (!option.isEmpty() && !used) {
             throw new IllegalPlan("--incremental would have no effect: "
                     + (positions.isEmpty()
@@ -77,7 +81,8 @@ final class IncrementalInputs {
             }
             return List.of(step.inputs().get(0));
         }
-        boolean rejects = step.action() instanceof Action.Each each && each.form() instanceof Form.Rejects;
-        return rejects ? List.of() : step.inputs();
+        boolean aside = step.action() instanceof Action.Each each
+                && (each.form() instanceof Form.Rejects || each.form() instanceof Form.OtherSide);
+        return aside ? List.of() : step.inputs();
     }
 }

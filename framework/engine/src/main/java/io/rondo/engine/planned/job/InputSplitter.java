@@ -87,7 +87,8 @@ final class InputSplitter {
                         input,
                         files,
                         increments.files(input).orElseGet(() -> list(files, resolve, false, new HashSet<>())),
-                        uncut));
+                        uncut,
+                        plan.numbers(input)));
             }
         }
         requireTaskLimit(splits.size());
@@ -163,9 +164,13 @@ final class InputSplitter {
         return all;
     }
 
-    /** @param uncut whether one task must read all of a file */
-    private List<InputSplit> fromFiles(int input, Input<?, ?> description, List<Found> files, boolean uncut) {
-        Packer packer = new Packer(input);
+    /**
+     * @param uncut whether one task must read all of a file
+     * @param inOrder whether the splits must have the files in their order, wherever these lie
+     */
+    private List<InputSplit> fromFiles(
+            int input, Input<?, ?> description, List<Found> files, boolean uncut, boolean inOrder) {
+        Packer packer = new Packer(input, inOrder);
         Optional<String> compression = WholeFiles.namedCompression(description, settings);
         try {
             for (Found found : files) {
@@ -256,11 +261,13 @@ final class InputSplitter {
      */
     private final class Packer {
         private final int input;
+        private final boolean inOrder;
         private final List<Pack> all = new ArrayList<>();
         private final List<Pack> open = new ArrayList<>();
 
-        Packer(int input) {
+        Packer(int input, boolean inOrder) {
             this.input = input;
+            this.inOrder = inOrder;
         }
 
         void add(FileSlice slice) {
@@ -269,8 +276,10 @@ final class InputSplitter {
 
         /** @param bytes the size that counts for the split */
         void add(FileSlice slice, long bytes) {
-            Pack near =
-                    open.stream().filter(pack -> pack.near(slice)).findFirst().orElse(null);
+            Pack near = open.stream()
+                    .filter(pack -> inOrder || pack.near(slice))
+                    .findFirst()
+                    .orElse(null);
             if (near != null && near.full(bytes)) {
                 open.remove(near);
                 near = null;

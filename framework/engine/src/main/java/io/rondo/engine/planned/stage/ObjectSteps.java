@@ -26,7 +26,8 @@ import java.util.function.Predicate;
  *       If a step of that task needs their places in a file, which a shuffle would lose, it reads them too.
  * </ol>
  *
- * The first two look only at steps with no shuffle or join between them, since no object passes one.
+ * The first two look only at steps with no shuffle or join between them, since no object passes one. The
+ * {@link ShownSteps} take objects too, so that none is called for a whole batch when a few records are wanted.
  */
 public final class ObjectSteps {
     private final JobPlan plan;
@@ -52,6 +53,11 @@ public final class ObjectSteps {
             }
         }
         needed.forEach(steps::keepPlaces);
+        for (int id : ShownSteps.of(plan).keySet()) {
+            if (!plan.steps().get(id).functions().isEmpty()) {
+                steps.found.putIfAbsent(id, new ObjectStep(id, false, "it stops when show has its rows"));
+            }
+        }
         return List.copyOf(steps.found.values());
     }
 

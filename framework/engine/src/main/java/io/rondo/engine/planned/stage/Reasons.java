@@ -7,6 +7,7 @@ import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.planned.usage.NeededComponents;
 import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.BitSet;
@@ -94,6 +95,9 @@ public record Reasons(StageGraph graph) {
             if (found.step() == step.id()) {
                 return (found.alone() ? "objects in one task: " : "objects: ") + found.cause();
             }
+        }
+        if (Layouts.formOf(step.action()) instanceof Form.Numbering) {
+            return "objects: they have waited for the counts of all tasks";
         }
         return Stream.concat(step.inputs().stream().map(graph.plan().steps()::get), Stream.of(step))
                 .map(Step::types)

@@ -30,10 +30,11 @@ public final class CopiedConstants {
         for (int id : plan.needed().stream().toArray()) {
             Step step = plan.steps().get(id);
             Map<Constant, Boolean> copied = new HashMap<>();
+            boolean moves = step.action().movesRecords()
+                    || (step.action() instanceof Action.Each own && own.form() instanceof Form.Numbering);
             for (int input : step.inputs()) {
                 leaving.get(input)
-                        .forEach((constant, isCopy) ->
-                                copied.merge(constant, isCopy || step.action().movesRecords(), Boolean::logicalOr));
+                        .forEach((constant, isCopy) -> copied.merge(constant, isCopy || moves, Boolean::logicalOr));
             }
             for (Constant constant : effects.of(step).constantsCompared()) {
                 if (copied.getOrDefault(constant, false)) {

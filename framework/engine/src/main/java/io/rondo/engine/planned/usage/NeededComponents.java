@@ -132,6 +132,8 @@ public final class NeededComponents {
     private BitSet ofEach(int step, Form form, Class<?> type) {
         if (form instanceof Form.MapValue map) {
             return mapped(step, map.function(), 0, type);
+        } else if (form instanceof Form.MapConcurrently map) {
+            return mapped(step, map.function(), 0, type);
         } else if (form instanceof Form.MapWithKey map) {
             return mapped(step, map.function(), 1, type);
         } else if (form instanceof Form.FlatMap map) {

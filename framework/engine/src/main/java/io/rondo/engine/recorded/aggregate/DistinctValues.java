@@ -56,7 +56,7 @@ final class DistinctValues implements Accumulator {
                         DistinctValues::read),
                 Optional.empty(),
                 state -> (long) ((DistinctValues) state).count,
-                0L,
+                Statistic.ZERO,
                 DataType.of(Long.class));
     }
 

@@ -42,7 +42,7 @@ final class Numbers implements Accumulator {
                 new FunctionCodec<>("numbers", false, (state, out) -> ((Numbers) state).write(out), Numbers::read),
                 Optional.empty(),
                 state -> ((Numbers) state).at(fraction),
-                null,
+                Statistic.NULL,
                 DataType.of(Double.class));
     }
 

@@ -15,6 +15,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 
 /**
@@ -26,7 +27,7 @@ import java.util.function.UnaryOperator;
  *
  * @param start makes the state of a single value, which the aggregate's function has extracted
  * @param immutableState the type of the states; empty if they are mutable
- * @param ofNothing the result if all values were null
+ * @param ofNothing makes the result if all values were null
  * @param type of the result
  */
 record Statistic(
@@ -35,9 +36,12 @@ record Statistic(
         Codec<Object> states,
         Optional<DataType> immutableState,
         Function1<Object, Object> finish,
-        Object ofNothing,
+        Callable<Object> ofNothing,
         DataType type) {
     static final Function1<Object, Object> SAME = value -> value;
+
+    static final Callable<Object> NULL = () -> null;
+    static final Callable<Object> ZERO = () -> 0L;
 
     private static final DataType LONG = DataType.of(Long.class);
 
@@ -56,6 +60,10 @@ record Statistic(
             case COUNT_DISTINCT -> DistinctValues.count(Codecs.key(ResultTypes.of(of, "countDistinct")));
             case APPROXIMATE_DISTINCT -> approximateDistinct(Codecs.key(ResultTypes.of(of, "approximateDistinct")));
             case FOLD -> fold(ResultTypes.of(of, "fold"), arguments);
+            case MIN_BY, MAX_BY -> Extreme.statistic(aggregate);
+            case CORR -> Comoments.correlation();
+            case PIVOT -> Pivot.statistic(aggregate);
+            case FILTER -> of(Extractions.inner(aggregate));
         };
     }
 
@@ -67,12 +75,12 @@ record Statistic(
             Function1<Object, Object> finish,
             Class<?> result) {
         DataType type = DataType.of(state);
-        return new Statistic(start, merge, Codecs.value(type), Optional.of(type), finish, null, DataType.of(result));
+        return new Statistic(start, merge, Codecs.value(type), Optional.of(type), finish, NULL, DataType.of(result));
     }
 
     /** @param state null if all values were null */
     Object result(Object state) throws Exception {
-        return state == null ? ofNothing : finish.apply(state);
+        return state == null ? ofNothing.call() : finish.apply(state);
     }
 
     Columnar.Part part(Function1<Object, Object> of) {
@@ -93,7 +101,7 @@ record Statistic(
                 Codecs.value(state),
                 Optional.of(state),
                 count -> ((Count) count).values,
-                0L,
+                ZERO,
                 LONG);
     }
 
@@ -155,14 +163,14 @@ record Statistic(
     private static Statistic ofValues(
             DataType state, Combiner<Object> merge, Function1<Object, Object> finish, DataType type) {
         if (!Copies.needed(state)) {
-            return new Statistic(SAME, merge, Codecs.value(state), Optional.of(state), finish, null, type);
+            return new Statistic(SAME, merge, Codecs.value(state), Optional.of(state), finish, NULL, type);
         }
         UnaryOperator<Object> copy = Copies.of(state);
         Combiner<Object> owning = (left, right) -> {
             Object merged = merge.combine(left, right);
             return merged == left || merged == right ? merged : copy.apply(merged);
         };
-        return new Statistic(copy::apply, owning, Codecs.value(state), Optional.empty(), finish, null, type);
+        return new Statistic(copy::apply, owning, Codecs.value(state), Optional.empty(), finish, NULL, type);
     }
 
     private static Statistic approximateDistinct(Codec<Object> values) {
@@ -173,7 +181,7 @@ record Statistic(
                         "hashes", false, (state, out) -> ((DistinctCount) state).write(out), DistinctCount::read),
                 Optional.empty(),
                 state -> ((DistinctCount) state).estimate(),
-                0L,
+                ZERO,
                 LONG);
     }
 }

@@ -25,16 +25,19 @@ public final class Statistics {
             Function1<Object, Object> of,
             Statistic statistic,
             Statistic inChunks,
-            Delimited<Object> codec) {
-        @SuppressWarnings("unchecked")
+            Delimited<Object> codec,
+            List<Function1<Object, Object>> readers) {
         static Column from(Aggregate<?, ?> aggregate) {
+            Function1<Object, Object> of = Extractions.of(aggregate);
+            Aggregate<?, ?> unfiltered = Extractions.unfiltered(aggregate);
             Statistic statistic = Statistic.of(aggregate);
             return new Column(
-                    aggregate.kind(),
-                    (Function1<Object, Object>) aggregate.of(),
+                    unfiltered.kind(),
+                    of,
                     statistic,
-                    DecimalTotal.of(aggregate).orElse(statistic),
-                    new Delimited<>(statistic.states()));
+                    DecimalTotal.of(unfiltered).orElse(statistic),
+                    new Delimited<>(statistic.states()),
+                    Extractions.readers(aggregate));
         }
     }
 
@@ -110,7 +113,9 @@ public final class Statistics {
                 (key, row, out) -> out.emit(key, finish(key, ((Row) row).states)),
                 columnar(Column::statistic),
                 columnar(Column::inChunks),
-                Optional.of(Arrays.stream(columns).map(Column::of).toList()));
+                Optional.of(Arrays.stream(columns)
+                        .flatMap(column -> column.readers.stream())
+                        .toList()));
     }
 
     /** The result of no values, without a key. */

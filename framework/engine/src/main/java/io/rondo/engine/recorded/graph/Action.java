@@ -14,9 +14,11 @@ public sealed interface Action {
         return this instanceof Gather || this instanceof Join || this instanceof Broadcast;
     }
 
-    /** Whether it runs for its own sake, as a write and a check do. */
+    /** Whether it runs for its own sake, as a write, a check and a show do. */
     default boolean isEnd() {
-        return this instanceof Write || (this instanceof Each each && each.form() instanceof Form.Check);
+        return this instanceof Write
+                || (this instanceof Each each
+                        && (each.form() instanceof Form.Check || each.form() instanceof Form.Print));
     }
 
     /** Who wrote a mapper or reducer, and what it does to keys. */

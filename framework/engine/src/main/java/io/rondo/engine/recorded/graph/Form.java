@@ -5,6 +5,7 @@ import io.rondo.api.Function2;
 import io.rondo.engine.recorded.aggregate.Aggregation;
 import io.rondo.engine.recorded.reject.RejectTap;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * What the mapper of an {@link Action.Each} does. An engine that knows the form can do the same on columns, and can
@@ -22,6 +23,13 @@ public sealed interface Form {
 
     /** Replaces the value by the function's result. */
     record MapValue(Function1<Object, Object> function) implements Form {}
+
+    /**
+     * The same on other threads, with the results in the order of the records.
+     *
+     * @param calls the most at a time
+     */
+    record MapConcurrently(Function1<Object, Object> function, int calls) implements Form {}
 
     /** Replaces the value by the function's result for key and value. */
     record MapWithKey(Function2<Object, Object, Object> function) implements Form {}
@@ -55,6 +63,22 @@ public sealed interface Form {
 
     /** Throws or does nothing. No step follows it. */
     record Check() implements Form {}
+
+    /** Prepares the right side of a join that is made of a union and a reducer. */
+    record OtherSide() implements Form {}
+
+    /** Wants only the first records of each task. The steps that lead only here may stop when it has them. */
+    record First(int count) implements Form {}
+
+    /** Prints its records. No step follows it. */
+    record Print() implements Form {}
+
+    /**
+     * Gives a function each value with its number. It waits for the counts of all tasks, so its records are copies.
+     *
+     * @param input the one in whose order they are numbered; empty after a sort
+     */
+    record Numbering(OptionalInt input) implements Form {}
 
     /** Replaces the value by its partial result, for a shuffle that folds these. */
     record Start(Aggregation aggregation) implements Form {}

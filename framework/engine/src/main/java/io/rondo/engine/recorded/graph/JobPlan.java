@@ -3,6 +3,7 @@ package io.rondo.engine.recorded.graph;
 import io.rondo.api.Output;
 import java.util.BitSet;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * The checked description of a job by a {@link io.rondo.api.Program}, with the user's functions as objects. The client
@@ -17,6 +18,9 @@ public record JobPlan(
         List<OutputPlan<?, ?>> outputs,
         boolean speculation,
         TaskBinding binding) {
+    /** The name of the output that stands in if the program only shows records. */
+    public static final String OF_SHOW = "show";
+
     public JobPlan {
         inputs = List.copyOf(inputs);
         steps = List.copyOf(steps);
@@ -28,7 +32,7 @@ public record JobPlan(
         return Fingerprint.of(this);
     }
 
-    /** The steps that lead to an output or a check. The others are shuffles that a later choice has replaced. */
+    /** The steps that lead to an output, a check or a show. The others are shuffles that a later choice has replaced. */
     public BitSet needed() {
         BitSet writes = new BitSet();
         for (Step step : steps) {
@@ -50,6 +54,25 @@ public record JobPlan(
             steps.get(id).lookups().forEach(found::set);
         }
         return found;
+    }
+
+    /** Whether the program writes nothing, and is run for the records that it shows. */
+    public boolean onlyShows() {
+        return !outputs.isEmpty()
+                && outputs.get(0).main()
+                && outputs.get(0).name().equals(OF_SHOW);
+    }
+
+    /** Whether a step numbers the records of an input in their order. */
+    public boolean numbers(int input) {
+        for (Step step : steps) {
+            if (step.action() instanceof Action.Each each
+                    && each.form() instanceof Form.Numbering numbering
+                    && numbering.input().equals(OptionalInt.of(input))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The paths of the outputs that are files. */

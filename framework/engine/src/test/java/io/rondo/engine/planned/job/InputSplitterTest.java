@@ -75,6 +75,10 @@ class InputSplitterTest {
     /** The names of the files in each split. */
     private static List<List<String>> split(Folder directory, long splitBytes) {
         Program program = (plan, args) -> plan.read(Text.lines("memory:/in")).write(Text.table("memory:/out"));
+        return split(directory, splitBytes, program);
+    }
+
+    private static List<List<String>> split(Folder directory, long splitBytes, Program program) {
         List<InputSplit> splits = split(new InputSplitter(uri -> directory, splitBytes, Map.of()), program);
         return splits.stream()
                 .map(split -> split.slices().stream()
@@ -92,6 +96,19 @@ class InputSplitterTest {
         directory.add("d", 10, "two");
         directory.add("e", 10, "two");
         assertEquals(List.of(List.of("a", "c"), List.of("b", "d"), List.of("e")), split(directory, 20));
+    }
+
+    @Test
+    void filesWhoseRowsAreNumberedStayInTheirOrder() {
+        Folder directory = new Folder();
+        directory.add("a", 10, "one");
+        directory.add("b", 10, "two");
+        directory.add("c", 10, "one");
+        Program numbering = (plan, args) -> plan.read(Text.lines("memory:/in"))
+                .rowNumber((line, number) -> number)
+                .write(Text.table("memory:/out"));
+
+        assertEquals(List.of(List.of("a", "b"), List.of("c")), split(directory, 20, numbering));
     }
 
     @Test

@@ -1,0 +1,134 @@
+package io.rondo.engine.executed.task;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.Mapper;
+import io.rondo.api.TaskContext;
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.executed.operator.Unchecked;
+import io.rondo.engine.recorded.graph.Form;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Calls a function on threads of its own, and emits the results on the task's thread. A result leaves when a fixed number
+ * of records have come after it, and never because it is ready: other steps may send to the same shuffle or file, and
+ * each attempt must write the same bytes.
+ */
+final class ConcurrentCalls implements Mapper<Object, Object, Object, Object>, AutoCloseable {
+    /** The records that are held for each thread, so that one slow call does not leave the others idle. */
+    private static final int AHEAD = 4;
+
+    private final Function1<Object, Object> function;
+    private final int mostHeld;
+    private final Cursor cursor;
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final ExecutorService pool;
+    private final Deque<Call> held = new ArrayDeque<>();
+
+    /** No call begins for a record after this one. */
+    private final AtomicLong firstFailed = new AtomicLong(Long.MAX_VALUE);
+
+    private TaskContext context;
+    private long records;
+
+    /** The task's input has moved on when a result leaves, so each call knows where its record came from. */
+    private record Call(Object key, Future<Object> result, Object from, long at) implements Cursor.Origins {
+        @Override
+        public Object place(int row) {
+            return from;
+        }
+
+        @Override
+        public long offset(int row) {
+            return at;
+        }
+    }
+
+    ConcurrentCalls(Form.MapConcurrently form, Cursor cursor) {
+        this.function = form.function();
+        this.mostHeld = AHEAD * form.calls();
+        this.cursor = cursor;
+        this.pool = Executors.newFixedThreadPool(form.calls(), work -> {
+            Thread thread = new Thread(work, "mapConcurrent-" + threads.size());
+            thread.setDaemon(true);
+            threads.add(thread);
+            return thread;
+        });
+    }
+
+    @Override
+    public void setup(TaskContext task) {
+        context = task;
+    }
+
+    @Override
+    public void map(Object key, Object value, Emitter<Object, Object> out) throws InterruptedException {
+        long number = records++;
+        held.add(new Call(key, pool.submit(() -> call(number, value)), cursor.place(), cursor.offset()));
+        if (held.size() >= mostHeld) {
+            emitOldest(out);
+        }
+    }
+
+    private Object call(long number, Object value) throws Exception {
+        try {
+            return number > firstFailed.get() ? null : function.apply(value);
+        } catch (Throwable e) {
+            firstFailed.accumulateAndGet(number, Math::min);
+            throw e;
+        }
+    }
+
+    /** After a failure, here or in a later step, the cursor stays at the record. */
+    private void emitOldest(Emitter<Object, Object> out) throws InterruptedException {
+        Cursor.Origins origins = cursor.origins;
+        int row = cursor.row;
+        Call call = held.element();
+        cursor.origins = call;
+        Object result;
+        try {
+            result = call.result.get();
+        } catch (ExecutionException e) {
+            throw Unchecked.rethrow(e.getCause());
+        }
+        held.remove();
+        context.progress();
+        out.emit(call.key, result);
+        cursor.origins = origins;
+        cursor.row = row;
+    }
+
+    @Override
+    public void cleanup(Emitter<Object, Object> out) throws InterruptedException {
+        while (!held.isEmpty()) {
+            emitOldest(out);
+        }
+    }
+
+    /** Interrupts the calls that still run, and waits for the end of their threads. */
+    @Override
+    public void close() {
+        pool.shutdownNow();
+        boolean interrupted = false;
+        for (Thread thread : threads) {
+            while (thread.isAlive()) {
+                try {
+                    thread.join();
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.rondo.engine.recorded;
+
+import io.rondo.engine.recorded.graph.Form;
+import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.Function2;
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Reducer;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.Copies;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.Orders;
+import io.rondo.engine.data.codec.Pair;
+import io.rondo.engine.data.codec.ResultTypes;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Action.Code;
+import io.rondo.engine.recorded.graph.ShuffleFormat;
+import io.rondo.engine.recorded.graph.Step;
+import io.rondo.engine.recorded.graph.StepTypes;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Records an as-of join. One shuffle sorts both sides of each key by time, and its reducer remembers only the last value
+ * of the right side.
+ *
+ * @param outer whether left records without a match are kept
+ */
+record AsofSteps(String verb, boolean outer, Side left, Side right, Function2<Object, Object, Object> result) {
+    /** @param records under the keys of the join */
+    record Side(Flow records, Function1<Object, Object> time) {}
+
+    /** At one time the right side comes first, so that it matches. */
+    private record Moment<K, T>(K key, T time, boolean left) {}
+
+    Flow joined() {
+        DataType keyType = left.records.keyType();
+        Codec<Object> moments = Codecs.key(new DataType(Moment.class, List.of(keyType, timeType())));
+        ShuffleFormat format = new ShuffleFormat(
+                Codecs.grouped(moments, List.of("key")),
+                Pair.codec(Codecs.value(left.records.valueType()), Codecs.value(right.records.valueType())),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                0,
+                Optional.of(moments));
+        List<Integer> sides =
+                List.of(sent(left, true).step().id(), sent(right, false).step().id());
+        PlanRecorder plan = left.records.plan();
+        Step both = plan.add(verb, List.of(), sides, new Action.Union(), Flow.INTERNAL);
+        Action gather = new Action.Gather(format, Optional.of(() -> new Matching(this)), Code.KEEPS_KEYS);
+        StepTypes types = left.records.types().withValues(() -> ResultTypes.of(result, verb));
+        return new Flow(plan, both, Flow.Keys.SCATTERED)
+                .then(verb, gather, types, result)
+                .with(Flow.Keys.ADJACENT);
+    }
+
+    private DataType timeType() {
+        DataType type = ResultTypes.of(left.time, verb);
+        // For two different types, the compiler infers what they have in common, and accepts the program.
+        boolean inferred = Modifier.isAbstract(type.type().getModifiers())
+                && !type.type().isEnum()
+                && !type.type().isArray();
+        if (inferred || !type.equals(ResultTypes.of(right.time, verb))) {
+            throw new IllegalPlan(verb + " needs times of one type that can be sorted, and its functions return others."
+                    + " Convert one of them, as in order -> order.time().toLocalDate().");
+        }
+        Orders.codec(type, verb);
+        return type;
+    }
+
+    /** Records that can have no match travel only if they are kept. */
+    private Flow sent(Side side, boolean isLeft) {
+        boolean keyless = side.records.keyType().type() == Void.class;
+        boolean kept = isLeft && outer;
+        Function1<Object, Object> time = side.time;
+        Form form = isLeft ? Form.OPAQUE : new Form.OtherSide();
+        return side.records.mapKeys(verb, Flow.INTERNAL, time, form, (key, value, out) -> {
+            Object at = time.apply(value);
+            if (kept || (at != null && (key != null || keyless))) {
+                out.emit(new Moment<>(key, at, isLeft), isLeft ? new Pair(value, null) : new Pair(null, value));
+            }
+        });
+    }
+
+    /** Gets the values of each {@link Moment} as a group. */
+    private static final class Matching implements Reducer<Object, Object, Object, Object> {
+        private final AsofSteps join;
+        private final Codec<Object> keys;
+        private final Comparator<Object> ties;
+        private final UnaryOperator<Object> copy;
+
+        /** The encoded key of the last right value; null before the first. */
+        private byte[] latestKey;
+
+        private Object latest;
+
+        Matching(AsofSteps join) {
+            this.join = join;
+            this.keys = Codecs.shuffleKey(join.left.records.keyType());
+            this.ties = Orders.byBytes(Codecs.value(join.right.records.valueType()));
+            this.copy = Copies.of(join.right.records.valueType());
+        }
+
+        @Override
+        public void reduce(Object group, Iterable<Object> pairs, Emitter<Object, Object> out) throws Exception {
+            Moment<?, ?> moment = (Moment<?, ?>) group;
+            byte[] key = keys.encode(moment.key);
+            if (!moment.left) {
+                latestKey = null;
+                for (Object pair : pairs) {
+                    Object value = ((Pair) pair).value();
+                    if (latestKey == null || ties.compare(value, latest) < 0) {
+                        latest = copy.apply(value);
+                        latestKey = key;
+                    }
+                }
+                return;
+            }
+            boolean found = Arrays.equals(key, latestKey);
+            if (found || join.outer) {
+                for (Object pair : pairs) {
+                    out.emit(moment.key, join.result.apply(((Pair) pair).key(), found ? copy.apply(latest) : null));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.rondo.engine.planned.job;
+
+import org.junit.jupiter.api.Test;
+import io.rondo.engine.recorded.Plans;
+import java.util.Map;
+import java.util.List;
+import io.rondo.engine.recorded.graph.JobPlan;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rondo.api.Text;
+
+class IncrementalInputsTest {
+    @Test
+    void theOptionLeavesTheRightSideOfAnAsofJoinWhole() {
+        JobPlan plan = Plans.define(
+                (steps, args) -> steps.read(Text.lines("sales"))
+                        .asofJoin(
+                                steps.read(Text.lines("prices")),
+                                a -> a,
+                                b -> b,
+                                String::length,
+                                String::length,
+                                (a, b) -> a)
+                        .write(Text.values("out")),
+                List.of());
+        assertEquals(Map.of(0, "position"), IncrementalInputs.of(plan, "position"));
+    }
+}
