@@ -74,7 +74,7 @@ final class SplitInput implements TaskInput {
     public void feed(Pipeline pipeline) throws Exception {
         try (reader) {
             if (pipeline.source().isPresent()) {
-                feed(pipeline.source().get());
+                feedBatches(pipeline);
             }
             while (feedSome(pipeline)) {
                 attempt.reportProgress(reader.fraction(), task::counters);
@@ -87,7 +87,7 @@ final class SplitInput implements TaskInput {
     private boolean feedSome(Pipeline pipeline) throws Exception {
         AttemptContext context = task.context();
         for (int i = 0; i < AttemptTimer.SAMPLE; i++) {
-            if (!next()) {
+            if (pipeline.hasEnough() || !next()) {
                 return false;
             }
             context.setPosition(reader.input(), reader.offset());
@@ -103,7 +103,8 @@ final class SplitInput implements TaskInput {
         return true;
     }
 
-    private void feed(BatchSource source) throws Exception {
+    private void feedBatches(Pipeline pipeline) throws Exception {
+        BatchSource source = pipeline.source().orElseThrow();
         int[] rows = new int[Column.BATCH_ROWS];
         for (BatchReader slice; (slice = reader.nextInBatches(source.rowClass())) != null; ) {
             WatchedBatches batches = new WatchedBatches(slice, attempt.timer());
@@ -120,6 +121,9 @@ final class SplitInput implements TaskInput {
                     throw task.failure(e);
                 }
                 records += count;
+                if (pipeline.hasEnough()) {
+                    return;
+                }
                 attempt.reportProgress(reader.fraction(), task::counters);
             }
         }
