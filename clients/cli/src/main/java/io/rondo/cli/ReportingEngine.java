@@ -111,6 +111,9 @@ final class ReportingEngine extends ForwardingEngine {
             running.remove(status.job());
             ended.add(new Ended(status, job.outputs()));
             CountedWarnings.of(status.counters()).forEach(Warnings::give);
+            if (onCluster && status.state() == JobState.SUCCEEDED) {
+                master().ifPresent(jobs -> ShownTables.print(jobs, status));
+            }
             if (!quiet && status.state() == JobState.SUCCEEDED) {
                 System.err.println(JobReport.ending(status, job.outputs()));
             }
