@@ -34,6 +34,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The code from which programs are drawn. Each is a lambda or a class of its own, with its true types, since the engine
@@ -48,6 +50,11 @@ final class Catalogue {
             map("plainPrice", Sale.class, Sale.class, sale -> sale.withPrice(Values.plain(sale.price())));
     static final Code GAP =
             pair(Role.PAIR, "gap", Object.class, Object.class, Boolean.class, (a, b) -> digest(b) - digest(a) > 10);
+
+    /** Gives the columns of a pivot, and two more. */
+    static final Code COLUMN = map("column?", Object.class, Long.class, v -> digest(v) % 5 == 0 ? null : digest(v) % 5);
+
+    static final List<Long> COLUMNS = Arrays.asList(3L, null, 1L, 7L);
 
     private final List<Code> all = new ArrayList<>();
 
@@ -161,6 +168,14 @@ final class Catalogue {
                 filter("largeOrAnn", Sale.class, sale -> sale.size() == Size.LARGE || "Ann".equals(sale.shop())),
                 flatMap("twoItems", Sale.class, Item.class, sale ->
                         new Item[] {new Item(sale.shop(), sale.id()), new Item("Bo", sale.pieces())}),
+                iterable("shopAndPieces", Sale.class, Place.class, s -> List.of(new Place(s.shop(), s.pieces()))),
+                stream(
+                        "itemsOfPieces",
+                        Sale.class,
+                        Item.class,
+                        sale -> Stream.of(1, 7)
+                                .filter(least -> sale.pieces() > least)
+                                .map(least -> new Item(sale.shop(), sale.id() + least))),
                 withKey("keyedItem", Sale.class, Item.class, (key, sale) -> new Item(sale.shop(), mix(key, sale.id()))),
                 new Code(Role.MAPPER, "Pieces", Sale.class, null, Size.class, Item.class, Pieces.class));
     }
@@ -236,6 +251,7 @@ final class Catalogue {
                     return basket;
                 }),
                 flatMap("amounts", Basket.class, Long.class, b -> b.amounts().toArray(Long[]::new)),
+                iterable("Basket::amounts", Basket.class, Long.class, Basket::amounts),
                 map("total", Tally.class, Long.class, tally -> tally.total),
                 map("addToTally", Tally.class, Tally.class, tally -> tally.set(tally.shop, tally.total + n)),
                 map("untally", Tally.class, Item.class, tally -> new Item(tally.shop, tally.total)),
@@ -279,6 +295,12 @@ final class Catalogue {
                 map("anyItem", Object.class, Item.class, value -> new Item(shopOf(digest(value) / n), digest(value))),
                 filter("digestNotOne", Object.class, value -> digest(value) % n != 1),
                 flatMap("twoDigests", Object.class, Long.class, value -> new Long[] {digest(value), (long) n}),
+                iterable("someDigests", Object.class, Long.class, value -> amounts(digest(value))),
+                stream(
+                        "shopsInParallel",
+                        Object.class,
+                        String.class,
+                        v -> LongStream.range(0, digest(v) % 3).parallel().mapToObj(Values::shopOf)),
                 withKey("mixWithKey", Object.class, Long.class, Values::mix),
                 code(Role.TOTAL_ORDER, "rank", Object.class, Rank.class, v -> new Rank(digest(v) % n, "" + v)),
                 mapper("byDigest", Object.class, Long.class, String.class, (key, value, out) -> {
@@ -421,6 +443,14 @@ final class Catalogue {
 
     static <V, R> Code flatMap(String name, Class<V> takes, Class<R> gives, Function1<V, R[]> body) {
         return new Code(Role.FLAT_MAP, name, takes, null, null, gives, body);
+    }
+
+    private static <V, R> Code iterable(String name, Class<V> takes, Class<R> gives, Function1<V, Iterable<R>> body) {
+        return new Code(Role.TO_ITERABLE, name, takes, null, null, gives, body);
+    }
+
+    private static <V, R> Code stream(String name, Class<V> takes, Class<R> gives, Function1<V, Stream<R>> body) {
+        return new Code(Role.TO_STREAM, name, takes, null, null, gives, body);
     }
 
     private static <V, R> Code withKey(String name, Class<V> takes, Class<R> gives, Function2<Object, V, R> body) {

@@ -15,6 +15,8 @@ record Code(Role role, String name, Class<?> takes, Class<?> takesToo, Class<?> 
         TOTAL_ORDER,
         FILTER,
         FLAT_MAP,
+        TO_ITERABLE,
+        TO_STREAM,
         WITH_KEY,
         MAPPER,
         /** Takes two values. */

@@ -2,6 +2,7 @@ package io.rondo.testing.graph;
 
 import io.rondo.api.Aggregate;
 import io.rondo.api.Aggregated;
+import io.rondo.api.Aggregates;
 import io.rondo.api.Combiner;
 import io.rondo.api.Dataset;
 import io.rondo.api.Function1;
@@ -10,6 +11,7 @@ import io.rondo.api.Grouped;
 import io.rondo.api.Lookup;
 import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
+import io.rondo.api.SortOrder;
 import java.util.List;
 import java.util.function.Function;
 
@@ -27,9 +29,12 @@ final class Declaration {
         Function1<Object, Object> order = body(step.order);
         return switch (step.kind) {
             case MAP -> rows.map(Declaration.<Function1<Object, Object>>body(code));
+            case MAP_CONCURRENT -> rows.mapConcurrent(step.n, body(code));
             case MAP_WITH_KEY -> rows.mapWithKey(body(code));
             case FILTER -> rows.filter(body(code));
             case FLAT_MAP -> rows.flatMap(body(code));
+            case FLAT_MAP_ITERABLE -> rows.flatMap(body(code), (Class<Object>) code.gives());
+            case FLAT_MAP_STREAM -> rows.flatMapStream(body(code), (Class<Object>) code.gives());
             case KEY_BY -> rows.keyBy(body(code));
             case MAPPER ->
                 code.body() instanceof Class
@@ -40,9 +45,19 @@ final class Declaration {
             case DISTINCT -> rows.distinct();
             case SORTED -> inFiles(rows.sorted(), step.reducers);
             case SORTED_BY ->
-                inFiles(step.descending ? rows.sortedByDescending(order) : rows.sortedBy(order), step.reducers);
+                inFiles(
+                        !step.terms.isEmpty()
+                                ? rows.orderBy(sortOrder(step))
+                                : step.descending ? rows.sortedByDescending(order) : rows.sortedBy(order),
+                        step.reducers);
             case TOP -> step.descending ? rows.top(step.n, order) : rows.bottom(step.n, order);
             case LIMIT -> rows.limit(step.n);
+            case NUMBERED -> rows.rowNumber(body(code));
+            case SHOW -> {
+                rows.map(Declaration.<Function1<Object, Object>>body(Catalogue.DIGEST))
+                        .show(step.n);
+                yield rows;
+            }
             case ONE_FILE -> inFiles(rows, 1);
             case AGGREGATE_OF_ALL -> {
                 List<Aggregate<Object, ?>> all = aggregates(step);
@@ -55,6 +70,9 @@ final class Declaration {
                 byKeys ? rows.fullJoin(others, body(code)) : rows.fullJoin(others, key, otherKey, body(code));
             case SEMI_JOIN -> byKeys ? rows.semiJoin(others) : rows.semiJoin(others, key, otherKey);
             case ANTI_JOIN -> byKeys ? rows.antiJoin(others) : rows.antiJoin(others, key, otherKey);
+            case ASOF_JOIN -> rows.asofJoin(others, key, otherKey, body(step.time), body(step.otherTime), body(code));
+            case ASOF_LEFT_JOIN ->
+                rows.asofLeftJoin(others, key, otherKey, body(step.time), body(step.otherTime), body(code));
             case COGROUP -> rows.cogroup(others, body(code));
             case FOLD ->
                 byKeys && step.reducers == 0
@@ -67,10 +85,29 @@ final class Declaration {
     private static Grouped<Object, Object> groups(Step step, Dataset<Object, Object> rows) {
         Function1<Object, Object> key = body(step.key);
         Grouped<Object, Object> groups = key == null ? rows.byKey() : rows.groupBy(key);
-        if (step.order != null && step.kind != Step.Kind.TOP_OF_GROUP) {
+        if (!step.terms.isEmpty()) {
+            groups = groups.orderBy(sortOrder(step));
+        } else if (step.order != null && step.kind != Step.Kind.TOP_OF_GROUP) {
             groups = step.descending ? groups.sortedByDescending(body(step.order)) : groups.sortedBy(body(step.order));
         }
         return step.reducers == 0 ? groups : groups.reducers(step.reducers);
+    }
+
+    /** Names the place of nulls only where it is not the usual one. */
+    private static SortOrder<Object> sortOrder(Step step) {
+        SortOrder<Object> order = null;
+        for (Step.Term term : step.terms) {
+            Function1<Object, Object> of = body(term.of());
+            if (order == null) {
+                order = term.descending() ? SortOrder.desc(of) : SortOrder.asc(of);
+            } else {
+                order = term.descending() ? order.thenDesc(of) : order.thenAsc(of);
+            }
+            if (term.nullsLast() != term.descending()) {
+                order = term.nullsLast() ? order.nullsLast() : order.nullsFirst();
+            }
+        }
+        return order;
     }
 
     private static Dataset<?, ?> ofGroups(Step step, Grouped<Object, Object> groups, Dataset<Object, Object> others) {
@@ -118,8 +155,16 @@ final class Declaration {
 
     private static List<Aggregate<Object, ?>> aggregates(Step step) {
         return step.measures.stream()
-                .<Aggregate<Object, ?>>map(measure -> measure.statistic().declare(body(measure.of())))
+                .<Aggregate<Object, ?>>map(Declaration::aggregate)
                 .toList();
+    }
+
+    private static Aggregate<Object, ?> aggregate(Step.Measure measure) {
+        Aggregate<Object, ?> plain = measure.statistic().declare(body(measure.of()), body(measure.second()));
+        Function1<Object, Boolean> test = body(measure.filter());
+        Aggregate<Object, ?> filtered = test == null ? plain : plain.filter(test);
+        Function1<Object, Long> column = body(Catalogue.COLUMN);
+        return measure.pivoted() ? Aggregates.pivot(column, Catalogue.COLUMNS, filtered) : filtered;
     }
 
     private static String summary(List<Aggregate<Object, ?>> all, Aggregated of) {

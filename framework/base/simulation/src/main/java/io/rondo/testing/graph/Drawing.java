@@ -45,13 +45,30 @@ final class Drawing {
 
     /** The kinds to draw from. Those that real programs are made of come more often. */
     private static final List<Kind> KINDS = Stream.concat(
-                    Stream.of(Kind.values()).filter(kind -> kind != Kind.READ && kind != Kind.ONE_FILE),
+                    Stream.of(Kind.values())
+                            .filter(kind -> kind != Kind.READ && kind != Kind.LIST && kind != Kind.ONE_FILE),
                     Stream.of(Kind.MAP, Kind.FILTER, Kind.MAP, Kind.JOIN, Kind.AGGREGATE, Kind.FOLD)
                             .flatMap(kind -> Stream.of(kind, kind, kind)))
             .toList();
 
     private static final List<Kind> MOVES = List.of(
             Kind.SORTED_BY, Kind.JOIN, Kind.JOIN, Kind.LEFT_JOIN, Kind.SEMI_JOIN, Kind.RECORDS, Kind.TOP, Kind.FOLD);
+
+    /** The steps after which records still have the order of their input. */
+    private static final Set<Kind> IN_TURN = Set.of(
+            Kind.READ,
+            Kind.LIST,
+            Kind.MAP,
+            Kind.MAP_CONCURRENT,
+            Kind.MAP_WITH_KEY,
+            Kind.FILTER,
+            Kind.FLAT_MAP,
+            Kind.FLAT_MAP_ITERABLE,
+            Kind.FLAT_MAP_STREAM,
+            Kind.KEY_BY,
+            Kind.LOOKUP,
+            Kind.NUMBERED,
+            Kind.SHOW);
 
     private final SplittableRandom random;
     private final List<Code> catalogue;
@@ -73,6 +90,9 @@ final class Drawing {
     }
 
     private List<Step> draw(List<RandomInput> inputs, Set<Habit> habits) {
+        if (oneIn(4)) {
+            open.add(list());
+        }
         inputs.forEach(input -> open.add(read(input)));
         int draws = 1 + random.nextInt(MAX_DRAWS);
         List<Habit> left = new ArrayList<>(habits);
@@ -108,6 +128,13 @@ final class Drawing {
             case CSV, PARQUET -> read;
             case FOREIGN_PARQUET -> oneIn(4) ? union(inRange(read), inRange(read)) : inRange(read);
         };
+    }
+
+    private Step list() {
+        Step list = giving(Item.class, new Step(Kind.LIST, null));
+        list.n = random.nextInt(12);
+        list.small = true;
+        return add(list);
     }
 
     private Step inRange(Step rows) {
@@ -195,6 +222,13 @@ final class Drawing {
             case MAP -> apply(code(Role.MAP, rows), rows);
             case FILTER -> apply(code(Role.FILTER, rows), rows);
             case FLAT_MAP -> apply(code(Role.FLAT_MAP, rows), rows);
+            case FLAT_MAP_ITERABLE -> add(calling(code(Role.TO_ITERABLE, rows), new Step(kind, rows)));
+            case FLAT_MAP_STREAM -> add(calling(code(Role.TO_STREAM, rows), new Step(kind, rows)));
+            case MAP_CONCURRENT -> {
+                Code uncounted =
+                        prefer(codes(Role.MAP, rows), code -> !code.name().startsWith("counted"));
+                yield counting(pick(List.of(1, 3, 20)), calling(uncounted, new Step(kind, rows)));
+            }
             case MAPPER -> apply(code(Role.MAPPER, rows), rows);
             case MAP_WITH_KEY -> apply(code(Role.WITH_KEY, rows), keyed(rows));
             case KEY_BY -> keyBy(key(rows), rows);
@@ -204,12 +238,46 @@ final class Drawing {
             case SORTED_BY -> sort(new Step(kind, rows), key(rows));
             case TOP -> top(rows);
             case LIMIT -> limit(rows);
+            case NUMBERED -> numbered(rows);
+            case SHOW -> counting(1, new Step(kind, rows));
+            case ASOF_JOIN, ASOF_LEFT_JOIN -> oneIn(2) ? asof(kind, rows, pick(open)) : asof(kind, pick(open), rows);
             case AGGREGATE_OF_ALL -> aggregateOfAll(rows, measures(rows));
             case JOIN, LEFT_JOIN, FULL_JOIN, SEMI_JOIN, ANTI_JOIN, COGROUP, LOOKUP, LOOKUP_IN_REDUCER ->
                 oneIn(2) ? ofTwo(kind, rows, pick(open)) : ofTwo(kind, pick(open), rows);
             case FOLD -> fold(rows);
             default -> ofGroups(grouped(kind, rows));
         };
+    }
+
+    private Step counting(int count, Step step) {
+        step.n = count;
+        return add(step);
+    }
+
+    private Step numbered(Step rows) {
+        boolean inTurn = Stream.iterate(rows, Objects::nonNull, step -> step.input)
+                .allMatch(step -> IN_TURN.contains(step.kind));
+        Step ordered = rows;
+        if (!inTurn || oneIn(3)) {
+            ordered = add(ordered(new Step(Kind.SORTED_BY, keyBy(key(rows), rows)), code(Role.TOTAL_ORDER, rows)));
+        }
+        return add(calling(pair(rows, Long.class, false), new Step(Kind.NUMBERED, ordered)));
+    }
+
+    /** Only equal values of the right side have equal times, so that it does not matter which of them matches. */
+    private Step asof(Kind kind, Step left, Step right) {
+        List<Code> times = new ArrayList<>(codes(Role.MAP, left));
+        times.addAll(codes(Role.TOTAL_ORDER, left));
+        List<Code> keys = alike(left, right, Drawing::isKey);
+        Step step = new Step(kind, left);
+        step.other = right;
+        step.key = keys.get(0);
+        step.otherKey = keys.get(1);
+        step.keyType = step.key.gives();
+        step.otherTime = prefer(
+                codes(Role.TOTAL_ORDER, right), code -> times.stream().anyMatch(time -> time.gives() == code.gives()));
+        step.time = prefer(times, code -> code.gives() == step.otherTime.gives());
+        return add(calling(pair(left, right.valueType, right.nullable || kind == Kind.ASOF_LEFT_JOIN), step));
     }
 
     /** In the partitions that a program has chosen, a count is each task's own, for which the oracle has no meaning. */
@@ -293,10 +361,21 @@ final class Drawing {
     }
 
     private Step sort(Step sort, Code order) {
-        sort.order = order;
-        sort.descending = order != null && oneIn(2);
         sort.reducers = oneIn(4) ? 1 + random.nextInt(3) : 0;
-        return add(sort);
+        return add(order == null ? sort : ordered(sort, order));
+    }
+
+    /** Further terms come before the order, which thus still breaks the ties. */
+    private Step ordered(Step step, Code order) {
+        step.order = order;
+        step.descending = oneIn(2);
+        if (oneIn(3)) {
+            step.terms = Stream.concat(
+                            Stream.generate(() -> key(step.input)).limit(random.nextInt(3)), Stream.of(order))
+                    .map(of -> new Step.Term(of, oneIn(2), oneIn(2)))
+                    .toList();
+        }
+        return step;
     }
 
     /** Equal values get equal keys, so that it does not matter which of them stay. */
@@ -338,8 +417,14 @@ final class Drawing {
         for (int count = pick(List.of(1, 1, 2, 3, 4, 6)); measures.size() < count; ) {
             Statistic statistic = pick(List.of(Statistic.values()));
             Code of = key(rows);
+            Code second =
+                    switch (statistic) {
+                        case MIN_BY, MAX_BY -> code(Role.TOTAL_ORDER, rows);
+                        case CORR -> prefer(codes(Role.MAP, rows), code -> statistic.takes(code.gives()));
+                        default -> null;
+                    };
             if (statistic.takes(of.gives())) {
-                measures.add(new Measure(statistic, of));
+                measures.add(new Measure(statistic, of, second, oneIn(4) ? code(Role.FILTER, rows) : null, oneIn(5)));
             }
         }
         return measures;
@@ -396,9 +481,7 @@ final class Drawing {
     }
 
     private Step sortedGroups(Step step, Code order, Code code) {
-        step.order = order;
-        step.descending = oneIn(2);
-        return add(calling(code, step));
+        return add(calling(code, ordered(step, order)));
     }
 
     private Step topOfGroup(Step step, int count) {

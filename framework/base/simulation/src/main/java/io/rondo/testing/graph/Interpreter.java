@@ -16,9 +16,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The oracle: what a program means. It calls the program's code on the program's own objects. A record passes through
@@ -79,13 +84,12 @@ final class Interpreter {
         Step in = step.input;
         Code code = step.code;
         switch (step.kind) {
-            case READ ->
-                all(
-                        inputs.apply(step.n).stream()
-                                .map(value -> new Row(null, value))
-                                .toList(),
-                        out);
+            case READ, LIST -> {
+                List<?> values = step.kind == Kind.READ ? inputs.apply(step.n) : Values.items(step.n);
+                all(values.stream().map(value -> new Row(null, value)).toList(), out);
+            }
             case MAP -> each(in, row -> out.accept(row.with(call(code, row.value))));
+            case MAP_CONCURRENT -> each(in, row -> out.accept(row.with(call(code, Values.copy(row.value)))));
             case MAP_WITH_KEY -> each(in, row -> out.accept(row.with(call(code.body(), row.key, row.value))));
             case FILTER -> each(in, row -> all((Boolean) call(code, row.value) ? List.of(row) : List.of(), out));
             case FLAT_MAP ->
@@ -96,6 +100,14 @@ final class Interpreter {
                                         .map(row::with)
                                         .toList(),
                                 out));
+            case FLAT_MAP_ITERABLE, FLAT_MAP_STREAM ->
+                each(in, row -> {
+                    Object elements = call(code, row.value);
+                    for (Object element :
+                            elements instanceof Stream<?> stream ? stream.toList() : (Iterable<?>) elements) {
+                        out.accept(row.with(element));
+                    }
+                });
             case KEY_BY -> each(in, row -> out.accept(new Row(call(code, row.value), row.value, row.place)));
             case MAPPER -> {
                 var mapper = (Mapper<Object, Object, Object, Object>) instance(code);
@@ -121,7 +133,15 @@ final class Interpreter {
             case SORTED_BY -> all(sorted(rows(in), step), out);
             case TOP -> all(first(step.n, sorted(rows(in), step)), out);
             case LIMIT -> all(first(step.n, rows(in)), out);
-            case ONE_FILE -> all(rows(in), out);
+            case NUMBERED -> {
+                int number = 0;
+                for (Row row : rows(in)) {
+                    number++;
+                    out.accept(new Row(row.key, call(code.body(), row.value, (long) number), number));
+                }
+            }
+            case ONE_FILE, SHOW -> all(rows(in), out);
+            case ASOF_JOIN, ASOF_LEFT_JOIN -> asofJoin(step, out);
             case AGGREGATE_OF_ALL -> out.accept(new Row(null, aggregate(step, values(rows(in)))));
             case JOIN, LEFT_JOIN, FULL_JOIN, SEMI_JOIN, ANTI_JOIN -> join(step, out);
             case COGROUP -> {
@@ -218,6 +238,24 @@ final class Interpreter {
         }
     }
 
+    private void asofJoin(Step step, Sink out) throws Exception {
+        Map<Object, NavigableMap<Object, Object>> byTime = new HashMap<>();
+        for (Row row : keyed(step.other, step.otherKey)) {
+            Object time = call(step.otherTime, row.value);
+            if (row.key != null && time != null) {
+                byTime.computeIfAbsent(row.key, absent -> new TreeMap<>(Values::compare))
+                        .put(time, row.value);
+            }
+        }
+        for (Row row : keyed(step.input, step.key)) {
+            Object time = call(step.time, row.value);
+            var match = byTime.containsKey(row.key) ? byTime.get(row.key).floorEntry(time) : null;
+            if (match != null || step.kind == Kind.ASOF_LEFT_JOIN) {
+                out.accept(row.with(call(step.code.body(), row.value, match == null ? null : match.getValue())));
+            }
+        }
+    }
+
     private Object withLookup(Step step) throws Exception {
         Map<Object, List<Row>> table = groups(step.other, null);
         Lookup<Object, Object> lookup = key -> key == null || !table.containsKey(Values.plain(key))
@@ -246,11 +284,22 @@ final class Interpreter {
     /** In the step's order, or else in that of the keys, with places from 1. */
     private static List<Row> sorted(List<Row> rows, Step step) throws Exception {
         List<Row> ranked = new ArrayList<>();
+        List<Step.Term> terms = step.terms.isEmpty()
+                ? List.of(new Step.Term(step.order, step.descending, step.descending))
+                : step.terms;
         for (Row row : rows) {
-            ranked.add(new Row(step.order == null ? row.key : call(step.order, row.value), row));
+            List<Object> ranks = new ArrayList<>();
+            for (Step.Term term : terms) {
+                ranks.add(term.of() == null ? row.key : call(term.of(), row.value));
+            }
+            ranked.add(new Row(ranks, row));
         }
-        Comparator<Row> order = Comparator.comparing(Row::key, Values::compare);
-        ranked.sort(step.descending ? order.reversed() : order);
+        Comparator<Row> order = IntStream.range(0, terms.size())
+                .mapToObj(i ->
+                        Comparator.comparing((Row row) -> (Object) ((List<?>) row.key).get(i), order(terms.get(i))))
+                .reduce(Comparator::thenComparing)
+                .orElseThrow();
+        ranked.sort(order);
         List<Row> sorted = new ArrayList<>();
         for (int at = 0, place = 0; at < ranked.size(); at++) {
             place += at == 0 || order.compare(ranked.get(at - 1), ranked.get(at)) != 0 ? 1 : 0;
@@ -260,17 +309,47 @@ final class Interpreter {
         return sorted;
     }
 
+    private static Comparator<Object> order(Step.Term term) {
+        Comparator<Object> ascending = Values::compare;
+        Comparator<Object> order = term.descending() ? ascending.reversed() : ascending;
+        return term.nullsLast() ? Comparator.nullsLast(order) : Comparator.nullsFirst(order);
+    }
+
     /** One aggregate as it is, and several as their summary. */
     private static Object aggregate(Step step, List<Object> values) throws Exception {
         List<Object> results = new ArrayList<>();
         for (Step.Measure measure : step.measures) {
-            List<Object> terms = new ArrayList<>();
-            for (Object value : values) {
-                terms.add(call(measure.of(), value));
-            }
-            results.add(measure.statistic().of(terms));
+            results.add(measure.pivoted() ? pivot(measure, values) : measure(measure, values));
         }
         return results.size() == 1 ? results.get(0) : Values.summary(results.toArray());
+    }
+
+    private static Map<Long, Object> pivot(Step.Measure measure, List<Object> values) throws Exception {
+        Map<Long, Object> results = new LinkedHashMap<>();
+        for (Long column : Catalogue.COLUMNS) {
+            List<Object> own = new ArrayList<>();
+            for (Object value : values) {
+                if (Objects.equals(column, call(Catalogue.COLUMN, value))) {
+                    own.add(value);
+                }
+            }
+            results.put(column, measure(measure, own));
+        }
+        return results;
+    }
+
+    private static Object measure(Step.Measure measure, List<Object> values) throws Exception {
+        List<Object> firsts = new ArrayList<>();
+        List<Object> seconds = new ArrayList<>();
+        for (Object value : values) {
+            if (measure.filter() == null || (Boolean) call(measure.filter(), value)) {
+                firsts.add(call(measure.of(), value));
+                if (measure.second() != null) {
+                    seconds.add(call(measure.second(), value));
+                }
+            }
+        }
+        return measure.statistic().of(firsts, seconds);
     }
 
     private static Object instance(Code code) throws ReflectiveOperationException {

@@ -4,8 +4,12 @@ import io.rondo.api.Aggregate;
 import io.rondo.api.Aggregates;
 import io.rondo.api.Function1;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The aggregates of random programs. Each is written twice: with the API, and on a list. */
 enum Statistic {
@@ -19,7 +23,11 @@ enum Statistic {
     MEDIAN(Long.class, Integer.class),
     /** Exact for as few values as these types have here. */
     APPROXIMATE_DISTINCT(Values.Size.class, Integer.class),
-    XOR(Long.class);
+    XOR(Long.class),
+    // Those of two functions
+    MIN_BY,
+    MAX_BY,
+    CORR(Integer.class, Long.class);
 
     /** Empty for all types of keys. */
     @SuppressWarnings("ImmutableEnumChecker")
@@ -34,7 +42,7 @@ enum Statistic {
     }
 
     @SuppressWarnings("unchecked")
-    Aggregate<Object, ?> declare(Function1<Object, ?> of) {
+    Aggregate<Object, ?> declare(Function1<Object, ?> of, Function1<Object, ?> second) {
         Function1<Object, Long> number = (Function1<Object, Long>) of;
         return switch (this) {
             case COUNT -> Aggregates.count(of);
@@ -47,10 +55,43 @@ enum Statistic {
             case MEDIAN -> Aggregates.median(number);
             case APPROXIMATE_DISTINCT -> Aggregates.approximateDistinct(of);
             case XOR -> Aggregates.fold(number, (left, right) -> left ^ right);
+            case MIN_BY -> Aggregates.minBy(of, second);
+            case MAX_BY -> Aggregates.maxBy(of, second);
+            case CORR -> Aggregates.corr(number, (Function1<Object, Long>) second);
         };
     }
 
-    Object of(List<Object> withNulls) {
+    /** @param seconds the results of the second function for the same values; empty if there is none */
+    Object of(List<Object> firsts, List<Object> seconds) {
+        Comparator<Integer> bySecond = Comparator.comparing(seconds::get, Values::compare);
+        Stream<Integer> rows = IntStream.range(0, seconds.size()).boxed().filter(row -> seconds.get(row) != null);
+        return switch (this) {
+            case MIN_BY -> rows.min(bySecond).map(firsts::get).orElse(null);
+            case MAX_BY -> rows.max(bySecond).map(firsts::get).orElse(null);
+            case CORR -> {
+                List<Integer> both = rows.filter(row -> firsts.get(row) != null).toList();
+                yield correlation(
+                        both.stream().map(firsts::get).toList(),
+                        both.stream().map(seconds::get).toList());
+            }
+            default -> of(firsts);
+        };
+    }
+
+    private static Double correlation(List<Object> xs, List<Object> ys) {
+        if (Set.copyOf(xs).size() < 2 || Set.copyOf(ys).size() < 2) {
+            return null;
+        }
+        double meanX = mean(xs);
+        double meanY = mean(ys);
+        double products = IntStream.range(0, xs.size())
+                .mapToDouble(i ->
+                        (((Number) xs.get(i)).doubleValue() - meanX) * (((Number) ys.get(i)).doubleValue() - meanY))
+                .sum();
+        return products / (xs.size() - 1) / deviation(xs, meanX) / deviation(ys, meanY);
+    }
+
+    private Object of(List<Object> withNulls) {
         List<Object> all = withNulls.stream()
                 .filter(Objects::nonNull)
                 .sorted(Values::compare)
@@ -70,6 +111,7 @@ enum Statistic {
             case DEVIATION -> size == 1 ? null : deviation(all, mean(all));
             case MEDIAN -> mean(List.of(all.get(size / 2), all.get((size - 1) / 2)));
             case XOR -> all.stream().reduce((a, b) -> (Long) a ^ (Long) b).orElseThrow();
+            case MIN_BY, MAX_BY, CORR -> throw new IllegalStateException(this + " takes two functions");
         };
     }
 

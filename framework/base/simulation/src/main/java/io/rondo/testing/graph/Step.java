@@ -8,10 +8,15 @@ import java.util.Locale;
 final class Step {
     enum Kind {
         READ,
+        /** A dataset from a list. */
+        LIST,
         MAP,
+        MAP_CONCURRENT,
         MAP_WITH_KEY,
         FILTER,
         FLAT_MAP,
+        FLAT_MAP_ITERABLE,
+        FLAT_MAP_STREAM,
         KEY_BY,
         MAPPER,
         LOOKUP,
@@ -21,6 +26,10 @@ final class Step {
         SORTED_BY,
         TOP,
         LIMIT,
+        /** {@code rowNumber} of a whole dataset. */
+        NUMBERED,
+        /** Shows what a branch makes of the records, and leaves them to the other steps. */
+        SHOW,
         /** {@code reducers(1)} after a sort and per-record steps. */
         ONE_FILE,
         AGGREGATE_OF_ALL,
@@ -29,6 +38,8 @@ final class Step {
         FULL_JOIN,
         SEMI_JOIN,
         ANTI_JOIN,
+        ASOF_JOIN,
+        ASOF_LEFT_JOIN,
         COGROUP,
         // The steps of groups
         RECORDS,
@@ -48,13 +59,28 @@ final class Step {
         RUNNING
     }
 
-    /** An aggregate of a function's results. */
-    record Measure(Statistic statistic, Code of) {
+    /**
+     * An aggregate of a function's results.
+     *
+     * @param second null unless the statistic takes two functions
+     * @param filter null if it takes all values
+     * @param pivoted whether it is found for each of {@link Catalogue#COLUMNS}
+     */
+    record Measure(Statistic statistic, Code of, Code second, Code filter, boolean pivoted) {
+        Measure(Statistic statistic, Code of) {
+            this(statistic, of, null, null, false);
+        }
+
         @Override
         public String toString() {
-            return statistic.name().toLowerCase(Locale.ROOT) + "(" + of + ")";
+            String plain = statistic.name().toLowerCase(Locale.ROOT) + "(" + of + (second == null ? "" : ", " + second)
+                    + ")" + (filter == null ? "" : ".filter(" + filter + ")");
+            return pivoted ? "pivot(" + plain + ")" : plain;
         }
     }
+
+    /** A function of {@code orderBy}. */
+    record Term(Code of, boolean descending, boolean nullsLast) {}
 
     final Kind kind;
     final Step input;
@@ -67,6 +93,14 @@ final class Step {
     Code otherKey;
     Code order;
     boolean descending;
+
+    /** Unless it is empty, {@code orderBy} takes the place of {@code sortedBy}. The last is the order. */
+    List<Term> terms = List.of();
+
+    /** The times of an as-of join. */
+    Code time;
+
+    Code otherTime;
     List<Measure> measures = List.of();
 
     /** The input's number, or the step's count or distance. */
@@ -108,7 +142,9 @@ final class Step {
         List<Object> arguments = new ArrayList<>();
         addIf(other != null, other == null ? "" : "d" + other.id, arguments);
         addIf(key != null, "by " + key + (otherKey == null ? "" : " and " + otherKey), arguments);
-        addIf(order != null, (descending ? "descending " : "ascending ") + order, arguments);
+        addIf(time != null, "at " + time + " and " + otherTime, arguments);
+        arguments.addAll(terms);
+        addIf(order != null && terms.isEmpty(), (descending ? "descending " : "ascending ") + order, arguments);
         addIf(n > 0 || kind == Kind.READ || kind == Kind.LIMIT, n, arguments);
         arguments.addAll(measures);
         addIf(code != null, code, arguments);

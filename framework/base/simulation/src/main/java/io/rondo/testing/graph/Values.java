@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /** The types of random programs. The text of a value shows all of it. */
 final class Values {
@@ -213,9 +214,20 @@ final class Values {
      * the last digits of a sum do not cross.
      */
     static String summary(Object... results) {
-        return Arrays.stream(results)
-                .map(result -> result instanceof Double number ? Math.floor(number + Math.PI) : plain(result))
-                .toList()
-                .toString();
+        return Arrays.stream(results).map(Values::steady).toList().toString();
+    }
+
+    private static Object steady(Object result) {
+        if (result instanceof Map<?, ?> pivot) {
+            return pivot.keySet() + "=" + summary(pivot.values().toArray());
+        }
+        return result instanceof Double number ? Math.floor(number + Math.PI) : plain(result);
+    }
+
+    /** The values of a dataset from a list. */
+    static List<Item> items(int count) {
+        return LongStream.range(0, count)
+                .mapToObj(i -> new Item(shopOf(3 * i), i % 7))
+                .toList();
     }
 }
