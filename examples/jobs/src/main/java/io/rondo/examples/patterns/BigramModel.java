@@ -8,6 +8,7 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds the probability of each word after each other. */
 public final class BigramModel implements Program {
@@ -18,7 +19,7 @@ public final class BigramModel implements Program {
     @Override
     public void define(Plan plan, Args args) {
         var counts = plan.read(KeyValue.text(args.get(0)))
-                .flatMap(BigramModel::bigrams)
+                .flatMapStream(BigramModel::bigrams, Bigram.class)
                 .groupBy(bigram -> bigram)
                 .count()
                 .mapWithKey(Share::new)
@@ -30,10 +31,8 @@ public final class BigramModel implements Program {
                 .write(Text.table(args.get(1)));
     }
 
-    private static Bigram[] bigrams(String text) {
+    private static Stream<Bigram> bigrams(String text) {
         String[] words = text.split(" ");
-        return IntStream.range(1, words.length)
-                .mapToObj(i -> new Bigram(words[i - 1], words[i]))
-                .toArray(Bigram[]::new);
+        return IntStream.range(1, words.length).mapToObj(i -> new Bigram(words[i - 1], words[i]));
     }
 }

@@ -1,5 +1,7 @@
 package io.rondo.examples.tpch;
 
+import static io.rondo.api.SortOrder.desc;
+
 import io.rondo.api.Dataset;
 import io.rondo.formats.row.Column;
 
@@ -10,8 +12,6 @@ final class Query13 {
     record Row(
             @Column("c_count") long orders,
             @Column("custdist") long customers) {}
-
-    record Rank(long customers, long orders) {}
 
     static Dataset<?, Row> of(Tables tables) {
         var orderCounts = tables.orders()
@@ -24,6 +24,6 @@ final class Query13 {
                 .groupBy(orders -> orders)
                 .count()
                 .mapWithKey(Row::new)
-                .sortedByDescending(row -> new Rank(row.customers(), row.orders()));
+                .orderBy(desc(Row::customers).thenDesc(Row::orders));
     }
 }

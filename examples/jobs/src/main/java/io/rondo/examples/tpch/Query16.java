@@ -1,9 +1,9 @@
 package io.rondo.examples.tpch;
 
 import static io.rondo.api.Aggregates.countDistinct;
+import static io.rondo.api.SortOrder.desc;
 
 import io.rondo.api.Dataset;
-import io.rondo.api.codec.Descending;
 import io.rondo.formats.row.Column;
 import java.util.Set;
 
@@ -20,8 +20,6 @@ final class Query16 {
             @Column("p_type") String type,
             @Column("p_size") int size,
             @Column("supplier_cnt") long suppliers) {}
-
-    record Rank(@Descending long suppliers, String brand, String type, int size) {}
 
     static Dataset<?, Row> of(Tables tables) {
         Set<Integer> sizes = Set.of(49, 14, 23, 45, 19, 3, 36, 9);
@@ -41,6 +39,9 @@ final class Query16 {
                 .groupBy(offer -> new Group(offer.brand(), offer.type(), offer.size()))
                 .aggregate(countDistinct(Offer::supplier))
                 .mapWithKey((key, suppliers) -> new Row(key.brand(), key.type(), key.size(), suppliers))
-                .sortedBy(row -> new Rank(row.suppliers(), row.brand(), row.type(), row.size()));
+                .orderBy(desc(Row::suppliers)
+                        .thenAsc(Row::brand)
+                        .thenAsc(Row::type)
+                        .thenAsc(Row::size));
     }
 }

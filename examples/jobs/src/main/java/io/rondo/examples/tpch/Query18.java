@@ -1,9 +1,9 @@
 package io.rondo.examples.tpch;
 
 import static io.rondo.api.Aggregates.sum;
+import static io.rondo.api.SortOrder.desc;
 
 import io.rondo.api.Dataset;
-import io.rondo.api.codec.Descending;
 import io.rondo.formats.row.Column;
 import java.time.LocalDate;
 
@@ -21,8 +21,6 @@ final class Query18 {
             @Column("o_totalprice") double price,
             @Column("sum_quantity") double quantity) {}
 
-    record Rank(@Descending double price, LocalDate date) {}
-
     static Dataset<?, Row> of(Tables tables) {
         var quantities = tables.lineItems()
                 .groupBy(LineItem::order)
@@ -38,7 +36,7 @@ final class Query18 {
                         LargeOrder::customer,
                         Customer::key,
                         (o, c) -> new Row(c.name(), c.key(), o.key(), o.date(), o.price(), o.quantity()))
-                .sortedBy(row -> new Rank(row.price(), row.date()))
+                .orderBy(desc(Row::price).thenAsc(Row::date))
                 .limit(100);
     }
 }

@@ -1,9 +1,9 @@
 package io.rondo.examples.tpch;
 
 import static io.rondo.api.Aggregates.min;
+import static io.rondo.api.SortOrder.desc;
 
 import io.rondo.api.Dataset;
-import io.rondo.api.codec.Descending;
 import io.rondo.formats.row.Column;
 
 /** Minimum cost supplier: who in Europe sells each brass part of one size for the least. */
@@ -23,8 +23,6 @@ final class Query2 {
             @Column("s_address") String address,
             @Column("s_phone") String phone,
             @Column("s_comment") String comment) {}
-
-    record Rank(@Descending double balance, String nation, String supplier, long part) {}
 
     static Dataset<?, Row> of(Tables tables) {
         var parts =
@@ -58,7 +56,10 @@ final class Query2 {
                                 s.address(),
                                 s.phone(),
                                 s.comment()))
-                .sortedBy(row -> new Rank(row.balance(), row.nation(), row.supplier(), row.part()))
+                .orderBy(desc(Row::balance)
+                        .thenAsc(Row::nation)
+                        .thenAsc(Row::supplier)
+                        .thenAsc(Row::part))
                 .limit(100);
     }
 }

@@ -4,9 +4,9 @@ import static io.rondo.api.Aggregates.count;
 import static io.rondo.api.Aggregates.max;
 import static io.rondo.api.Aggregates.min;
 import static io.rondo.api.Aggregates.sum;
+import static io.rondo.api.SortOrder.desc;
 
 import io.rondo.api.Dataset;
-import io.rondo.api.codec.Descending;
 import io.rondo.formats.row.Column;
 import java.util.List;
 
@@ -20,8 +20,6 @@ final class Query21 {
     record Row(
             @Column("s_name") String name,
             @Column("numwait") long items) {}
-
-    record Rank(@Descending long items, String name) {}
 
     static Dataset<?, Row> of(Tables tables) {
         var suppliers = tables.suppliersOf("SAUDI ARABIA").keyBy(Supplier::key).map(Supplier::name);
@@ -55,7 +53,7 @@ final class Query21 {
                 .groupBy(Row::name)
                 .aggregate(sum(Row::items))
                 .mapWithKey(Row::new)
-                .sortedBy(row -> new Rank(row.items(), row.name()))
+                .orderBy(desc(Row::items).thenAsc(Row::name))
                 .limit(100);
     }
 
