@@ -1,6 +1,5 @@
 package io.rondo.engine.recorded;
 
-import io.rondo.engine.recorded.graph.Form;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
@@ -15,6 +14,7 @@ import io.rondo.engine.data.codec.Pair;
 import io.rondo.engine.data.codec.ResultTypes;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Action.Code;
+import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;

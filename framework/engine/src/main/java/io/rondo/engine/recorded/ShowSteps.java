@@ -1,6 +1,5 @@
 package io.rondo.engine.recorded;
 
-import io.rondo.engine.recorded.graph.Call;
 import io.rondo.api.Emitter;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Mapper;
@@ -9,6 +8,7 @@ import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Action.Code;
+import io.rondo.engine.recorded.graph.Call;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;

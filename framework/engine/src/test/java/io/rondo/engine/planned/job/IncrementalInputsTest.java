@@ -1,13 +1,13 @@
 package io.rondo.engine.planned.job;
 
-import org.junit.jupiter.api.Test;
-import io.rondo.engine.recorded.Plans;
-import java.util.Map;
-import java.util.List;
-import io.rondo.engine.recorded.graph.JobPlan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.Text;
+import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.graph.JobPlan;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class IncrementalInputsTest {
     @Test
