@@ -26,6 +26,8 @@ import org.apache.parquet.column.page.DataPageV1;
 import org.apache.parquet.column.page.DictionaryPage;
 import org.apache.parquet.column.page.PageReadStore;
 import org.apache.parquet.column.page.PageReader;
+import org.apache.parquet.column.statistics.DoubleStatistics;
+import org.apache.parquet.column.statistics.FloatStatistics;
 import org.apache.parquet.column.statistics.Statistics;
 import org.apache.parquet.example.data.Group;
 import org.apache.parquet.example.data.simple.convert.GroupRecordConverter;
@@ -98,7 +100,7 @@ public final class LibraryReader {
         private final List<DataPage> data = new ArrayList<>();
         private final List<PageLocation> locations;
         private DictionaryPage dictionary;
-        private boolean hasNaN;
+        private long nans;
 
         Chunk(ColumnChunkMetaData metadata) throws IOException {
             this.metadata = metadata;
@@ -188,8 +190,8 @@ public final class LibraryReader {
             }
             assertEquals(asRead(all), metadata.getStatistics());
 
-            assertEquals(hasNaN, metadata.getColumnIndexReference() == null);
-            if (!hasNaN) {
+            assertEquals(nans > 0, metadata.getColumnIndexReference() == null);
+            if (nans == 0) {
                 checkIndex(
                         Util.readColumnIndex(
                                 from(metadata.getColumnIndexReference().getOffset())),
@@ -207,11 +209,11 @@ public final class LibraryReader {
                 case INT32 -> statistics.updateStats(reader.getInteger());
                 case INT64 -> statistics.updateStats(reader.getLong());
                 case FLOAT -> {
-                    hasNaN |= Float.isNaN(reader.getFloat());
+                    nans += Float.isNaN(reader.getFloat()) ? 1 : 0;
                     statistics.updateStats(reader.getFloat());
                 }
                 case DOUBLE -> {
-                    hasNaN |= Double.isNaN(reader.getDouble());
+                    nans += Double.isNaN(reader.getDouble()) ? 1 : 0;
                     statistics.updateStats(reader.getDouble());
                 }
                 default -> statistics.updateStats(reader.getBinary());
@@ -222,7 +224,10 @@ public final class LibraryReader {
         private Statistics<?> asRead(Statistics<?> found) {
             var builder =
                     Statistics.getBuilderForReading(column.getPrimitiveType()).withNumNulls(found.getNumNulls());
-            return found.hasNonNullValue() && !hasNaN
+            if (found instanceof FloatStatistics || found instanceof DoubleStatistics) {
+                builder.withNanCount(nans);
+            }
+            return found.hasNonNullValue() && nans == 0
                     ? builder.withMin(found.getMinBytes())
                             .withMax(found.getMaxBytes())
                             .build()

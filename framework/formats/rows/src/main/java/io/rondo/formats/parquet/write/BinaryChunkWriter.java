@@ -25,7 +25,7 @@ final class BinaryChunkWriter extends ChunkWriter {
     private final boolean text;
     private final int fixedBytes;
     /** The open page's values, unless it has their ids. */
-    private final ByteOutput plain = new ByteOutput(64);
+    private final PageBuffer plain = new PageBuffer();
 
     private BinaryDictionary dictionary = new BinaryDictionary();
 
@@ -76,6 +76,7 @@ final class BinaryChunkWriter extends ChunkWriter {
         if (!ByteScan.isAscii(bytes, start, start + length) && !Utf8.isValid(bytes, start, start + length)) {
             return false;
         }
+        longest = Math.max(longest, length);
         ByteOutput out = usesDictionary() ? dictionary.entries : plain;
         int first = beginSized(out);
         out.write(bytes, start, length);
@@ -121,9 +122,12 @@ final class BinaryChunkWriter extends ChunkWriter {
     private void append(Object value, ByteOutput out) {
         int start = beginSized(out);
         if (text) {
-            ValueText.writeUnicode(ScalarType.format(value), out);
+            String formatted = ScalarType.format(value);
+            longest = Math.max(longest, formatted.length());
+            ValueText.writeUnicode(formatted, out);
         } else {
             byte[] bytes = bytes(value);
+            longest = Math.max(longest, bytes.length);
             if (fixedBytes > 0 && bytes.length != fixedBytes) {
                 throw new BadValue("there are " + bytes.length + " bytes, and the column takes exactly " + fixedBytes);
             }
@@ -162,7 +166,7 @@ final class BinaryChunkWriter extends ChunkWriter {
                 bounds.include(at);
             }
         }
-        target.addPage(bounds.value(bounds.min), bounds.value(bounds.max), pageNulls);
+        target.addPage(bounds.value(bounds.min, false), bounds.value(bounds.max, true), pageNulls);
     }
 
     /** Finds the least and the greatest of values in plain form. Their first eight bytes rule out most. */
@@ -206,8 +210,8 @@ final class BinaryChunkWriter extends ChunkWriter {
                     bytes, one + Integer.BYTES, length(bytes, one), bytes, other + Integer.BYTES, length(bytes, other));
         }
 
-        byte[] value(int at) {
-            return Arrays.copyOfRange(bytes, at + Integer.BYTES, at + Integer.BYTES + length(bytes, at));
+        byte[] value(int at, boolean upper) {
+            return ChunkStatistics.bound(bytes, at + Integer.BYTES, length(bytes, at), upper);
         }
     }
 
@@ -260,7 +264,7 @@ final class BinaryChunkWriter extends ChunkWriter {
     @Override
     void clearValues() {
         super.clearValues();
-        plain.position = 0;
+        plain.clear();
     }
 
     @Override

@@ -15,7 +15,7 @@ final class BinaryDictionary {
     private static final int GOLDEN_RATIO = 0x9E3779B9;
 
     /** The values in plain form, one after the other. */
-    final ByteOutput entries = new ByteOutput(64);
+    final ByteOutput entries = new PageBuffer();
 
     /** Where each entry begins; the element after the last is the end of the last entry. */
     private int[] starts = new int[FIRST_SLOTS / 2 + 1];

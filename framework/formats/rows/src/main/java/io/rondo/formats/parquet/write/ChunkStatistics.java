@@ -16,6 +16,9 @@ final class ChunkStatistics {
     /** The bounds of a page's text or bytes are cut to this length. */
     private static final int PAGE_BOUND_BYTES = 64;
 
+    /** Too long for a footer, so that no reader takes a bound that was cut for a value. */
+    private static final int KEPT_BOUND_BYTES = 2 * MAX_BOUNDS_BYTES;
+
     private static final byte[] NO_BOUND = {};
 
     private record Page(byte[] min, byte[] max, int nulls, boolean onlyNulls) {}
@@ -26,7 +29,7 @@ final class ChunkStatistics {
     private byte[] min;
     private byte[] max;
     private long nulls;
-    private boolean hasNaN;
+    private long nans;
 
     /** @param lexical whether the order is that of unsigned bytes */
     ChunkStatistics(Comparator<byte[]> order, boolean lexical) {
@@ -37,7 +40,11 @@ final class ChunkStatistics {
     void addPage(byte[] least, byte[] greatest, int pageNulls) {
         include(least, greatest);
         nulls += pageNulls;
-        pages.add(new Page(lexical ? below(least) : least, lexical ? above(greatest) : greatest, pageNulls, false));
+        pages.add(new Page(
+                lexical ? below(least, PAGE_BOUND_BYTES) : least,
+                lexical ? above(greatest, PAGE_BOUND_BYTES) : greatest,
+                pageNulls,
+                false));
     }
 
     private void include(byte[] least, byte[] greatest) {
@@ -51,11 +58,12 @@ final class ChunkStatistics {
             include(chunk.min, chunk.max);
         }
         nulls += chunk.nulls;
-        hasNaN |= chunk.hasNaN;
+        nans += chunk.nans;
     }
 
     ColumnMetrics metrics(Leaf leaf, long storedBytes, long entries) {
         boolean repeated = leaf.maxRepetition() > 0;
+        boolean hasNaN = nans > 0;
         return new ColumnMetrics(
                 leaf.field().id(),
                 repeated,
@@ -73,29 +81,41 @@ final class ChunkStatistics {
     }
 
     /** Readers disagree on the place of NaN in the order, so its chunk has no bounds. */
-    void addPageWithNaN(int pageNulls) {
+    void addPageWithNaN(int pageNulls, int pageNaNs) {
         nulls += pageNulls;
-        hasNaN = true;
+        nans += pageNaNs;
     }
 
-    /** A short prefix, which does not end within a character of UTF-8. */
-    private static byte[] below(byte[] value) {
-        if (value.length <= PAGE_BOUND_BYTES) {
+    /** A bound of a text or of bytes, for which a long value is not copied whole. */
+    static byte[] bound(byte[] bytes, int start, int length, boolean upper) {
+        if (length > KEPT_BOUND_BYTES) {
+            byte[] head = Arrays.copyOfRange(bytes, start, start + KEPT_BOUND_BYTES + 1);
+            byte[] bound = upper ? above(head, KEPT_BOUND_BYTES) : below(head, KEPT_BOUND_BYTES);
+            if (bound.length >= MAX_BOUNDS_BYTES && bound.length <= KEPT_BOUND_BYTES) {
+                return bound;
+            }
+        }
+        return Arrays.copyOfRange(bytes, start, start + length);
+    }
+
+    /** A prefix, which does not end within a character of UTF-8. */
+    private static byte[] below(byte[] value, int most) {
+        if (value.length <= most) {
             return value;
         }
-        int length = PAGE_BOUND_BYTES;
+        int length = most;
         while (length > 0 && continues(value[length])) {
             length--;
         }
         return Arrays.copyOf(value, length);
     }
 
-    /** A short prefix whose last byte is raised, where that leaves valid UTF-8; else the value. */
-    private static byte[] above(byte[] value) {
-        if (value.length <= PAGE_BOUND_BYTES) {
+    /** A prefix whose last byte is raised, where that leaves valid UTF-8; else the value. */
+    private static byte[] above(byte[] value, int most) {
+        if (value.length <= most) {
             return value;
         }
-        for (int length = PAGE_BOUND_BYTES; length > 0; length--) {
+        for (int length = most; length > 0; length--) {
             int last = value[length - 1] & 0xFF;
             if (!continues(value[length]) && last != 0x7F && last != 0xBF && last != 0xFF) {
                 byte[] bound = Arrays.copyOf(value, length);
@@ -111,27 +131,30 @@ final class ChunkStatistics {
     }
 
     /** The structure Statistics. Its first two fields are for older readers, which compare all as signed. */
-    byte[] ofChunk(boolean numbers) {
-        boolean bounded = min != null && !hasNaN && min.length + max.length < MAX_BOUNDS_BYTES;
+    byte[] ofChunk(PhysicalType physical) {
+        boolean bounded = min != null && nans == 0 && min.length + max.length < MAX_BOUNDS_BYTES;
         ThriftOutput out = new ThriftOutput();
-        if (bounded && numbers) {
+        if (bounded && physical.isNumber()) {
             out.binary(1, max).binary(2, min);
         }
         out.i64(3, nulls);
         if (bounded) {
             out.binary(5, max).binary(6, min);
         }
+        if (physical.isFloating()) {
+            out.i64(9, nans);
+        }
         return out.finish();
     }
 
     /** The structure ColumnIndex, or no bytes if the chunk has none. */
-    byte[] columnIndex() {
+    byte[] columnIndex(PhysicalType physical) {
         for (Page page : pages) {
             if (page.min.length + page.max.length >= MAX_BOUNDS_BYTES) {
                 return NO_BOUND;
             }
         }
-        if (hasNaN) {
+        if (nans > 0) {
             return NO_BOUND;
         }
         ThriftOutput out = new ThriftOutput().list(1, ThriftOutput.BOOL, pages.size());
@@ -149,6 +172,10 @@ final class ChunkStatistics {
         out.i32(4, boundaryOrder()).list(5, ThriftOutput.I64, pages.size());
         for (Page page : pages) {
             out.i64(ThriftOutput.ELEMENT, page.nulls);
+        }
+        if (physical.isFloating()) { // without counts, a reader must expect NaN on each page
+            out.list(8, ThriftOutput.I64, pages.size());
+            pages.forEach(page -> out.i64(ThriftOutput.ELEMENT, 0));
         }
         return out.finish();
     }

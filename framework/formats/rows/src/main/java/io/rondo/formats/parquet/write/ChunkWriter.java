@@ -33,6 +33,9 @@ abstract class ChunkWriter implements Comparator<byte[]> {
     /** For each of them its entry in the dictionary, once {@link #findIds} has run. */
     int[] ids = new int[0];
 
+    /** About the bytes of the longest value so far. */
+    int longest;
+
     private final PageCompressor compressor;
     private int nulls;
     /** For each value and null, how far it is below the highest definition level; beyond the array, 0. */
@@ -98,7 +101,7 @@ abstract class ChunkWriter implements Comparator<byte[]> {
     /** Whether the order of values is that of their unsigned bytes. */
     abstract boolean lexical();
 
-    /** Called after a page has been written. */
+    /** Called after a page has been encoded. */
     void clearValues() {
         values = 0;
     }
@@ -171,9 +174,10 @@ abstract class ChunkWriter implements Comparator<byte[]> {
         } else {
             writePlain(page);
         }
-        pages.addData(page, values + nulls, mode == Mode.IDS, firstRow);
+        int entries = values + nulls;
         nulls = 0;
         clearValues();
+        pages.addData(page, entries, mode == Mode.IDS, firstRow);
         if (mode == Mode.IDS && dictionaryBytes() >= DICTIONARY_BYTES) {
             endDictionary();
         }
@@ -204,9 +208,10 @@ abstract class ChunkWriter implements Comparator<byte[]> {
     private void endDictionary() throws IOException {
         ByteOutput page = compressor.emptyPage();
         writeDictionary(page);
-        pages.addDictionary(page, dictionarySize());
+        int size = dictionarySize();
         mode = Mode.PLAIN;
         dropDictionary();
+        pages.addDictionary(page, size);
     }
 
     private void writeLevels(ByteOutput page) {

@@ -102,7 +102,8 @@ final class FinishedPages {
                     .end();
             position += page.length();
         }
-        return new WrittenChunk(metadata, statistics.columnIndex(), offsets.finish(), storedBytes, plainBytes);
+        return new WrittenChunk(
+                metadata, statistics.columnIndex(leaf.physical()), offsets.finish(), storedBytes, plainBytes);
     }
 
     /** The structure ColumnMetaData. */
@@ -127,7 +128,7 @@ final class FinishedPages {
         if (dictionary != null) {
             out.i64(11, start);
         }
-        out.struct(12, statistics.ofChunk(leaf.physical().isNumber()));
+        out.struct(12, statistics.ofChunk(leaf.physical()));
         out.list(13, ThriftOutput.STRUCT, dictionaries + kindsOfData);
         countPages(out, DICTIONARY_PAGE, PLAIN_DICTIONARY, dictionaries);
         countPages(out, DATA_PAGE, PLAIN_DICTIONARY, pagesOfIds);

@@ -138,8 +138,7 @@ final class NumberChunkWriter extends ChunkWriter {
         long min = sortable(least);
         long max = sortable(greatest);
         if (isNaN(min) || isNaN(max)) {
-            unifyNaNs();
-            target.addPageWithNaN(pageNulls);
+            target.addPageWithNaN(pageNulls, unifyNaNs());
             return;
         }
         if (magnitude != 0) { // the format wants bounds that include both zeros
@@ -154,13 +153,18 @@ final class NumberChunkWriter extends ChunkWriter {
         return (bits & magnitude) > infinity;
     }
 
-    /** The bits of a computed NaN depend on the processor, and those of the file must not. */
-    private void unifyNaNs() {
+    /** The bits of a computed NaN depend on the processor, and those of the file must not. Returns their number. */
+    private int unifyNaNs() {
+        int count = 0;
         long nan =
                 physical == PhysicalType.DOUBLE ? Double.doubleToLongBits(Double.NaN) : Float.floatToIntBits(Float.NaN);
         for (int i = 0; i < values; i++) {
-            numbers[i] = isNaN(numbers[i]) ? nan : numbers[i];
+            if (isNaN(numbers[i])) {
+                numbers[i] = nan;
+                count++;
+            }
         }
+        return count;
     }
 
     private byte[] bound(long bits) {

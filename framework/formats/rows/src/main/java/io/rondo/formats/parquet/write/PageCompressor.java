@@ -28,8 +28,8 @@ final class PageCompressor {
     /** Its number in files. */
     final int codec;
 
-    private final ByteOutput page = new ByteOutput(256);
-    private final ByteOutput compressed = new ByteOutput(256);
+    private final PageBuffer page = new PageBuffer();
+    private final PageBuffer compressed = new PageBuffer();
     private long plainBytes;
 
     PageCompressor(String compression) {
@@ -44,7 +44,7 @@ final class PageCompressor {
 
     /** An empty buffer for the next page. */
     ByteOutput emptyPage() {
-        page.position = 0;
+        page.clear();
         return page;
     }
 
@@ -58,7 +58,6 @@ final class PageCompressor {
     }
 
     private byte[] snappy(byte[] bytes, int length) throws IOException {
-        compressed.position = 0;
         plainBytes += length;
         if (length <= MAX_LITERAL) {
             compressed.writeLength(length);
@@ -75,7 +74,9 @@ final class PageCompressor {
             compressed.ensure(Snappy.maxCompressedLength(length));
             compressed.position = Snappy.compress(bytes, 0, length, compressed.bytes, 0);
         }
-        return Arrays.copyOf(compressed.bytes, compressed.position);
+        byte[] body = Arrays.copyOf(compressed.bytes, compressed.position);
+        compressed.clear();
+        return body;
     }
 
     private static byte[] gzip(byte[] bytes, int length) throws IOException {

@@ -41,4 +41,8 @@ enum PhysicalType {
             case STRING, FORMATTED, BYTES -> BYTE_ARRAY;
         };
     }
+
+    boolean isFloating() {
+        return this == FLOAT || this == DOUBLE;
+    }
 }

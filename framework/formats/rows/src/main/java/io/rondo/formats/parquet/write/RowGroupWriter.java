@@ -20,6 +20,9 @@ public final class RowGroupWriter implements RowEncoding.Rows {
     /** Rows that compress to almost nothing would else make one group, which can be neither split nor skipped. */
     private static final int MAX_GROUP_ROWS = 1 << 20;
 
+    /** A value counts as long if fewer than these fit into the heap. */
+    private static final int LONG_VALUES_IN_HEAP = 16;
+
     private final List<FileField> schemaFields;
     private final long groupBytes;
     private final ChunkWriter[] columns;
@@ -54,6 +57,27 @@ public final class RowGroupWriter implements RowEncoding.Rows {
 
     @Override
     public void write(Column[] components, int[] rows, int count) throws IOException {
+        try {
+            addAll(components, rows, count);
+        } catch (OutOfMemoryError e) {
+            throw explained(e);
+        }
+    }
+
+    /** A value is held several times on its way into a page, so one that could be read may be too long to be written. */
+    private RuntimeException explained(OutOfMemoryError e) {
+        for (ChunkWriter column : columns) {
+            if (column.longest > Runtime.getRuntime().maxMemory() / LONG_VALUES_IN_HEAP) {
+                return new IllegalStateException(
+                        "A value of " + (column.longest >> 20) + " MiB in the column "
+                                + String.join(".", column.leaf.path())
+                                + " is too large to be written as Parquet with this heap. Raise the heap to eight times its size.");
+            }
+        }
+        throw e;
+    }
+
+    private void addAll(Column[] components, int[] rows, int count) throws IOException {
         int from = 0;
         while (from < count) {
             int to = Math.min(count, from + ROWS_BETWEEN_CHECKS - groupRows % ROWS_BETWEEN_CHECKS);
@@ -126,8 +150,12 @@ public final class RowGroupWriter implements RowEncoding.Rows {
 
     @Override
     public void finish() throws IOException {
-        if (groupRows > 0) {
-            writeGroup();
+        try {
+            if (groupRows > 0) {
+                writeGroup();
+            }
+        } catch (OutOfMemoryError e) {
+            throw explained(e);
         }
         file.finish();
     }
