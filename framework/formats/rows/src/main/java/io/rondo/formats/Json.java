@@ -61,6 +61,19 @@ public final class Json {
      * too.
      */
     public static Output<Object, Record> rows(String path) {
-        return new Output<>(path, new RowOutput(new JsonEncoding()));
+        return rows(path, NonFinite.TEXT);
+    }
+
+    /** The same with a choice for the numbers that JSON lacks. */
+    public static Output<Object, Record> rows(String path, NonFinite numbers) {
+        return new Output<>(path, new RowOutput(new JsonEncoding(numbers == NonFinite.NULL)));
+    }
+
+    /** How NaN and the infinities are written. */
+    public enum NonFinite {
+        /** As strings, such as {@code "NaN"}, which Rondo and pandas read back. PyArrow refuses them among numbers. */
+        TEXT,
+        /** As null, as pandas and JavaScript write them. Every reader then finds a column of numbers. */
+        NULL
     }
 }

@@ -154,4 +154,18 @@ class JsonTest {
     private static MemoryFile file(String text) {
         return new MemoryFile("a.json", text.replace('\'', '"').getBytes(UTF_8));
     }
+
+    @Test
+    void numbersThatJsonLacksAreTextOrNull() throws IOException {
+        record Odd(double real, Float single, List<Double> more) {}
+        List<Odd> rows = List.of(new Odd(Double.NaN, Float.POSITIVE_INFINITY, List.of(Double.NEGATIVE_INFINITY, 0.5)));
+        assertEquals(
+                "{\"real\":\"NaN\",\"single\":\"Infinity\",\"more\":[\"-Infinity\",0.5]}\n",
+                new String(MemoryFile.of(Json.rows("out"), Odd.class, rows).bytes, StandardCharsets.UTF_8));
+        assertEquals(
+                "{\"real\":null,\"single\":null,\"more\":[null,0.5]}\n",
+                new String(
+                        MemoryFile.of(Json.rows("out", Json.NonFinite.NULL), Odd.class, rows).bytes,
+                        StandardCharsets.UTF_8));
+    }
 }

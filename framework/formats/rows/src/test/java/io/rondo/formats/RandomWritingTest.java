@@ -233,7 +233,7 @@ class RandomWritingTest {
 
     private static void checkJson(RandomRows rows, Random random) throws IOException {
         List<Object> read = new ArrayList<>();
-        try (JsonParser parser = new JsonFactory().createParser(inBatches(new JsonEncoding(), rows, random))) {
+        try (JsonParser parser = new JsonFactory().createParser(inBatches(new JsonEncoding(false), rows, random))) {
             while (parser.nextToken() != null) {
                 assertEquals(read.size() + 1, parser.currentTokenLocation().getLineNr());
                 read.add(fromJson(parser, rows.type));

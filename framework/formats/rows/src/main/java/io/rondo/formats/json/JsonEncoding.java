@@ -6,7 +6,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /** Writes each record as a JSON object on a line. */
-public record JsonEncoding() implements RowEncoding {
+public record JsonEncoding(boolean nullForNonFinite) implements RowEncoding {
+    /** It is part of a plan's fingerprint, which must be the same for clients and workers of all releases. */
+    @Override
+    public String toString() {
+        return nullForNonFinite ? "JsonEncoding[nullForNonFinite]" : "JsonEncoding[]";
+    }
+
     @Override
     public String format() {
         return "JSON";
@@ -14,6 +20,6 @@ public record JsonEncoding() implements RowEncoding {
 
     @Override
     public RowEncoding.Rows open(RowType<?> type, OutputStream out) throws IOException {
-        return new JsonLines(type, out);
+        return new JsonLines(type, nullForNonFinite, out);
     }
 }

@@ -21,11 +21,13 @@ final class JsonLines implements RowEncoding.RowByRow {
     private static final int MAX_DOUBLE_CHARS = 32;
 
     private final RowType.Field[] fields;
+    private final boolean nullForNonFinite;
     private final JsonGenerator json;
     private final ByteOutput text = new ByteOutput(64);
     private final char[] digits = new char[MAX_DOUBLE_CHARS];
 
-    JsonLines(RowType<?> type, OutputStream out) throws IOException {
+    JsonLines(RowType<?> type, boolean nullForNonFinite, OutputStream out) throws IOException {
+        this.nullForNonFinite = nullForNonFinite;
         fields = type.fields().toArray(new RowType.Field[0]);
         json = new JsonFactory().createGenerator(out).setRootValueSeparator(null);
     }
@@ -107,7 +109,7 @@ final class JsonLines implements RowEncoding.RowByRow {
         switch (type.kind()) {
             case BOOLEAN -> json.writeBoolean((Boolean) value);
             case BYTE, SHORT, INT, LONG -> json.writeNumber(((Number) value).longValue());
-            case FLOAT -> json.writeNumber((Float) value);
+            case FLOAT -> writeFloat((Float) value);
             case DOUBLE -> writeDouble((Double) value);
             case DECIMAL -> json.writeNumber(ScalarType.format(value));
             default -> {
@@ -118,9 +120,17 @@ final class JsonLines implements RowEncoding.RowByRow {
         }
     }
 
+    private void writeFloat(float value) throws IOException {
+        if (Float.isFinite(value)) {
+            json.writeNumber(value);
+        } else {
+            writeDouble(value);
+        }
+    }
+
     private void writeDouble(double value) throws IOException {
         if (!Double.isFinite(value)) {
-            json.writeNumber(value); // as a string, since JSON has no such number
+            json.writeString(nullForNonFinite ? null : Double.toString(value));
             return;
         }
         text.position = 0;
