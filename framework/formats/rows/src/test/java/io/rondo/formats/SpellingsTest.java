@@ -144,6 +144,7 @@ class SpellingsTest {
         assertAmbiguous("instant", "3-4-2024 1:05 PM", USUAL, "@Column(pattern = \"M-d-yyyy h:mm a\")");
         assertAmbiguous("day", "09-Jul-23", USUAL, "@Column(pattern = \"d-MMM-yy\")");
         assertAmbiguous("instant", "1688911500", USUAL, "@Column(unit = ChronoUnit.");
+        assertTrue(refusal("instant", "45356", USUAL).getMessage().contains("1899-12-30"));
         assertAmbiguous("duration", "90", USUAL, "@Column(unit = ChronoUnit.");
         assertAmbiguous("count", "12.000", SEMICOLONS, "@Column(pattern = \"#.##0,00\")");
         assertAmbiguous("real", "1.234", SEMICOLONS, "1.234 or 1234");

@@ -20,6 +20,12 @@ import java.util.regex.Pattern;
 final class TimeTexts {
     static final String UNIT = "Give the unit of a number since 1970, as in @Column(unit = ChronoUnit.MILLIS)";
 
+    /** As days since 1970, these would lie after the year 2050. */
+    private static final Pattern SERIAL = Pattern.compile("[345]\\d{4}(\\.\\d++)?");
+
+    private static final String SPREADSHEET_DAYS =
+            "If it is a day as spreadsheets count them, format the column as dates there, or read it as a number and add it to 1899-12-30. Otherwise give the unit of a number since 1970, as in @Column(unit = ChronoUnit.SECONDS)";
+
     private static final String FORMS = "Write it as 2024-03-05 or 2024-03-05 14:30:00, or give its form, as in"
             + " @Column(pattern = \"d/M/yyyy\")";
     private static final String CLOCK_FORMS =
@@ -97,6 +103,7 @@ final class TimeTexts {
                         offset == null ? ZoneOffset.UTC : ZoneOffset.of(offset));
             }
         }
+        require(!SERIAL.matcher(text).matches(), SPREADSHEET_DAYS);
         throw new UnfitText(text.chars().allMatch(Character::isDigit) ? UNIT + ". " + FORMS : FORMS);
     }
 
