@@ -27,5 +27,8 @@ public enum JobFeature {
 
     /** The job has {@link TaskRequests}, which an earlier master or worker would ignore. */
     @Since(5)
-    TASK_REQUESTS
+    TASK_REQUESTS,
+    /** An output is one file, which an earlier worker would publish as a directory. */
+    @Since(5)
+    SINGLE_FILES
 }

@@ -241,11 +241,16 @@ public record JobSubmission(
     public record Artifact(String kind, String name, String sha256, long length, String uri) {}
 
     /** {@code uri} with scheme {@code rondo}, {@code file} or {@code hdfs}; or {@code sink:} and a sink's name. */
-    public record OutputTarget(String name, String uri, boolean overwrite, Kept kept) {
+    public record OutputTarget(String name, String uri, boolean overwrite, Kept kept, boolean singleFile) {
         private static final String SINK = "sink:";
 
         public OutputTarget {
             kept = Kept.orNone(kept);
+        }
+
+        /** A directory. */
+        public OutputTarget(String name, String uri, boolean overwrite, Kept kept) {
+            this(name, uri, overwrite, kept, false);
         }
 
         /** An output that keeps nothing of what is in its place. */

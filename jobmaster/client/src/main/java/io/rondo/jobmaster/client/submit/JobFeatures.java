@@ -30,6 +30,7 @@ final class JobFeatures {
             case JVM_PER_TASK -> Boolean.parseBoolean(job.settings().get(SettingKey.JVM_PER_TASK.key()));
             // Hadoop's jobs that state these things are taken below the level too, as by earlier releases.
             case TASK_REQUESTS -> new TaskRequests(job.settings()).any() && !uses(job, JobFeature.HADOOP_JOBS);
+            case SINGLE_FILES -> job.outputs().stream().anyMatch(PlannedOutput::singleFile);
             case POSITIONS -> !job.positions().isEmpty();
             case REPLACED_INPUTS -> !job.replacedInputs().isEmpty();
             case HADOOP_JOBS -> connectors(job).anyMatch(HadoopConnector.class::isInstance);

@@ -126,7 +126,8 @@ public final class JobPreparation {
     private static OutputTarget target(PlannedOutput output) {
         return output.isSink()
                 ? OutputTarget.ofSink(output.name(), output.place())
-                : new OutputTarget(output.name(), output.place(), output.overwrite(), kept(output.mode()));
+                : new OutputTarget(
+                        output.name(), output.place(), output.overwrite(), kept(output.mode()), output.singleFile());
     }
 
     private static Kept kept(SaveMode mode) {
