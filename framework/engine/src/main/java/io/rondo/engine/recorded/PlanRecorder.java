@@ -247,7 +247,10 @@ final class PlanRecorder implements Plan {
 
         writes++;
         addOutput(writes == 1 ? "main" : "main-" + writes, true, sink, flow.types(), directory);
-        flow.then("write", new Action.Write(outputs.size() - 1), flow.types(), directory.orElse(null));
+        Flow written = sink instanceof Output<?, ?> files && files.singleFile()
+                ? WholeDatasetSteps.inTurn("asFile", flow, Long.MAX_VALUE)
+                : flow;
+        written.then("write", new Action.Write(outputs.size() - 1), flow.types(), directory.orElse(null));
     }
 
     /** Adds a named output, which takes the records of a step too. */
@@ -274,6 +277,11 @@ final class PlanRecorder implements Plan {
             throw new IllegalPlan(sink.name()
                     + " cannot be written to. Implement Sink, or make an Output with a format of your own.");
         }
+        if (sink instanceof Output<?, ?> files && files.singleFile() && (!main || directory.isPresent())) {
+            throw new IllegalPlan(
+                    "The output " + files.path()
+                            + " is to be one file, so it can have no directories, and no name for mappers and reducers. Leave out asFile().");
+        }
         for (OutputPlan<?, ?> present : outputs) {
             if (present.name().equals(outputName)) {
                 throw new IllegalPlan("Two outputs are named " + outputName + ". Give each a name of its own.");
@@ -286,7 +294,8 @@ final class PlanRecorder implements Plan {
             }
         }
         Destination<?, ?> typed = sink instanceof Output<?, ?> files
-                ? new Output<>(files.path(), files.format().forValues(types.rawValueClass()), files.mode())
+                ? new Output<>(
+                        files.path(), files.format().forValues(types.rawValueClass()), files.mode(), files.singleFile())
                 : sink;
         outputs.add(new OutputPlan<>(outputName, main, typed, types, directory));
     }

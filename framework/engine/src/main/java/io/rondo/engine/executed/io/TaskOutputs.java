@@ -168,8 +168,9 @@ public final class TaskOutputs implements Closeable {
     }
 
     private Part part(int output, OutputPlan<Object, Object> plan, String prefix) throws IOException {
+        var files = plan.files().orElseThrow();
         OutputFormat<Object, Object> format =
-                CompressedOutput.bySetting(plan.files().orElseThrow().format(), host.compression());
+                files.singleFile() ? files.format() : CompressedOutput.bySetting(files.format(), host.compression());
         String path = prefix + graph.partName(stage, task, output) + format.suffix();
         DeferredFile file = held(new DeferredFile(() -> host.create(output, path)));
         if (!prefix.isEmpty() || !host.adds(output)) {

@@ -11,7 +11,9 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.Participant;
@@ -455,7 +457,7 @@ public final class JobPlanner {
         List<PlannedOutput> targets = new ArrayList<>();
         for (OutputPlan<?, ?> output : plan.outputs()) {
             PlannedOutput target = output.files()
-                    .map(files -> directory(output, files.path(), modeOf(files, given), mayExist))
+                    .map(files -> files(output, files, modeOf(files, given), mayExist))
                     .orElseGet(() -> PlannedOutput.sink(
                             output.name(), output.destination().name()));
             writable.accept(target);
@@ -498,9 +500,30 @@ public final class JobPlanner {
         return files.mode().orElse(keepsRejects ? SaveMode.APPEND : given);
     }
 
-    private PlannedOutput directory(OutputPlan<?, ?> output, String path, SaveMode mode, boolean recovered) {
-        PlannedOutput planned = PlannedOutput.directory(output.name(), paths.uri(path), mode);
+    private static void requireFilePossible(PlannedOutput file, Storage storage) {
+        String problem;
+        if (storage instanceof BucketStorage || !(storage instanceof OutputStorage)) {
+            problem = "is to be one file, and only a directory can be committed in " + storage.scheme()
+                    + ":. Leave out asFile(), or write to a disk or to HDFS.";
+        } else if (file.adds()) {
+            problem = "is one file, to which nothing can be added. Give it SaveMode.OVERWRITE, or leave out asFile().";
+        } else if (file.place().endsWith("/")) {
+            problem = "is to be one file, but names a directory. Give it the name of a file.";
+        } else {
+            return;
+        }
+        throw RondoException.user("output-unusable", "The output " + file.place() + " " + problem);
+    }
+
+    private PlannedOutput files(OutputPlan<?, ?> output, Output<?, ?> files, SaveMode mode, boolean recovered) {
+        String path = files.path();
+        PlannedOutput planned = files.singleFile()
+                ? PlannedOutput.file(output.name(), paths.uri(path), mode)
+                : PlannedOutput.directory(output.name(), paths.uri(path), mode);
         Storage storage = storages.apply(planned.place());
+        if (checksOutputs && files.singleFile()) {
+            requireFilePossible(planned, storage);
+        }
         try {
             if (checksOutputs && planned.adds()) {
                 new EarlierOutput(storage, planned, output).requireAlike();

@@ -5,17 +5,21 @@ import io.rondo.api.SaveMode;
 /**
  * An output of a planned job.
  *
- * @param place the URI of a directory, or the name of a sink
+ * @param place the URI of a directory or a single file, or the name of a sink
  * @param isSink whether the job's own code commits the output
  * @param mode of a directory
  */
-public record PlannedOutput(String name, String place, boolean isSink, SaveMode mode) {
+public record PlannedOutput(String name, String place, boolean isSink, SaveMode mode, boolean singleFile) {
     static PlannedOutput directory(String name, String uri, SaveMode mode) {
-        return new PlannedOutput(name, uri, false, mode);
+        return new PlannedOutput(name, uri, false, mode, false);
+    }
+
+    static PlannedOutput file(String name, String uri, SaveMode mode) {
+        return new PlannedOutput(name, uri, false, mode, true);
     }
 
     static PlannedOutput sink(String name, String sink) {
-        return new PlannedOutput(name, sink, true, SaveMode.ERROR_IF_EXISTS);
+        return new PlannedOutput(name, sink, true, SaveMode.ERROR_IF_EXISTS, false);
     }
 
     /** Whether the directory is replaced as a whole. */

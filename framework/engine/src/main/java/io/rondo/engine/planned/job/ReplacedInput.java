@@ -5,17 +5,19 @@ import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.Storage;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * An output that a job both reads and replaces. The job lists it before it reserves it, and would delete unread what
  * another job commits in between.
  *
- * @param commit the identity of its {@code _SUCCESS} before the listing; empty if it had none
+ * @param commit the identity of its {@code _SUCCESS} before the listing, or its own if it is a file; empty if it had none
  */
 public record ReplacedInput(String uri, String commit) {
     static ReplacedInput asItIs(Storage storage, String uri) throws IOException {
-        if (storage.stat(uri).filter(Storage.Entry::directory).isEmpty()) {
-            return new ReplacedInput(uri, ""); // the store refuses to look below a file
+        Optional<Storage.Entry> output = storage.stat(uri);
+        if (output.filter(Storage.Entry::directory).isEmpty()) { // the store refuses to look below a file
+            return new ReplacedInput(uri, output.map(Storage.Entry::identity).orElse(""));
         }
         return new ReplacedInput(
                 uri,
