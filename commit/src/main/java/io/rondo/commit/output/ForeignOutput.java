@@ -1,5 +1,7 @@
 package io.rondo.commit.output;
 
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -25,12 +27,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /**
  * One job's output directory on a foreign store, and the steps of its commit. All hidden directories are siblings of
@@ -51,6 +55,8 @@ import java.util.stream.Stream;
  *
  * <p>Like an output that is overwritten, one that is added to is renamed away first, so readers find it as it was, not at
  * all, or complete. Nothing is copied or linked, and nothing that others have put into it can be missed.
+ *
+ * <p>An output that is one file is prepared in the same way. That file is renamed to NAME, and then ready to published.
  *
  * <p>Every step can be repeated after a crash at any point, since the state follows from the directories that are there:
  *
@@ -82,8 +88,15 @@ public final class ForeignOutput implements DirectoryOutput {
     private static final Set<String> LASTING =
             Set.of("Not a directory", "Read-only file system", "Operation not permitted");
 
+    /** The line of {@code _SUCCESS} for a file that is not in one of the formats of rows. */
+    private static final Pattern OTHER_THAN_TABLE = Pattern.compile(
+            "(?m)^    \\{\"name\": (?!.*part-.*\\.(csv|json|avro|parquet)(\\.\\w+)?\", ).*\", \"length\"");
+
     /** Holds replaced files, which their own directories no longer protect. */
     private static final String BIN = "/replaced";
+
+    /** The name of {@link #ready} once its single file is in place. */
+    private static final String DONE = "/published";
 
     private static final String OWNER = "owner";
     /** Bytes to read of a file to find its owner. */
@@ -94,6 +107,7 @@ public final class ForeignOutput implements DirectoryOutput {
     private final Owner owner;
     private final boolean overwrite;
     private final Kept kept;
+    private final boolean singleFile;
     private final String sibling;
     private final String reserved;
     private final String claim;
@@ -137,6 +151,7 @@ public final class ForeignOutput implements DirectoryOutput {
         this.owner = owner;
         this.overwrite = target.overwrite();
         this.kept = target.kept();
+        this.singleFile = target.singleFile();
         this.sibling = HiddenNames.beside(destination);
         this.reserved = sibling + HiddenNames.RESERVED;
         this.claim = sibling + "claim-" + owner.submission();
@@ -189,13 +204,9 @@ public final class ForeignOutput implements DirectoryOutput {
                     "output-exists",
                     "The output " + destination
                             + " exists already and nothing in it was touched. "
-                            + (storage.scheme().equals("hdfs") && present.get().directory()
-                                    ? "Choose another or remove it: nothing is overwritten on HDFS."
-                                    : present.get().directory()
-                                            ? "Choose another, remove it, or give --overwrite."
-                                            : "It is a file: choose another, or remove it."));
+                            + adviceOn(present.get()));
         }
-        if (present.isPresent() && !looksLikeOutput()) {
+        if (present.isPresent() && !singleFile && !looksLikeOutput()) {
             guard.release();
             throw notWrittenByJob(destination);
         }
@@ -210,8 +221,19 @@ public final class ForeignOutput implements DirectoryOutput {
                         + " output, or remove it yourself.");
     }
 
+    private String adviceOn(Entry present) {
+        if (present.directory() == singleFile) {
+            return "It is a " + (singleFile ? "directory" : "file") + ": choose another, or remove it.";
+        }
+        return storage.scheme().equals("hdfs")
+                ? "Choose another or remove it: nothing is overwritten on HDFS."
+                : "Choose another, remove it, or give --overwrite.";
+    }
+
     private boolean mayOverwrite(Entry present) {
-        return overwrite && present.directory() && !storage.scheme().equals("hdfs");
+        return overwrite
+                && present.directory() != singleFile
+                && !storage.scheme().equals("hdfs");
     }
 
     public void makeParent() throws IOException {
@@ -346,6 +368,12 @@ public final class ForeignOutput implements DirectoryOutput {
                 || kept.any() && storage.stat(adding + HiddenNames.SET_ASIDE).isPresent()) {
             return "";
         }
+        if (storage.stat(hidden).isEmpty() && !isOurs(holder())) {
+            throw damaged("is gone, and so is the reservation"); // a late call must leave nothing behind
+        }
+        if (singleFile && chosen.size() != 1) {
+            throw damaged("would have " + chosen.size() + " files in place of one");
+        }
         storage.makeDirectories(ready());
         Map<String, PrivateFile> files = new TreeMap<>();
         chosen.forEach(file -> files.put(file.name(), file));
@@ -466,7 +494,8 @@ public final class ForeignOutput implements DirectoryOutput {
     }
 
     private boolean published() throws IOException {
-        return storage.stat(ready()).isEmpty() && containsOurs();
+        return storage.stat(ready()).isEmpty()
+                && (singleFile ? storage.stat(hidden + DONE).isPresent() : containsOurs());
     }
 
     /** Whether this job published the destination, according to its _SUCCESS. */
@@ -488,6 +517,10 @@ public final class ForeignOutput implements DirectoryOutput {
      * _SUCCESS is read back from the destination. The old files are only set aside, and deleted by {@link #clean}.
      */
     public void publish() throws IOException {
+        if (singleFile) {
+            publishFile();
+            return;
+        }
         if (kept.any() && add()) {
             return;
         }
@@ -515,6 +548,53 @@ public final class ForeignOutput implements DirectoryOutput {
     }
 
     /**
+     * Evidence: the file is renamed only if it is whole. If it is gone from the prepared directory, the destination must have
+     * its length and checksum.
+     */
+    private void publishFile() throws IOException {
+        if (published()) {
+            return;
+        } else if (storage.stat(attempts()).isEmpty() && storage.stat(ready()).isEmpty()) {
+            throw new NoSuchFileException(ready());
+        }
+        Map.Entry<String, Listed> file =
+                listedFiles().entrySet().stream().findFirst().orElseThrow(() -> damaged("lists no file"));
+        String source = storage.resolve(ready(), file.getKey());
+        if (storage.stat(source).isPresent()) {
+            requireWhole();
+            Optional<Entry> present = storage.stat(destination);
+            FaultPoint.OUTPUT_PUBLISHING.reached();
+            if (present.isEmpty()) {
+                storage.move(source, destination);
+            } else if (mayOverwrite(present.get())) {
+                storage.replace(source, destination);
+            } else {
+                throw inTheWay(null);
+            }
+        } else if (!destinationIs(file.getValue())) {
+            throw damaged("has lost its file, which is not at the destination either");
+        }
+        storage.move(ready(), hidden + DONE);
+        FaultPoint.OUTPUT_PUBLISHED.reached();
+    }
+
+    private boolean destinationIs(Listed file) throws IOException {
+        Optional<Entry> present = storage.stat(destination);
+        if (present.isEmpty() || present.get().directory() || present.get().length() != file.length()) {
+            return false;
+        }
+        CRC32C crc = new CRC32C();
+        byte[] buffer = new byte[1 << 16];
+        try (InputFile in = storage.open(new FileSlice(destination, "", 0, file.length(), file.length(), List.of()))) {
+            long position = 0;
+            for (int count; (count = in.read(position, buffer, 0, buffer.length)) >= 0; position += count) {
+                crc.update(buffer, 0, count);
+            }
+        }
+        return file.crc().equals(OptionalInt.of((int) crc.getValue()));
+    }
+
+    /**
      * The prepared directory is gone: renamed by an earlier call, or deleted by somebody. Without this job's _SUCCESS at
      * the destination, it counts as renamed and since moved away only if no earlier output is at stake.
      */
@@ -535,15 +615,18 @@ public final class ForeignOutput implements DirectoryOutput {
         }
     }
 
-    /** Days may lie between the preparation and a recovery, in which a cleaner of old files may have come by. */
-    private void requireWhole() throws IOException {
+    private Map<String, Listed> listedFiles() throws IOException {
         Entry success = prepared(SuccessFile.NAME).orElseThrow(() -> damaged("has lost its " + SuccessFile.NAME));
         if (!SuccessFile.isOf(owner.submission(), readStart(success))) {
             throw damaged("has lost its " + SuccessFile.NAME);
         }
-        Map<String, Listed> listed = ListedFiles.in(storage.readStart(success, Integer.MAX_VALUE))
+        return ListedFiles.in(storage.readStart(success, Integer.MAX_VALUE))
                 .orElseThrow(() -> damaged("has a " + SuccessFile.NAME + " that cannot be read"));
-        for (Map.Entry<String, Listed> file : listed.entrySet()) {
+    }
+
+    /** Days may lie between the preparation and a recovery, in which a cleaner of old files may have come by. */
+    private void requireWhole() throws IOException {
+        for (Map.Entry<String, Listed> file : listedFiles().entrySet()) {
             if (!prepared(file.getKey())
                     .map(Entry::length)
                     .equals(Optional.of(file.getValue().length()))) {
@@ -645,11 +728,31 @@ public final class ForeignOutput implements DirectoryOutput {
         if (kept.any()) {
             guard.endSettingAside(adding, old);
         }
-        storage.deleteTree(hidden);
+        storage.deleteTree(attempts()); // first, since that tells a late publication that there is nothing to do
         storage.deleteTree(old);
+        emptySuccessOfTable();
+        storage.deleteTree(hidden);
         FaultPoint.OUTPUT_CLEANING.reached();
         guard.release();
         FaultPoint.OUTPUT_CLEANED.reached();
+    }
+
+    /**
+     * Polars refuses a directory in which another file than the table's has bytes. The empty file is made in the job's hidden
+     * directory, so that a late call cannot touch the output of a later job.
+     */
+    private void emptySuccessOfTable() throws IOException {
+        String success = destination + "/" + SuccessFile.NAME;
+        Optional<Entry> entry =
+                storage.replaces() && storage.stat(hidden).isPresent() ? storage.stat(success) : Optional.empty();
+        String start = entry.isEmpty() || entry.get().directory() ? "" : readStart(entry.get());
+        if (SuccessFile.isOf(owner.submission(), start)
+                && !OTHER_THAN_TABLE.matcher(start).find()) {
+            String empty = hidden + "/" + SuccessFile.NAME;
+            storage.deleteTree(empty);
+            write(empty, new byte[0]);
+            storage.replace(empty, success);
+        }
     }
 
     private final class Guard extends OutputGuard<String> {

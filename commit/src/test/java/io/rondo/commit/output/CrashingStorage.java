@@ -96,6 +96,17 @@ final class CrashingStorage implements OutputStorage {
         storage.move(from, to);
     }
 
+    @Override
+    public boolean replaces() {
+        return storage.replaces();
+    }
+
+    @Override
+    public void replace(String from, String to) throws IOException {
+        change();
+        storage.replace(from, to);
+    }
+
     /** May stop in the middle of the tree, after the first child was deleted. */
     @Override
     public void deleteTree(String uri) throws IOException {

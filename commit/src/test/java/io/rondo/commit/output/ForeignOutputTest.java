@@ -21,6 +21,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -516,5 +517,121 @@ class ForeignOutputTest {
         Files.move(destination, parent.resolve("away"));
         output.publish();
         assertTrue(whole());
+    }
+
+    private List<PrivateFile> table(ForeignOutput output) throws IOException {
+        PrivateFile file = write(output).get(0);
+        return List.of(new PrivateFile("part-r-00000.csv", file.uri(), file.length(), file.crc()));
+    }
+
+    private ForeignOutput publishedTable(String submission) throws IOException {
+        ForeignOutput output = output(storage, submission, true);
+        output.reserve();
+        output.prepare(table(output), COUNTERS);
+        output.publish();
+        return output;
+    }
+
+    @Test
+    void theMarkerOfATableEndsEmptyAndIsNeverMissing() throws IOException {
+        publishedTable("first").clean();
+        ForeignOutput second = publishedTable(SUBMISSION);
+        crashThrough(on -> output(on, SUBMISSION, true).clean(), on -> {
+            assertEquals(List.of("_SUCCESS", "part-r-00000.csv"), names(destination));
+            publishAgain(second);
+        });
+        assertEquals(0, Files.size(destination.resolve("_SUCCESS")));
+        assertThrows(RondoException.class, () -> second.prepare(List.of(), COUNTERS));
+        assertEquals(List.of("out ä"), names(parent));
+    }
+
+    /** A recovery takes a missing preparation for one that was published and cleaned. */
+    private static void publishAgain(ForeignOutput output) throws IOException {
+        try {
+            output.publish();
+        } catch (NoSuchFileException e) {
+            assertEquals(output.ready(), e.getFile());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+    void aLateCleaningLeavesTheMarkerOfTheNextJob(int changes) throws IOException {
+        ForeignOutput first = publishedTable("first");
+        List<ForeignOutput> next = new ArrayList<>();
+        var late = new CrashingStorage(storage, changes, () -> {
+            if (next.isEmpty()) {
+                first.clean();
+                next.add(publishedTable(SUBMISSION));
+            }
+        });
+        try {
+            output(late, "first", true).clean();
+        } catch (NoSuchFileException overtaken) {
+            assertEquals(1, next.size());
+        }
+        assertTrue(Files.readString(destination.resolve("_SUCCESS")).contains(SUBMISSION));
+    }
+
+    private ForeignOutput file(OutputStorage on, boolean overwrite) {
+        OutputTarget target =
+                new OutputTarget("out", parent.resolve("out ä").toUri().toString(), overwrite, Kept.NONE, true);
+        return new ForeignOutput(on, target, new ForeignOutput.Owner(SUBMISSION, JOB));
+    }
+
+    private ForeignOutput preparedFile(boolean overwrite) throws IOException {
+        if (overwrite) {
+            Files.writeString(Files.createDirectories(parent).resolve("out ä"), "content 9\n");
+        }
+        ForeignOutput output = file(storage, overwrite);
+        output.reserve();
+        output.prepare(table(output), COUNTERS);
+        return output;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSingleFileIsOldOrNewAfterAnyCrash(boolean overwrite) throws IOException {
+        ForeignOutput output = preparedFile(overwrite);
+        assertEquals(overwrite, Files.exists(destination));
+        for (int changes : new int[] {0, 1}) {
+            assertThrows(CrashingStorage.Crash.class, file(new CrashingStorage(storage, changes), overwrite)::publish);
+            assertEquals(
+                    changes == 1 ? "content 0\n" : overwrite ? "content 9\n" : null,
+                    Files.exists(destination) ? Files.readString(destination) : null);
+        }
+        output.publish();
+        Files.writeString(destination, "edited");
+        output.publish();
+        crashThrough(on -> file(on, overwrite).clean(), on -> publishAgain(output));
+        assertEquals("edited", Files.readString(destination));
+        assertEquals(List.of("out ä"), names(parent));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"part-r-00000.csv", "_SUCCESS", ""})
+    void aSingleFileThatIsLostDoesNotCountAsPublished(String lost) throws IOException {
+        ForeignOutput output = preparedFile(true);
+        Disk.deleteTree(LocalStorage.path(output.ready()).resolve(lost));
+        assertEquals(
+                "output-damaged",
+                assertThrows(RondoException.class, output::publish).code());
+        assertEquals("content 9\n", Files.readString(destination));
+    }
+
+    @Test
+    void aSingleFileReplacesNoDirectoryAndNoFileThatHasAppeared() throws IOException {
+        ForeignOutput output = preparedFile(false);
+        Files.writeString(destination, "mine");
+        assertEquals(
+                "destination-in-the-way",
+                assertThrows(RondoException.class, output::publish).code());
+        output.clean();
+        Files.delete(destination);
+        ForeignOutput overwriting = file(storage, true);
+        Files.createDirectory(destination);
+        assertEquals(
+                "output-exists",
+                assertThrows(RondoException.class, overwriting::reserve).code());
     }
 }

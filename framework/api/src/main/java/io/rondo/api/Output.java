@@ -10,9 +10,14 @@ import java.util.Optional;
  *
  * @param path the directory, which must not exist unless a {@link SaveMode} allows it
  * @param mode empty if the submitter chooses it, with an option such as {@code --overwrite}
+ * @param singleFile see {@link #asFile}
  */
-public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<SaveMode> mode)
+public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<SaveMode> mode, boolean singleFile)
         implements Destination<K, V> {
+    public Output(String path, OutputFormat<K, V> format, Optional<SaveMode> mode) {
+        this(path, format, mode, false);
+    }
+
     public Output(String path, OutputFormat<K, V> format) {
         this(path, format, Optional.empty());
     }
@@ -26,7 +31,15 @@ public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<Save
         if (mode.isPresent()) {
             throw new IllegalPlan("mode repeats an earlier choice. Leave out one of the two.");
         }
-        return new Output<>(path, format, Optional.of(chosen));
+        return new Output<>(path, format, Optional.of(chosen), singleFile);
+    }
+
+    /**
+     * The same output as one file whose name is the path, on a disk or on HDFS. One task writes all records, in the order that the part
+     * files would have. The setting {@code rondo.output-compression} does not apply.
+     */
+    public Output<K, V> asFile() {
+        return new Output<>(path, format, mode, true);
     }
 
     /**
@@ -36,7 +49,7 @@ public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<Save
      * @throws IllegalArgumentException if the format has no columns
      */
     public Output<K, V> addingColumns() {
-        return new Output<>(path, format.addingColumns(), mode);
+        return new Output<>(path, format.addingColumns(), mode, singleFile);
     }
 
     @Override
@@ -59,6 +72,7 @@ public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<Save
         return new Output<>(
                 path,
                 format.compressedWithin(compression).orElseGet(() -> new CompressedOutput<>(format, compression)),
-                mode);
+                mode,
+                singleFile);
     }
 }

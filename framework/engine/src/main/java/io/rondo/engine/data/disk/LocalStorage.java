@@ -307,6 +307,23 @@ public final class LocalStorage implements OutputStorage {
         Path source = path(from).toAbsolutePath();
         Path target = path(to).toAbsolutePath();
         rename(source, target);
+        syncMove(source, target);
+    }
+
+    @Override
+    public boolean replaces() {
+        return true;
+    }
+
+    @Override
+    public void replace(String from, String to) throws IOException {
+        Path source = path(from).toAbsolutePath();
+        Path target = path(to).toAbsolutePath();
+        Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+        syncMove(source, target);
+    }
+
+    private static void syncMove(Path source, Path target) throws IOException {
         Disk.syncDirectory(target.getParent());
         if (!target.getParent().equals(source.getParent())) {
             Disk.syncDirectory(source.getParent());

@@ -23,6 +23,16 @@ public interface OutputStorage extends Storage {
     /** Renames atomically and durably. Never overwrites: throws FileAlreadyExistsException if the target exists. */
     void move(String from, String to) throws IOException;
 
+    /** Whether it has {@link #replace}. */
+    default boolean replaces() {
+        return false;
+    }
+
+    /** Like {@link #move} for a file, which takes the place of the target in one step if that exists. */
+    default void replace(String from, String to) throws IOException {
+        throw new UnsupportedOperationException("no file is replaced on " + scheme());
+    }
+
     /**
      * Like {@link #move}, for one of many files, and creates the target's directories. The changes need not be durable
      * before {@link #syncDirectory} has been called for each directory whose entries they change.
