@@ -49,6 +49,8 @@
     <module>integrations/s3</module>
     <module>integrations/iceberg</module>
     <module>integrations/mapreduce</module>
+    <module>integrations/excel</module>
+    <module>integrations/orc</module>
     <module>examples/jobs</module>
     <module>examples/load</module>
     <module>examples/benchmarks</module>
@@ -87,6 +89,7 @@
     <error-prone-annotations.version>2.52.0</error-prone-annotations.version>
     <error-prone.version>2.42.0</error-prone.version>
     <fastcsv.version>4.1.0</fastcsv.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
     <postgresql.version>42.7.15</postgresql.version>
     <grpc.version>1.82.4</grpc.version> <!-- later ones need Netty 4.2, and ZooKeeper is built for 4.1 -->
     <guava.version>33.8.0-jre</guava.version>
@@ -97,11 +100,13 @@
     <hash4j.version>0.31.0</hash4j.version>
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.13.4</junit.version>
+    <juniversalchardet.version>2.5.2</juniversalchardet.version>
     <kryo.version>5.7.1</kryo.version>
     <lz4.version>1.11.4</lz4.version>
     <mariadb.version>3.5.6</mariadb.version>
     <metrics.version>4.2.30</metrics.version>
     <netty.version>4.1.142.Final</netty.version>
+    <orc.version>2.3.1</orc.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
     <parquet.version>1.18.2</parquet.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -267,6 +272,16 @@
       <dependency>
         <groupId>io.rondo</groupId>
         <artifactId>rondo-mapreduce</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-excel</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rondo</groupId>
+        <artifactId>rondo-orc</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -451,6 +466,38 @@
         <groupId>org.apache.parquet</groupId>
         <artifactId>parquet-hadoop</artifactId>
         <version>${parquet.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel-reader</artifactId>
+        <version>${fastexcel.version}</version>
+      </dependency>
+      <!-- It gets the installation's Hadoop, and no native code for Brotli. -->
+      <dependency>
+        <groupId>org.apache.orc</groupId>
+        <artifactId>orc-core</artifactId>
+        <version>${orc.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.apache.hadoop</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.aayushatharva.brotli4j</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.hive</groupId>
+        <artifactId>hive-storage-api</artifactId>
+        <version>2.8.1</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>
@@ -643,6 +690,11 @@
         <version>${slf4j.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.github.albfernandez</groupId>
+        <artifactId>juniversalchardet</artifactId>
+        <version>${juniversalchardet.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.brotli</groupId>
         <artifactId>dec</artifactId>
         <version>${brotli.version}</version>
@@ -667,6 +719,16 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-text</artifactId>
         <version>1.15.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.codehaus.woodstox</groupId>
+        <artifactId>stax2-api</artifactId>
+        <version>4.3.0</version>
+      </dependency>
+      <dependency>
+        <groupId>io.airlift</groupId>
+        <artifactId>aircompressor</artifactId>
+        <version>2.0.3</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

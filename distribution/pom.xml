@@ -19,6 +19,8 @@
     <!-- The integrations share the scope provided, and these prefixes of groups tell them apart. -->
     <rondo.groups-of-s3>software.amazon,org.apache.httpcomponents.client5,org.apache.httpcomponents.core5,org.reactivestreams</rondo.groups-of-s3>
     <rondo.groups-of-iceberg>org.apache.iceberg,com.github.ben-manes.caffeine,io.airlift,org.roaringbitmap</rondo.groups-of-iceberg>
+    <rondo.jars-of-excel>rondo-excel,fastexcel-reader,aalto-xml</rondo.jars-of-excel>
+    <rondo.jars-of-orc>rondo-orc,orc-core,orc-shims,orc-format,hive-storage-api,threeten-extra</rondo.jars-of-orc>
     <rondo.groups-of-drivers>org.postgresql,org.xerial,org.checkerframework</rondo.groups-of-drivers>
     <rondo.jars-of-mapreduce>rondo-mapreduce,hadoop-mapreduce-client-core,hadoop-mapreduce-client-common,hadoop-yarn-api,hadoop-yarn-client,hadoop-yarn-common,hadoop-streaming,reload4j,hadoop-mapreduce-client-jobclient,guice,jettison</rondo.jars-of-mapreduce>
   </properties>
@@ -55,6 +57,16 @@
     <dependency>
       <groupId>io.rondo</groupId>
       <artifactId>rondo-mapreduce</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-excel</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-orc</artifactId>
       <scope>provided</scope>
     </dependency>
     <!-- Hadoop's jobs expect it. The parent gives it the scope test wherever a library brings it. -->
@@ -209,7 +221,7 @@
             <configuration>
               <includeScope>provided</includeScope>
               <excludeGroupIds>${rondo.groups-of-s3},${rondo.groups-of-iceberg},${rondo.groups-of-drivers}</excludeGroupIds>
-              <excludeArtifactIds>rondo-s3,rondo-iceberg,rondo-drivers,rondo-examples-load,${rondo.jars-of-mapreduce}</excludeArtifactIds>
+              <excludeArtifactIds>rondo-s3,rondo-iceberg,rondo-drivers,rondo-examples-load,${rondo.jars-of-mapreduce},${rondo.jars-of-excel},${rondo.jars-of-orc}</excludeArtifactIds>
               <outputDirectory>${rondo.staged}/lib/hadoop</outputDirectory>
             </configuration>
           </execution>
@@ -222,7 +234,7 @@
             <configuration>
               <includeScope>provided</includeScope>
               <includeGroupIds>io.rondo,${rondo.groups-of-s3}</includeGroupIds>
-              <excludeArtifactIds>rondo-dfs-hadoop,rondo-mapreduce,rondo-iceberg,rondo-drivers,rondo-examples-load</excludeArtifactIds>
+              <excludeArtifactIds>rondo-dfs-hadoop,rondo-mapreduce,rondo-iceberg,rondo-excel,rondo-orc,rondo-drivers,rondo-examples-load</excludeArtifactIds>
               <outputDirectory>${rondo.staged}/lib/s3</outputDirectory>
             </configuration>
           </execution>
@@ -235,7 +247,7 @@
             <configuration>
               <includeScope>provided</includeScope>
               <includeGroupIds>io.rondo,${rondo.groups-of-iceberg}</includeGroupIds>
-              <excludeArtifactIds>rondo-dfs-hadoop,rondo-mapreduce,rondo-s3,rondo-drivers,rondo-examples-load</excludeArtifactIds>
+              <excludeArtifactIds>rondo-dfs-hadoop,rondo-mapreduce,rondo-s3,rondo-excel,rondo-orc,rondo-drivers,rondo-examples-load</excludeArtifactIds>
               <outputDirectory>${rondo.staged}/lib/iceberg</outputDirectory>
             </configuration>
           </execution>
@@ -248,6 +260,28 @@
             <configuration>
               <includeArtifactIds>${rondo.jars-of-mapreduce}</includeArtifactIds>
               <outputDirectory>${rondo.staged}/lib/mapreduce</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>excel</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>${rondo.jars-of-excel}</includeArtifactIds>
+              <outputDirectory>${rondo.staged}/lib/excel</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>orc</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>${rondo.jars-of-orc}</includeArtifactIds>
+              <outputDirectory>${rondo.staged}/lib/orc</outputDirectory>
             </configuration>
           </execution>
           <execution>
@@ -355,6 +389,8 @@
                 <copy file="../integrations/s3/integration.properties" todir="${rondo.staged}/lib/s3"/>
                 <copy file="../integrations/iceberg/integration.properties" todir="${rondo.staged}/lib/iceberg"/>
                 <copy file="../integrations/mapreduce/integration.properties" todir="${rondo.staged}/lib/mapreduce"/>
+                <copy file="../integrations/excel/integration.properties" todir="${rondo.staged}/lib/excel"/>
+                <copy file="../integrations/orc/integration.properties" todir="${rondo.staged}/lib/orc"/>
                 <copy file="../integrations/drivers/integration.properties" todir="${rondo.staged}/lib/drivers"/>
                 <copy file="../examples/load/integration.properties" todir="${rondo.staged}/lib/load"/>
                 <copy todir="${rondo.staged}">

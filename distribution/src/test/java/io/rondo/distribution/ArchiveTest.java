@@ -131,7 +131,7 @@ class ArchiveTest {
         output(person("RONDO_JAVA_OPTS+=' -Xlog:class+load:loaded' submit examples wordcount in plain"));
         String loaded = Files.readString(directory.resolve("home/loaded"));
         assertTrue(loaded.contains("io.rondo.examples.WordCount"));
-        for (String integration : List.of("hadoop", "mapreduce", "s3", "iceberg", "drivers", "load")) {
+        for (String integration : List.of("hadoop", "mapreduce", "s3", "iceberg", "excel", "orc", "drivers", "load")) {
             assertFalse(loaded.contains("/lib/" + integration + "/"), integration);
         }
     }
@@ -347,6 +347,8 @@ class ArchiveTest {
         assertEquals(List.of(), missing("integrations/mapreduce", "engine", "hadoop", "mapreduce"));
         assertEquals(List.of(), missing("integrations/s3", "engine", "s3"));
         assertEquals(List.of(), missing("integrations/iceberg", "engine", "iceberg", "s3"));
+        assertEquals(List.of(), missing("integrations/excel", "engine", "excel", "hadoop"));
+        assertEquals(List.of(), missing("integrations/orc", "engine", "orc", "hadoop", "iceberg"));
         assertEquals(List.of(), missing("integrations/drivers", "drivers"));
     }
 
@@ -356,6 +358,8 @@ class ArchiveTest {
         assertEquals(List.of(), surplus("integrations/mapreduce", "mapreduce"));
         assertEquals(List.of(), surplus("integrations/s3", "s3"));
         assertEquals(List.of(), surplus("integrations/iceberg", "iceberg"));
+        assertEquals(List.of(), surplus("integrations/excel", "excel"));
+        assertEquals(List.of(), surplus("integrations/orc", "orc"));
         assertEquals(List.of(), surplus("integrations/drivers", "drivers"));
         assertEquals(List.of(), surplus("examples/load", "load"));
     }

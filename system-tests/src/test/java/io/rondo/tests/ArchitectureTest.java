@@ -72,7 +72,14 @@ class ArchitectureTest {
             new Layer("clients/web", "io.rondo.web.."),
             new Layer("clients/minicluster", "io.rondo.minicluster.."),
             new Layer("clients/cli", "io.rondo.cli.."),
-            new Layer("integrations", "io.rondo.jdbc..", "io.rondo.s3..", "io.rondo.iceberg..", "io.rondo.mapreduce.."),
+            new Layer(
+                    "integrations",
+                    "io.rondo.jdbc..",
+                    "io.rondo.s3..",
+                    "io.rondo.iceberg..",
+                    "io.rondo.mapreduce..",
+                    "io.rondo.excel..",
+                    "io.rondo.orc.."),
             new Layer("examples", "io.rondo.examples..", "io.rondo.benchmarks.."));
 
     /** The packages in which each third-party library may be used. */
@@ -98,6 +105,7 @@ class ArchitectureTest {
                     List.of("org.apache.commons.compress.."),
                     "io.rondo.compression..",
                     "io.rondo.formats.avro",
+                    "io.rondo.excel",
                     "io.rondo.mapreduce.task"), // for the tar and zip archives of the distributed cache
             new Confinement(
                     "zstd-jni",
@@ -117,12 +125,16 @@ class ArchitectureTest {
                     List.of("org.apache.hadoop.."),
                     "io.rondo.dfs.hadoop..",
                     "io.rondo.mapreduce..",
+                    "io.rondo.orc",
                     "io.rondo.benchmarks.store"), // uses Hadoop's interface
             new Confinement(
                     "Amazon's SDK and its HTTP client",
                     List.of("software.amazon..", "org.apache.hc.."),
                     "io.rondo.s3.."),
             new Confinement("Iceberg", List.of("org.apache.iceberg..", "org.roaringbitmap.."), "io.rondo.iceberg.."),
+            new Confinement("fastexcel", List.of("org.dhatim.."), "io.rondo.excel"),
+            new Confinement("ORC", List.of("org.apache.orc.."), "io.rondo.orc"),
+            new Confinement("juniversalchardet", List.of("org.mozilla.."), "io.rondo.formats.csv"),
             new Confinement("gRPC", List.of("io.grpc.."), "io.rondo.base.rpc.."),
             new Confinement(
                     "Netty",
@@ -175,6 +187,7 @@ class ArchitectureTest {
             "io.rondo.dfs.node",
             "io.rondo.engine",
             "io.rondo.examples",
+            "io.rondo.excel",
             "io.rondo.formats",
             "io.rondo.jdbc",
             "io.rondo.jobmaster.client",
@@ -183,6 +196,7 @@ class ArchitectureTest {
             "io.rondo.logging",
             "io.rondo.mapreduce",
             "io.rondo.minicluster",
+            "io.rondo.orc",
             "io.rondo.s3",
             "io.rondo.testing",
             "io.rondo.web",

@@ -22,6 +22,9 @@ final class PreviewReport {
     /** Further columns go into a table of their own below. */
     private static final int TABLE_WIDTH = 120;
 
+    /** As many as the printed record has at most, which a note says. */
+    private static final int MAX_COLUMNS = 250;
+
     private static final int CELL_CHARS = 40;
     private static final String GAP = "  ";
     private static final Pattern NUMBER_TYPE = Pattern.compile("(?i)int|integer|long|float|double|Big.*");
@@ -120,7 +123,7 @@ final class PreviewReport {
     private static List<String> tables(Preview preview) {
         List<String> tables = new ArrayList<>();
         List<String> lines = List.of();
-        for (int i = 0; i < preview.columns().size(); i++) {
+        for (int i = 0; i < Math.min(MAX_COLUMNS, preview.columns().size()); i++) {
             List<String> cells = aligned(preview, i);
             if (lines.isEmpty()) {
                 lines = cells;

@@ -64,7 +64,8 @@ final class ShowCommand extends Command {
                         "sample",
                         "N",
                         "from how many rows of CSV or JSON the types are guessed; by default up to "
-                                + Preview.USUAL_ROWS_TO_GUESS));
+                                + Preview.USUAL_ROWS_TO_GUESS))
+                .addOption(option("sheet", "NAME", "the sheet of a workbook; the first by default"));
     }
 
     @Override
@@ -92,7 +93,8 @@ final class ShowCommand extends Command {
                 number(line, "rows", USUAL_ROWS, 0, MAX_ROWS),
                 line.hasOption("sample")
                         ? OptionalInt.of(number(line, "sample", 0, 1, MAX_SAMPLE))
-                        : OptionalInt.empty());
+                        : OptionalInt.empty(),
+                line.getOptionValue("sheet", ""));
         if (!request.path().matches("(?is)(.*,)?rondo:.*")) {
             return print(show(request, settings, Storages.withoutStore(), List.of()));
         }

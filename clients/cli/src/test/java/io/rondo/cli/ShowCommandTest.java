@@ -274,7 +274,7 @@ class ShowCommandTest {
         assertTrue(show(ExitCode.BAD_USE, "--json", file("a.parquet", "id\n")).contains("cannot be read as Parquet"));
         assertTrue(
                 show(ExitCode.BAD_USE, "--json", directory.resolve("missing")).contains("input-missing"));
-        show(ExitCode.BAD_USE, "--format", "orc", directory);
+        show(ExitCode.BAD_USE, "--format", "xml", directory);
     }
 
     @Test
@@ -373,5 +373,50 @@ class ShowCommandTest {
                 + "public class Read implements Program { public void define(Plan plan, Args args) {"
                 + printed.substring(read + "\n//".length(), printed.indexOf('\n', read + 1))
                 + ".aggregate(Aggregates.count()).write(Text.values(\"out\")); } }";
+    }
+
+    @Test
+    void veryWideAndVeryDeepFilesAreCutWithANote() throws IOException {
+        String names = IntStream.range(0, 20_000).mapToObj(i -> "c" + i).collect(Collectors.joining(","));
+        String wide = show(
+                ExitCode.SUCCEEDED,
+                Files.writeString(directory.resolve("wide.csv"), names + "\n" + names.replace("c", "") + "\n"));
+        assertTrue(wide.contains("first 1000 of 20000 columns") && wide.length() < 30_000, wide);
+        String deep = show(
+                ExitCode.SUCCEEDED,
+                Files.writeString(directory.resolve("deep.json"), "{\"a\":".repeat(200) + 1 + "}".repeat(200)));
+        assertTrue(deep.contains("is left as JSON text") && deep.contains("(String a)"), deep);
+    }
+
+    @Test
+    void aFirstRowWithTheValuesOfTheOthersIsNoHeader() throws IOException {
+        String gaps = show(
+                ExitCode.SUCCEEDED,
+                Files.writeString(directory.resolve("gaps.csv"), "2,?,-\n" + "1,7,-\n1,3,4\n1,?,5\n".repeat(4)));
+        assertTrue(gaps.contains("withoutHeader()"), gaps);
+        String labels =
+                IntStream.range(0, 150).mapToObj(i -> "ham\ttext " + i + "\n").collect(Collectors.joining());
+        String texts = show(
+                ExitCode.SUCCEEDED, Files.writeString(directory.resolve("texts.tsv"), labels + "spam\t\"Win\" now\n"));
+        assertTrue(
+                texts.contains("withoutHeader()") && texts.contains("withoutQuotes()") && texts.contains("line 151"),
+                texts);
+    }
+
+    @Test
+    void anEmptyLastFieldMayBeLeftOut() throws IOException {
+        String shown = show(
+                ExitCode.SUCCEEDED, Files.writeString(directory.resolve("a.csv"), "day,count,note\n1,5,\n2,6\n3,7\n"));
+        assertTrue(shown.contains("withShortRows()") && shown.contains("line 3"), shown);
+    }
+
+    @Test
+    void alignedLinesAreToldTheirWidths() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("towns.txt"), "  id town      n\n   1 Köln      7\n  22 New York 12\n");
+        String shown = show(ExitCode.SUCCEEDED, file);
+        assertTrue(shown.contains("-D rondo.csv=widths=5,9,2."), shown);
+        shown = show(ExitCode.SUCCEEDED, "-D", "rondo.csv=widths=5,9,2", file);
+        assertTrue(shown.contains("record Row(long id, String town, long n)"), shown);
     }
 }

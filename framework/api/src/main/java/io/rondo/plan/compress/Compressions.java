@@ -97,7 +97,7 @@ public final class Compressions {
         }
         if (name.endsWith(".orc")) { // its first three bytes may also begin a text
             throw new UnreadableInput("The file " + uri + " is an ORC file by its name, which cannot be read as lines."
-                    + " Convert it first.");
+                    + " Read it with Orc.rows.");
         }
         return Optional.ofNullable(BY_SUFFIX.get(uri.substring(dot).toLowerCase(Locale.ROOT)))
                 .map(Compressions::load);

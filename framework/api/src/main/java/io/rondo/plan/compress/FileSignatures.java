@@ -20,6 +20,8 @@ final class FileSignatures {
     static final int BYTES = 265;
 
     private static final String SEQUENCE_FILE = "a Hadoop SequenceFile";
+    private static final String ORC_FILE = "an ORC file";
+    private static final String OLD_OFFICE_FILE = "a file of Excel or Word";
 
     /** The most that Hadoop's Snappy codec compresses at once with its default buffer of 256 KiB. */
     private static final int SNAPPY_PART = 218_422;
@@ -51,11 +53,11 @@ final class FileSignatures {
             other("a RAR archive", 0, "526172211a07"),
             other("a tar archive", 257, "757374617200"),
             other("a tar archive", 257, "7573746172202000"),
-            other("a file of Excel or Word", 0, "d0cf11e0a1b11ae1"),
+            other(OLD_OFFICE_FILE, 0, "d0cf11e0a1b11ae1"),
             other("an Arrow file", 0, "4152524f57310000"),
             other("an Arrow stream", 0, "ffffffff......0010000000"),
             other("a Feather file", 0, "4645413100000000"),
-            other("an ORC file", 0, "4f5243....00"),
+            other(ORC_FILE, 0, "4f5243....00"),
             other("an SQLite database", 0, "53514c69746520666f726d6174203300"),
             other("an HDF5 file", 0, "894844460d0a1a0a"),
             other("a PNG image", 0, "89504e470d0a1a0a"),
@@ -82,6 +84,15 @@ final class FileSignatures {
         }
     }
 
+    private static String advice(String description) {
+        return switch (description) {
+            case SEQUENCE_FILE -> SequenceFileAdvice.TO_READ + ".";
+            case ORC_FILE -> "Read it with Orc.rows.";
+            case OLD_OFFICE_FILE -> "Save a workbook as .xlsx, without a password, for Excel.rows.";
+            default -> "Unpack or convert it first.";
+        };
+    }
+
     private static Signature compression(String name, int offset, String hex) {
         return new Signature(name, name, offset, hex);
     }
@@ -101,9 +112,7 @@ final class FileSignatures {
                 if (signature.compression() == null) {
                     throw new UnreadableInput("The file " + uri + " is " + signature.description()
                             + ", which cannot be read as lines. "
-                            + (signature.description().equals(SEQUENCE_FILE)
-                                    ? SequenceFileAdvice.TO_READ + "."
-                                    : "Unpack or convert it first."));
+                            + advice(signature.description()));
                 }
                 return Optional.of(signature.compression());
             }

@@ -497,4 +497,34 @@ class CsvDialectsTest {
             assertTrue(Arrays.stream(parts).allMatch(message::contains), message);
         }
     }
+
+    @Test
+    void shortWordsOfAnotherScriptAreJudgedTogether() throws IOException {
+        Map<String, String> towns = Map.of(
+                "GB18030",
+                "北京 上海 广州",
+                "EUC-KR",
+                "서울 부산 대구",
+                "Big5",
+                "台北市 高雄市 台中市",
+                "Shift_JIS",
+                "トウキョウ ナゴヤ",
+                "windows-1251",
+                "Уфа Омск Тула");
+        for (var each : towns.entrySet()) {
+            MemoryFile file =
+                    saved("id,name\n1," + each.getValue().replace(" ", "\n1,") + "\n", Charset.forName(each.getKey()));
+            assertRefused(file, TOWNS, "line 2", "charset=" + each.getKey());
+            CsvPreview shown = CsvPreview.of(file, file.slice(0, file.bytes.length), "", 9);
+            assertEquals(each.getValue().split(" ")[0], shown.rows().get(0).get(1));
+            assertTrue(
+                    shown.options().contains(each.getKey())
+                            && shown.warnings().toString().contains("seems to be"),
+                    shown.toString());
+        }
+        for (String western : List.of(
+                "AÇÃO", "£5 £7 °C ±3 µg ½ “hi” – don’t", "€€€", "«été»", "Þórshöfn Þórð Garðabær", "ÄÄNESTÄÄ")) {
+            assertRead(List.of(new Town(1, western)), saved("id,name\n1," + western + "\n", WINDOWS), TOWNS);
+        }
+    }
 }

@@ -65,7 +65,7 @@ public final class Zip implements Decompression {
         List<String> names = files.stream().map(ZipArchiveEntry::getName).toList();
         String problem;
         if (names.stream().anyMatch(name -> name.startsWith("xl/workbook."))) {
-            problem = "an Excel workbook, which cannot be read here. Save its sheet as CSV.";
+            problem = "an Excel workbook. Read it with Excel.rows, which takes the format .xlsx.";
         } else if (files.size() != 1) {
             problem = "a ZIP archive of " + files.size() + " files "
                     + names.stream().limit(LISTED_NAMES).toList()

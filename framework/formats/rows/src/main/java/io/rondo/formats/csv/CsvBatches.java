@@ -51,11 +51,16 @@ final class CsvBatches implements SliceBatches {
     private long guessedRows;
 
     CsvBatches(InputFile file, FileSlice slice, RowType<?> type, CsvOptions options) throws IOException {
+        this(new CsvSource(file, slice), file, slice, type, options);
+    }
+
+    CsvBatches(CsvSource source, InputFile file, FileSlice slice, RowType<?> type, CsvOptions options)
+            throws IOException {
+        this.source = source;
         this.slice = slice;
         this.type = type;
         columns = new Column[type.fields().size()];
         parsers = new CsvColumn[columns.length];
-        source = new CsvSource(file, slice);
         try {
             var head = new CsvHead(source.head(options), source.charset());
             List<CsvSyntax> syntaxes = DialectSearch.begin(head, options);
@@ -174,7 +179,7 @@ final class CsvBatches implements SliceBatches {
                 BadValue problem = charset.problem(text.bytes(), start, end);
                 if (problem != null
                         && (dialect.has(CsvDialect.Habit.OTHER_CHARSET)
-                                || charset.looksForeign(text.bytes(), start, end))) {
+                                || charset.other(text.bytes(), start, end).isPresent())) {
                     throw problem.in(name(field)); // shorter words of that script would pass as Windows-1252
                 } else if (problem != null && damage == null) {
                     damage = problem.in(name(field));

@@ -7,16 +7,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
- * Decodes fields. If a file's character set is not known, a field is UTF-8 if it can be, and else Windows-1252. Each
- * field decides for itself, so that no task needs to know what the others have seen.
+ * Decodes fields. If a file's character set is not known, a field is UTF-8 if it can be, and else Windows-1252, unless the head of the
+ * file or the field itself shows another. So no task needs to know what the others have seen.
  */
 final class CsvCharset {
     private static final char UNDEFINED = '\uFFFD';
-
-    /** No word of a Western language has this many different letters in a row that are not ASCII. */
-    private static final int FOREIGN_LETTERS = 5;
 
     /** How many characters of ASCII show that a text without a byte order mark is UTF-16. */
     private static final int WIDE_CHARACTERS = 4;
@@ -29,7 +27,11 @@ final class CsvCharset {
     /** Whether the text has one byte for each character. Else it is UTF-8, by nature or recoded. */
     private final boolean narrow;
 
-    CsvCharset(Charset known, boolean recoded) {
+    private final Optional<OtherCharset> ofHead;
+
+    /** @param head the first bytes of the text */
+    CsvCharset(Charset known, boolean recoded, byte[] head) {
+        ofHead = known == null ? OtherCharset.ofSample(head) : Optional.empty();
         this.known = known;
         narrow = known != null && !recoded && !known.equals(StandardCharsets.UTF_8);
     }
@@ -92,25 +94,16 @@ final class CsvCharset {
         if (known != null) {
             return undefined ? new BadValue("the text is not valid in the character set " + known.name()) : null;
         }
-        return undefined || isDamagedUtf8(bytes, start, end) || looksForeign(bytes, start, end)
-                ? new BadValue("the text is neither UTF-8 nor Windows-1252. Name the file's character set, as in "
-                        + CsvOption.advice("withCharset(Charset.forName(\"windows-1251\"))", "charset=windows-1251"))
+        Optional<OtherCharset> other = other(bytes, start, end);
+        return other.isPresent() || undefined || isDamagedUtf8(bytes, start, end)
+                ? new BadValue(other.orElseGet(() -> new OtherCharset(Optional.empty()))
+                        .refusal())
                 : null;
     }
 
-    /** Nearly all bytes are valid in Windows-1252. This tells it from other scripts, unless the set is known. */
-    boolean looksForeign(byte[] bytes, int start, int end) {
-        int run = 0;
-        for (int at = start; known == null && at < end && run < FOREIGN_LETTERS; at++) {
-            int each = bytes[at] & 0xFF;
-            int next = at + 1 < end ? bytes[at + 1] & 0xFF : 0;
-            if (each < 0x80) {
-                run = 0;
-            } else if (each != next && each > 0xA0 && each != 0xAB && each != 0xBB) { // these are spaces and quotes
-                run++;
-            }
-        }
-        return run >= FOREIGN_LETTERS;
+    /** The character set of a field that is not UTF-8, if none is known and it is not Windows-1252. */
+    Optional<OtherCharset> other(byte[] bytes, int start, int end) {
+        return known != null ? Optional.empty() : ofHead.or(() -> OtherCharset.ofField(bytes, start, end));
     }
 
     private static boolean isDamagedUtf8(byte[] bytes, int start, int end) {

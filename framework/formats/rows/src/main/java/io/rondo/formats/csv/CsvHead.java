@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** The first lines of a file, as rows in whichever syntax is tried. They are the same for each slice. */
 final class CsvHead {
@@ -137,6 +138,13 @@ final class CsvHead {
     boolean isUndecodable(Row row) {
         return !charset.isUtf8(text.bytes(), row.start(), row.next())
                 && charset.problem(text.bytes(), row.start(), row.next()) != null;
+    }
+
+    /** The character set that the text up to an index seems to be in, if that is neither UTF-8 nor Windows-1252. */
+    Optional<String> otherCharset(int end) {
+        return charset.isKnown()
+                ? Optional.empty()
+                : OtherCharset.ofSample(Arrays.copyOf(text.bytes(), end)).flatMap(OtherCharset::name);
     }
 
     String charsetName() {

@@ -4,10 +4,13 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.csv.CsvHead.Row;
 import io.rondo.formats.row.NumberStyle;
+import io.rondo.formats.sheet.Workbook;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The dialect, the columns and the first rows of a CSV file, for someone who has no record for it yet.
@@ -40,20 +43,47 @@ public record CsvPreview(
      * @throws io.rondo.api.IllegalPlan if the setting is wrong
      */
     public static CsvPreview of(InputFile file, FileSlice whole, String setting, int maxRows) throws IOException {
-        return of(
-                file,
-                whole,
-                CsvSetting.addTo(CsvOptions.DEFAULT, setting),
+        CsvOptions given = CsvSetting.addTo(CsvOptions.DEFAULT, setting);
+        return of(() -> new CsvSource(file, whole), given, CsvSetting.assertsHeader(setting), maxRows, List.of());
+    }
+
+    /** The same for a sheet of a workbook. */
+    public static CsvPreview ofSheet(InputFile file, FileSlice whole, String sheet, String setting, int maxRows)
+            throws IOException {
+        Set<String> notes = new LinkedHashSet<>();
+        CsvPreview text = of(
+                () -> new CsvSource(SheetText.open(Workbook.library(), file, sheet, notes::add), whole),
+                SheetText.syntax(CsvSetting.addTo(CsvOptions.DEFAULT, setting)),
                 CsvSetting.assertsHeader(setting),
                 maxRows,
                 List.of());
+        String options = text.options;
+        for (String implied : CsvSetting.calls(SheetText.syntax(CsvOptions.DEFAULT))) {
+            options = options.replace("." + implied, "");
+        }
+        notes.addAll(text.warnings);
+        return new CsvPreview(
+                text.dialect.replaceFirst(".*?(no header|header in line \\d+).*", "$1"),
+                options.equals("CsvOptions.DEFAULT") ? "" : options,
+                text.delimiter,
+                text.header,
+                text.names,
+                text.rows,
+                text.badRows,
+                List.copyOf(notes),
+                text.numbers,
+                text.complete);
+    }
+
+    private interface Sources {
+        CsvSource open() throws IOException;
     }
 
     /** @param earlier the notes on options that an earlier look at the file has added */
     private static CsvPreview of(
-            InputFile file, FileSlice whole, CsvOptions given, boolean hasHeader, int maxRows, List<String> earlier)
+            Sources sources, CsvOptions given, boolean hasHeader, int maxRows, List<String> earlier)
             throws IOException {
-        try (var source = new CsvSource(file, whole)) {
+        try (var source = sources.open()) {
             var head = new CsvHead(source.head(given), source.charset());
             List<String> notes = new ArrayList<>(earlier);
             CsvTable table = TableGuess.of(head, given, DialectSearch.begin(head, given), hasHeader, notes::add);
@@ -67,7 +97,7 @@ public record CsvPreview(
             if (remedy.isPresent()) {
                 List<String> all = new ArrayList<>(earlier);
                 all.add(remedy.get().note());
-                return of(file, whole, remedy.get().options(), hasHeader, maxRows, all);
+                return of(sources, remedy.get().options(), hasHeader, maxRows, all);
             }
             sorted.explain(notes::add);
             int width = sorted.width();

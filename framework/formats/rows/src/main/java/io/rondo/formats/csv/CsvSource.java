@@ -24,6 +24,9 @@ final class CsvSource implements Closeable {
     private final FileSlice slice;
     private final Optional<Decompression> compression;
 
+    /** Null unless the text is that of a sheet, which the first slice reads whole. */
+    private final SheetText sheet;
+
     /** Null if the file is not compressed. */
     private DecompressedSlice decompressed;
 
@@ -38,16 +41,26 @@ final class CsvSource implements Closeable {
     CsvSource(InputFile file, FileSlice slice) throws IOException {
         this.file = file;
         this.slice = slice;
+        sheet = null;
         // A file is cut into slices only after its first bytes were looked at.
         boolean uncut = slice.start() == 0 && slice.length() >= slice.fileLength();
         compression = uncut ? Compressions.of(file, slice) : Compressions.declared(slice);
     }
 
+    CsvSource(SheetText sheet, FileSlice slice) {
+        this.sheet = sheet;
+        this.slice = slice;
+        file = null;
+        compression = Optional.empty();
+    }
+
     /** Opens the text at the start of the file. */
     CsvText head(CsvOptions options) throws IOException {
-        InputStream in = compression.isEmpty()
-                ? FileStreams.range(file, 0, slice.fileLength())
-                : decompress(slice.start() == 0 ? slice : firstByte());
+        InputStream in = sheet != null
+                ? new BufferedInputStream(sheet)
+                : compression.isEmpty()
+                        ? FileStreams.range(file, 0, slice.fileLength())
+                        : decompress(slice.start() == 0 ? slice : firstByte());
         byte[] first = peek(in);
         if (compression.isPresent()) {
             requireText(first);
@@ -55,7 +68,7 @@ final class CsvSource implements Closeable {
         Charset given = options.gives(CsvOption.CHARSET) ? Charset.forName(options.text(CsvOption.CHARSET)) : null;
         Charset known = given != null ? given : CsvCharset.shownBy(first);
         recoded = known != null && !CsvCharset.extendsAscii(known);
-        charset = new CsvCharset(known, recoded);
+        charset = new CsvCharset(known, recoded, first);
         if (recoded) {
             in = new BufferedInputStream(new RecodedText(in, known));
             first = peek(in);
@@ -162,6 +175,8 @@ final class CsvSource implements Closeable {
         decompressed = null;
         if (open != null) {
             open.close();
+        } else if (sheet != null) {
+            sheet.close();
         }
     }
 }

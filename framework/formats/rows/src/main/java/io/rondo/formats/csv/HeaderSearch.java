@@ -316,7 +316,9 @@ final class HeaderSearch {
         } else if (String.join("", closest.values()).chars().anyMatch(each -> each > 127)
                 && !head.charsetName().equals("UTF-8")) {
             problem += ". The names were read as " + head.charsetName() + "; for another character set, use "
-                    + CsvOption.advice("withCharset()", "charset=NAME");
+                    + CsvOption.advice(
+                            "withCharset()",
+                            "charset=" + head.otherCharset(closest.next()).orElse("NAME"));
         }
         return new BadValue(problem);
     }

@@ -2,6 +2,7 @@ package io.rondo.formats.csv;
 
 import io.rondo.formats.csv.CsvHead.Row;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +88,14 @@ final class SampledRows {
     /** @param complete whether these are all rows of the file */
     Optional<Remedy> remedy(boolean complete) throws IOException {
         CsvOptions options = dialect.options();
+        Optional<String> charset = head.otherCharset(
+                all.isEmpty() ? table.firstRow() : all.get(all.size() - 1).next());
+        if (charset.isPresent()) {
+            return Optional.of(new Remedy(
+                    options.withCharset(Charset.forName(charset.get())),
+                    "the text is not UTF-8, and seems to be " + charset.get()
+                            + ". If letters look wrong, it is in another character set. " + NAME_CHARSET));
+        }
         Optional<String> delimiter = options.gives(CsvOption.DELIMITER) ? Optional.empty() : longDelimiter();
         if (delimiter.isPresent()) {
             return Optional.of(
@@ -94,6 +103,18 @@ final class SampledRows {
                             options.withDelimiter(delimiter.get()),
                             "each line has " + delimiter.get()
                                     + " equally often, so that is taken for the delimiter. Name another as in -D rondo.csv=delimiter=comma"));
+        }
+        if (options.leavesQuoteOpen() && hasTextInQuotes()) {
+            return Optional.of(new Remedy(
+                    options.withoutQuotes(),
+                    "quotes are taken as text, as they are in " + lineOf(bad.get(0))
+                            + ". If they enclose fields, use -D rondo.csv=quote=double"));
+        } else if (!options.gives(CsvOption.SHORT_ROWS) && lacksLastFieldMostly()) {
+            return Optional.of(
+                    new Remedy(
+                            options.withShortRows(),
+                            "most rows lack the last field, as " + lineOf(bad.get(0))
+                                    + " does, and it is read as null. If they lack another, use -D rondo.csv=short-rows=false"));
         }
         int lines = complete && !options.gives(CsvOption.FOOTER) ? footerLines() : 0;
         if (lines == 0) {
@@ -104,6 +125,26 @@ final class SampledRows {
                         options.withFooterLines(lines),
                         lineOf(bad.get(0))
                                 + " and what follows it are left out as a footer. If those are rows, use -D rondo.csv='footer=0 short-rows'"));
+    }
+
+    /** Most files with tabs have no quoting, which the first rows need not show. */
+    private boolean hasTextInQuotes() {
+        return dialect.syntax().delimiter() == '\t'
+                && bad.stream().anyMatch(row -> row.fault() == RowParser.Fault.TEXT_AFTER_QUOTE)
+                && bad.stream().allMatch(row -> head.line(row.start()).split("\t", -1).length == width)
+                && 10
+                                * good.stream()
+                                        .filter(row -> row.raw().stream().anyMatch(raw -> raw.startsWith("\"")))
+                                        .count()
+                        < good.size();
+    }
+
+    /** The rows that have the last field show that it is the one: they leave it empty. */
+    private boolean lacksLastFieldMostly() {
+        return bad.size() > good.size()
+                && !good.isEmpty()
+                && bad.stream().allMatch(row -> row.fault() == null && row.width() == width - 1)
+                && good.stream().allMatch(row -> row.filledWidth() < width);
     }
 
     private Optional<String> longDelimiter() throws IOException {

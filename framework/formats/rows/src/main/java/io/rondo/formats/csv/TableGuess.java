@@ -19,11 +19,14 @@ final class TableGuess {
     private static final Pattern NUMBER_OR_TIME = Pattern.compile(" *[-+]?[.,]?\\d[-+\\d.,:/ eETZ]*");
     private static final Pattern YEAR = Pattern.compile(" *(1[89]|20)\\d\\d *");
 
-    private static final Pattern NO_VALUE = Pattern.compile("(?i)\\s*(|NA|N/A|NULL|None|NaN|\\\\N)\\s*");
+    private static final Pattern NO_VALUE = Pattern.compile("(?i)\\s*(|\\?|NA|N/A|NULL|None|NaN|\\\\N)\\s*");
     private static final Pattern DECIMAL_COMMA = Pattern.compile("-?[\\d.]+(,\\d+)?");
 
     /** The most rows that are taken for a block of facts above the table. */
     private static final int MAX_FACTS = 20;
+
+    /** The fewest rows in which a frequent value stands. */
+    private static final int FREQUENT = 3;
 
     private TableGuess() {}
 
@@ -274,10 +277,24 @@ final class TableGuess {
         return before.fault() != null || before.filledFields() > 1 ? before : data;
     }
 
-    /** A row is data if it has numbers, and has no word above any column of numbers. A code such as CR2 is no word. */
+    /**
+     * A row is data if it has numbers or a value that is frequent below, and has no word above any column of numbers. A code such as CR2 is no word.
+     */
     private static boolean isData(Row first, List<Row> rows) {
-        return hasNumbers(first, rows)
+        return (hasNumbers(first, rows)
+                        || IntStream.range(0, first.width()).anyMatch(column -> isFrequent(first, column, rows)))
                 && wordsAboveNumbers(first, rows).allMatch(word -> word.chars().anyMatch(Character::isDigit));
+    }
+
+    /** Whether a cell is a value of its column, as a label or a sign for null is. Repeats of a whole header do not count. */
+    private static boolean isFrequent(Row row, int column, List<Row> rows) {
+        String value = row.values().get(column);
+        long others = rows.stream()
+                .filter(other -> column < other.width()
+                        && other.values().get(column).equals(value)
+                        && !other.values().equals(row.values()))
+                .count();
+        return !value.isBlank() && others >= FREQUENT && 20 * others > rows.size();
     }
 
     /** Years may be names. */
@@ -303,7 +320,8 @@ final class TableGuess {
                 .filter(column ->
                         !NUMBER_OR_TIME.matcher(row.values().get(column)).matches()
                                 && !NO_VALUE.matcher(row.values().get(column)).matches()
-                                && holdsMostly(NUMBER_OR_TIME, below, column))
+                                && holdsMostly(NUMBER_OR_TIME, below, column)
+                                && !isFrequent(row, column, rows))
                 .mapToObj(row.values()::get);
     }
 

@@ -17,12 +17,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The columns of CSV files. */
-final class CsvColumns extends GuessedSample<List<String>> {
+class CsvColumns extends GuessedSample<List<String>> {
+    /** No record has room for so many, and guessing takes long for each. */
+    private static final int MAX_COLUMNS = 1000;
+
     private final String options;
     private final List<String> names = new ArrayList<>();
     private final Map<String, TypeGuess> guesses = new HashMap<>();
     private final Map<String, Integer> filesWith = new HashMap<>();
     private int files;
+    private int widest;
     private List<String> warnings = List.of();
     private CsvPreview first;
     private CsvPreview current;
@@ -37,7 +41,7 @@ final class CsvColumns extends GuessedSample<List<String>> {
 
     @Override
     List<List<String>> read(InputFile file, FileSlice slice, int maxRows) throws IOException {
-        current = CsvPreview.of(file, slice, options, maxRows);
+        current = preview(file, slice, options, maxRows);
         currentUri = slice.uri();
         if (warnings.isEmpty() || first == null) {
             warnings = current.warnings().stream()
@@ -45,6 +49,15 @@ final class CsvColumns extends GuessedSample<List<String>> {
                     .toList();
         }
         return current.rows();
+    }
+
+    CsvPreview preview(InputFile file, FileSlice slice, String setting, int maxRows) throws IOException {
+        return CsvPreview.of(file, slice, setting, maxRows);
+    }
+
+    /** Those that a job needs, as Java source; empty if it needs none. */
+    final String neededOptions() {
+        return first == null ? "" : first.options();
     }
 
     @Override
@@ -68,7 +81,9 @@ final class CsvColumns extends GuessedSample<List<String>> {
                     + (current.options().isEmpty() ? "none" : current.options()) + ". Read it as an input of its own.");
         }
         files++;
-        List<String> header = current.names().stream().map(this::asKnown).toList();
+        List<String> header =
+                current.names().stream().limit(MAX_COLUMNS).map(this::asKnown).toList();
+        widest = Math.max(widest, current.names().size());
         names.addAll(header.stream().filter(name -> !guesses.containsKey(name)).toList());
         new HashSet<>(header).forEach(name -> filesWith.merge(name, 1, Integer::sum));
         NumberStyle numbers = numbers(rows);
@@ -112,7 +127,7 @@ final class CsvColumns extends GuessedSample<List<String>> {
         List<String> numbers = new ArrayList<>();
         for (int i = 0;
                 current.numbers() == NumberStyle.SEMICOLONS
-                        && i < current.names().size();
+                        && i < Math.min(MAX_COLUMNS, current.names().size());
                 i++) {
             TypeGuess alone = new TypeGuess(true);
             List<String> texts = new ArrayList<>();
@@ -131,6 +146,10 @@ final class CsvColumns extends GuessedSample<List<String>> {
     Shape.Struct guess(boolean allRows, Consumer<String> notes) {
         warnings.forEach(notes);
         otherOptions.ifPresent(notes);
+        if (widest > MAX_COLUMNS) {
+            notes.accept("Only the first " + MAX_COLUMNS + " of " + widest
+                    + " columns are looked at. A record can name any of them.");
+        }
         List<Shape.Member> members = new ArrayList<>();
         for (String name : names) {
             boolean optional = filesWith.get(name) < files;
@@ -147,8 +166,7 @@ final class CsvColumns extends GuessedSample<List<String>> {
 
     @Override
     String input(String path) {
-        return "Csv.rows(" + path + ", Row.class"
-                + (first == null || first.options().isEmpty() ? "" : ", " + first.options()) + ")";
+        return "Csv.rows(" + path + ", Row.class" + (neededOptions().isEmpty() ? "" : ", " + neededOptions()) + ")";
     }
 
     @Override

@@ -22,12 +22,17 @@ public enum FileFormat {
     JSON("JSON"),
     AVRO("Avro"),
     PARQUET("Parquet"),
+    ORC("ORC"),
+    EXCEL("Excel"),
     TEXT("text");
 
     /** The dialect of {@code Text.table}, as the setting {@code rondo.csv} says it. */
     static final String TEXT_TABLE = "delimiter=tab header=false quote=none";
 
     private static final int HEAD_BYTES = 1024;
+    /** The end of a ZIP archive names its files. */
+    private static final int DIRECTORY_BYTES = 1 << 16;
+
     private static final int TRIED_ROWS = 100;
 
     /** A text is taken for CSV only if it has this many good rows for each bad one. */
@@ -49,6 +54,11 @@ public enum FileFormat {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** Whether its files are never compressed as a whole. */
+    boolean isBinary() {
+        return this != CSV && this != JSON && this != TEXT;
+    }
+
     /** @param csvOptions the value of the setting {@code rondo.csv} */
     static FileFormat of(InputFile file, FileSlice slice, String csvOptions) throws Exception {
         String magic = new String(FileStreams.bytes(file, 0, 5), StandardCharsets.ISO_8859_1);
@@ -57,6 +67,12 @@ public enum FileFormat {
             return AVRO;
         } else if (magic.equals("PAR1\25") || name.endsWith(".parquet")) {
             return PARQUET;
+        } else if (name.endsWith(".orc")
+                || (magic.startsWith("ORC") && tail(file, 4).matches("(?s)ORC[^\\n\\r]"))) {
+            return ORC;
+        } else if (name.matches(".*\\.xls[xm]")
+                || (magic.startsWith("PK\3\4") && tail(file, DIRECTORY_BYTES).contains("xl/workbook.xml"))) {
+            return EXCEL;
         }
         String head = head(file, slice);
         if (csvOptions.isEmpty() && isBinary(head)) {
@@ -73,6 +89,11 @@ public enum FileFormat {
             return hasEvenTabs(LineColumn.firstLines(file, slice, TRIED_ROWS)) ? CSV : TEXT;
         }
         return !hasCommaInTime(head) && isCsv(file, slice, name.matches(".*\\.log(\\..*)?")) ? CSV : TEXT;
+    }
+
+    private static String tail(InputFile file, int bytes) throws IOException {
+        return new String(
+                FileStreams.bytes(file, Math.max(0, file.length() - bytes), bytes), StandardCharsets.ISO_8859_1);
     }
 
     private static String name(FileSlice slice) {

@@ -56,7 +56,7 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
     @Override
     Shape.Struct guess(boolean allRows, Consumer<String> notes) {
         doubt().ifPresent(notes);
-        return rows.struct("", allRows, notes);
+        return rows.struct("", 0, allRows, notes);
     }
 
     private Optional<String> doubt() {
@@ -123,23 +123,27 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
             }
         }
 
-        private Shape shape(String path, boolean allRows, long places, Consumer<String> notes) {
+        private Shape shape(String path, int depth, boolean allRows, long places, Consumer<String> notes) {
             if (objects + arrays == 0) {
                 return scalar.result(allRows && scalars == places, doubtsAbout(path, notes));
+            } else if (depth >= ReadableColumns.MAX_DEPTH - 1) {
+                notes.accept("The column " + RecordSource.literal(path)
+                        + " is left as JSON text, since it is nested too deeply.");
+                return ANY;
             } else if (objects + scalars == 0) {
-                return new Shape.ListOf(elements.shape(path, allRows, -1, notes));
+                return new Shape.ListOf(elements.shape(path, depth + 1, allRows, -1, notes));
             } else if (arrays + scalars > 0) {
                 return ANY;
             }
             return members.isEmpty() || members.size() > MAX_MEMBERS
                     ? new Shape.MapOf(ANY, ANY)
-                    : struct(path + ".", allRows, notes);
+                    : struct(path + ".", depth + 1, allRows, notes);
         }
 
-        Shape.Struct struct(String prefix, boolean allRows, Consumer<String> notes) {
+        Shape.Struct struct(String prefix, int depth, boolean allRows, Consumer<String> notes) {
             List<Shape.Member> found = new ArrayList<>();
             members.forEach((name, place) ->
-                    found.add(new Shape.Member(name, place.shape(prefix + name, allRows, objects, notes))));
+                    found.add(new Shape.Member(name, place.shape(prefix + name, depth, allRows, objects, notes))));
             return new Shape.Struct(found);
         }
     }

@@ -7,16 +7,23 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.formats.shape.Shape;
 import io.rondo.plan.format.TextLines;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Lines of text, as one column. */
 final class LineColumn extends Sample {
     private static final String NAME = "line";
 
+    private static final int LINES_FOR_WIDTHS = 100;
+
     private final int rowsToShow;
+
+    /** The first ones of the first file; null until it is added. */
+    private List<String> head;
 
     LineColumn(int rowsToShow) {
         super(rowsToShow);
@@ -35,6 +42,7 @@ final class LineColumn extends Sample {
 
     @Override
     void add(InputFile file, FileSlice slice) throws Exception {
+        head = head == null ? firstLines(file, slice, LINES_FOR_WIDTHS) : head;
         firstLines(file, slice, rowsToShow - shown.size())
                 .forEach(line -> shown.add(new HashMap<>(Map.of(NAME, line))));
     }
@@ -46,7 +54,29 @@ final class LineColumn extends Sample {
 
     @Override
     Shape.Struct columns(boolean allFiles, Consumer<String> notes) {
+        List<String> widths = widths(head.stream()
+                .filter(line -> !line.isBlank())
+                .map(line -> line.codePoints().toArray())
+                .toList());
+        if (widths.size() > 1 && head.stream().anyMatch(line -> line.strip().contains("  "))) {
+            notes.accept("The first lines are aligned. To read fields of fixed widths, use -D rondo.csv=widths="
+                    + String.join(",", widths) + ".");
+        }
         return new Shape.Struct(List.of(new Shape.Member(NAME, new Shape.Scalar(String.class))));
+    }
+
+    /** A field begins after each place at which no line has a character. */
+    private static List<String> widths(List<int[]> lines) {
+        BitSet filled = new BitSet();
+        lines.forEach(line ->
+                IntStream.range(0, line.length).filter(at -> line[at] != ' ').forEach(filled::set));
+        List<String> widths = new ArrayList<>();
+        for (int start = 0, next; lines.size() > 2 && start < filled.length(); start = next) {
+            int found = filled.nextSetBit(filled.nextClearBit(filled.nextSetBit(start)));
+            next = found < 0 ? filled.length() : found;
+            widths.add(Integer.toString(next - start));
+        }
+        return widths;
     }
 
     @Override

@@ -56,9 +56,15 @@ public record Preview(
      * @param format empty to find it
      * @param csvOptions the value of the setting {@code rondo.csv}
      * @param rowsToGuess from how many rows types are guessed; if empty, from as many as take little time
+     * @param sheet of a workbook; empty for the first
      */
     public record Request(
-            String path, Optional<FileFormat> format, String csvOptions, int rowsToShow, OptionalInt rowsToGuess) {}
+            String path,
+            Optional<FileFormat> format,
+            String csvOptions,
+            int rowsToShow,
+            OptionalInt rowsToGuess,
+            String sheet) {}
 
     /**
      * Throws {@link io.rondo.plan.compress.UnreadableInput} if a file is damaged, or not in the first one's format.
@@ -70,7 +76,7 @@ public record Preview(
         FileFormat format = request.format().isPresent()
                 ? request.format().get()
                 : reading(first, opener, "text", file -> FileFormat.of(file, first, request.csvOptions()));
-        boolean compressedWithin = format == FileFormat.AVRO || format == FileFormat.PARQUET;
+        boolean compressedWithin = format.isBinary();
         Optional<Decompression> compression = compressedWithin
                 ? Optional.empty()
                 : reading(first, opener, format.title(), file -> Compressions.of(file, first));
@@ -116,7 +122,8 @@ public record Preview(
         return switch (format) {
             case CSV -> new CsvColumns(request, textTable ? FileFormat.TEXT_TABLE : request.csvOptions());
             case JSON -> new JsonColumns(request);
-            case AVRO, PARQUET -> new StoredColumns(format, request.rowsToShow());
+            case EXCEL -> new SheetColumns(request);
+            case AVRO, PARQUET, ORC -> new StoredColumns(format, request.rowsToShow());
             case TEXT -> new LineColumn(request.rowsToShow());
         };
     }

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 /** Leaves out the columns that no component can read, and says why. */
 final class ReadableColumns {
     /** Well within what the readers allow. */
-    private static final int MAX_DEPTH = 32;
+    static final int MAX_DEPTH = 32;
 
     private final Consumer<String> notes;
 

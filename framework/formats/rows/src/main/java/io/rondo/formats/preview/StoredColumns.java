@@ -5,9 +5,11 @@ import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
 import io.rondo.formats.Avro;
+import io.rondo.formats.Orc;
 import io.rondo.formats.Parquet;
 import io.rondo.formats.avro.AvroInput;
 import io.rondo.formats.avro.AvroShape;
+import io.rondo.formats.orc.OrcInput;
 import io.rondo.formats.parquet.ParquetInput;
 import io.rondo.formats.parquet.ParquetShape;
 import io.rondo.formats.parquet.Where;
@@ -31,7 +33,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The columns of Avro or Parquet files. Their rows come from the readers that jobs use, as the types that are proposed. */
+/** The columns of Avro, Parquet or ORC files. Their rows come from the readers that jobs use, as the types that are proposed. */
 final class StoredColumns extends Sample {
     /** Each type that a schema can lead to. */
     private record Scalars(
@@ -54,25 +56,35 @@ final class StoredColumns extends Sample {
     private static final Map<Class<?>, ScalarType> SCALARS = RowType.of(Scalars.class).scalars("a schema").stream()
             .collect(Collectors.toMap(ScalarType::javaClass, type -> type));
 
-    private final boolean parquet;
+    private final FileFormat format;
     private Shape.Struct columns;
 
     StoredColumns(FileFormat format, int rowsToShow) {
         super(rowsToShow);
-        this.parquet = format == FileFormat.PARQUET;
+        this.format = format;
     }
 
     @Override
     void add(InputFile file, FileSlice slice) throws Exception {
-        Shape.Struct own = parquet ? ParquetShape.of(file) : AvroShape.of(file, slice);
+        Shape.Struct own =
+                switch (format) {
+                    case PARQUET -> ParquetShape.of(file);
+                    case ORC -> OrcInput.library().shape(file);
+                    default -> AvroShape.of(file, slice);
+                };
         columns = columns == null ? own : (Shape.Struct) Shape.merge(columns, own);
         Shape.Struct readable = ReadableColumns.of(own, note -> {});
         if (!showsMore() || readable.members().isEmpty()) {
             return;
         }
         RowType<Object[]> type = rowType(readable);
-        InputFormat<Long, Object[]> format = parquet ? new ParquetInput<>(type, Where.ALL) : new AvroInput<>(type);
-        try (RecordReader<Long, Object[]> reader = format.open(file, slice)) {
+        InputFormat<Long, Object[]> input =
+                switch (format) {
+                    case PARQUET -> new ParquetInput<>(type, Where.ALL);
+                    case ORC -> new OrcInput<>(type);
+                    default -> new AvroInput<>(type);
+                };
+        try (RecordReader<Long, Object[]> reader = input.open(file, slice)) {
             while (showsMore() && reader.next()) {
                 shown.add(byName(readable, reader.value()));
             }
@@ -141,6 +153,11 @@ final class StoredColumns extends Sample {
 
     @Override
     List<Class<?>> imports() {
-        return List.of(parquet ? Parquet.class : Avro.class);
+        return List.of(
+                switch (format) {
+                    case PARQUET -> Parquet.class;
+                    case ORC -> Orc.class;
+                    default -> Avro.class;
+                });
     }
 }

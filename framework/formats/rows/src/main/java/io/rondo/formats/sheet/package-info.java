@@ -1,0 +1,2 @@
+/** Workbooks as rows of texts. The library is in an integration. */
+package io.rondo.formats.sheet;

@@ -1,0 +1,222 @@
+package io.rondo.excel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Input;
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.formats.Excel;
+import io.rondo.formats.preview.Preview;
+import io.rondo.plan.compress.UnreadableInput;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Workbooks as Excel and other programs write them. */
+class ExcelTest {
+    private static final String TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.";
+
+    /** The index of each is a cell's style. */
+    private static final List<String> FORMATS = List.of(
+            "General",
+            "dd\\.mm\\.yyyy",
+            "yyyy-mm-dd h:mm",
+            "h:mm",
+            "[h]:mm:ss",
+            "00000",
+            "[Red]0.0 &quot;days&quot;",
+            "000\\-00");
+
+    @TempDir
+    Path directory;
+
+    record Town(long id, String name) {}
+
+    record Cell(String value) {}
+
+    private static String text(String value) {
+        return "<c t='inlineStr'><is><t>" + value + "</t></is></c>";
+    }
+
+    private static String number(String value, int style) {
+        return "<c s='" + style + "'><v>" + value + "</v></c>";
+    }
+
+    private static String row(int number, String... cells) {
+        return "<row r='" + number + "'>" + String.join("", cells) + "</row>";
+    }
+
+    private static String towns(String name) {
+        return row(1, text("id"), text("name")) + row(2, number("1", 0), text(name));
+    }
+
+    /** @param sheets the attributes of each, and then its rows */
+    private Path workbook(String properties, String... sheets) throws Exception {
+        Map<String, String> parts = new LinkedHashMap<>();
+        StringBuilder listed = new StringBuilder();
+        StringBuilder targets = new StringBuilder();
+        for (int i = 0; i < sheets.length; i += 2) {
+            listed.append("<sheet " + sheets[i] + " r:id='s" + i + "'/>");
+            targets.append("<Relationship Id='s" + i + "' Target='s" + i + ".xml'/>");
+            parts.put("xl/s" + i + ".xml", "<worksheet><sheetData>" + sheets[i + 1] + "</sheetData></worksheet>");
+        }
+        parts.put(
+                "[Content_Types].xml",
+                "<Types><Override PartName='/xl/styles.xml' ContentType='" + TYPE + "styles+xml'/></Types>");
+        parts.put(
+                "xl/workbook.xml",
+                "<workbook xmlns:r='http://schemas.openxmlformats.org/officeDocument/2006/relationships'>" + properties
+                        + "<sheets>" + listed + "</sheets></workbook>");
+        parts.put("xl/_rels/workbook.xml.rels", "<Relationships>" + targets + "</Relationships>");
+        StringBuilder formats = new StringBuilder();
+        StringBuilder styles = new StringBuilder();
+        for (int i = 0; i < FORMATS.size(); i++) {
+            formats.append("<numFmt numFmtId='" + (164 + i) + "' formatCode='" + FORMATS.get(i) + "'/>");
+            styles.append("<xf numFmtId='" + (164 + i) + "'/>");
+        }
+        parts.put("xl/styles.xml", "<styleSheet>" + formats + "<cellXfs>" + styles + "</cellXfs></styleSheet>");
+        Path file = directory.resolve("book");
+        try (var zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            for (var part : parts.entrySet()) {
+                zip.putNextEntry(new ZipEntry(part.getKey()));
+                zip.write(part.getValue().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return file;
+    }
+
+    private void assertCell(String expected, String properties, String cell) throws Exception {
+        Path file = workbook(properties, "name='A'", row(1, text("id"), text("value")) + row(2, number("1", 0), cell));
+        assertEquals(List.of(new Cell(expected)), rows(file, Excel.rows("in", Cell.class)), cell);
+    }
+
+    @Test
+    void aCellKeepsItsMeaning() throws Exception {
+        assertCell("0.1", "", number("0.10000000000000001", 0));
+        assertCell("9007199254740993", "", number("9007199254740993", 0));
+        assertCell("1200000", "", number("1.2E+6", 0));
+        assertCell("2024-03-05", "", number("45356", 1));
+        assertCell("2028-03-06", "<workbookPr date1904='1'/>", number("45356", 1));
+        assertCell("2024-03-05T12:00:00", "", number("45356.5", 1));
+        assertCell("2024-03-05T00:00:00", "", number("45356", 2));
+        assertCell("06:00:00", "", number("0.25", 3));
+        assertCell("PT36H", "", number("1.5", 4));
+        assertCell("01067", "", number("1067", 5));
+        assertCell("1.5", "", number("1.5", 6));
+        assertCell("012-34", "", number("1234", 7));
+        assertCell("007", "", text("007"));
+        assertCell(" \"a\\n\tb\r\n", "", text(" \"a\\n\tb_x000D_\n"));
+        assertCell("true", "", "<c t='b'><v>1</v></c>");
+        assertCell(null, "", "<c s='1'/>");
+        assertCell(null, "", "");
+    }
+
+    @Test
+    void aFormulaIsItsStoredResultOrItsText() throws Exception {
+        String uncomputed = "<calcPr fullCalcOnLoad='1'/>";
+        assertCell("2024-03-05", "", "<c s='1'><f>TODAY()</f><v>45356</v></c>");
+        assertCell("0", "", "<c><f>A2-1</f><v>0</v></c>");
+        assertCell(null, "", "<c t='str'><f>T(A2)</f><v></v></c>");
+        assertCell("#DIV/0!", "", "<c t='e'><f>A2/0</f><v>#DIV/0!</v></c>");
+        assertTrue(show(directory.resolve("book"), "").notes().toString().contains("#DIV/0! in B2"));
+        assertCell("=A2+1", "", "<c><f>A2+1</f></c>");
+        assertCell("=A2+1", uncomputed, "<c><f>A2+1</f><v/></c>");
+        assertCell("=A2+1", uncomputed, "<c><f>A2+1</f><v>0</v></c>");
+        assertTrue(show(directory.resolve("book"), "").notes().toString().contains("B2 have no stored result"));
+    }
+
+    @Test
+    void theHeaderIsFoundAndABadRowIsNamed() throws Exception {
+        String table = row(1, text("Report"))
+                + row(4, text("ID"), text("Name"))
+                + row(5, number("1", 0), text("a\nb"))
+                + row(7, number("2", 0));
+        Path file = workbook("", "name='A'", table, "name='Empty'", "", "name='Old' state='hidden'", towns("Graz"));
+        assertEquals(List.of(new Town(1, "a\nb"), new Town(2, null)), rows(file, Excel.rows("in", Town.class)));
+        assertRefused(
+                workbook("", "name='A'", table + row(9, text("Total"))),
+                Excel.rows("in", Town.class),
+                "line 9",
+                "Total");
+    }
+
+    @Test
+    void oneOfSeveralSheetsMustBeNamed() throws Exception {
+        Path file = workbook("", "name='North'", towns("Kiel"), "name='South'", towns("Graz"));
+        assertRefused(file, Excel.rows("in", Town.class), "[North, South]", "Excel.rows(path, type, \"North\")");
+        assertRefused(file, Excel.rows("in", Town.class, "West"), "no sheet West", "[North, South]");
+        assertEquals(List.of(new Town(1, "Graz")), rows(file, Excel.rows("in", Town.class, "South")));
+        Preview first = show(file, "");
+        assertEquals("plan.read(Excel.rows(\"in\", Row.class, \"North\"))", first.read());
+        assertTrue(
+                first.notes().toString().contains("--sheet: \"South\""),
+                first.notes().toString());
+        assertEquals(List.of(List.of("1", "Graz")), show(file, "South").rows());
+    }
+
+    @Test
+    void otherAndDamagedFilesAreRefused() throws Exception {
+        var towns = Excel.rows("in", Town.class);
+        assertRefused(Files.writeString(directory.resolve("a.xlsx"), "id,name\n"), towns, "not in the format .xlsx");
+        Path file = workbook("", "name='A'", towns("Kiel"));
+        byte[] whole = Files.readAllBytes(file);
+        assertRefused(Files.write(file, Arrays.copyOf(whole, whole.length / 2)), towns, "cut short");
+        int length = new String(whole, StandardCharsets.ISO_8859_1).indexOf("PK\1\2") + 24;
+        ByteBuffer stated = ByteBuffer.wrap(whole).order(ByteOrder.LITTLE_ENDIAN);
+        assertRefused(Files.write(file, stated.putInt(length, 1 << 30).array()), towns, "unpacks to 1024 MiB");
+        assertRefused(Files.write(file, stated.putInt(length, 10).array()), towns, "the length or the checksum");
+    }
+
+    private static InputFile open(Path file) throws IOException {
+        return new LocalStorage().open(slice(file, 0, Files.size(file)));
+    }
+
+    private static FileSlice slice(Path file, long start, long length) throws IOException {
+        return new FileSlice(file.toUri().toString(), "", start, length, Files.size(file), List.of());
+    }
+
+    private static Preview show(Path file, String sheet) throws Exception {
+        return Preview.of(
+                List.of(slice(file, 0, Files.size(file))),
+                slice -> open(file),
+                new Preview.Request("in", Optional.empty(), "", 10, OptionalInt.empty(), sheet));
+    }
+
+    private static void assertRefused(Path file, Input<Long, ?> input, String... words) {
+        String message =
+                assertThrows(UnreadableInput.class, () -> rows(file, input)).getMessage();
+        Stream.of(words).forEach(part -> assertTrue(message.contains(part), message));
+    }
+
+    private static <R> List<R> rows(Path file, Input<Long, R> input) throws Exception {
+        List<R> rows = new ArrayList<>();
+        long step = input.format().splittable() ? 200 : Files.size(file);
+        for (long start = 0; start < Files.size(file); start += step) {
+            try (var reader =
+                    input.format().open(open(file), slice(file, start, Math.min(step, Files.size(file) - start)))) {
+                while (reader.next()) {
+                    rows.add(reader.value());
+                }
+            }
+        }
+        return rows;
+    }
+}
