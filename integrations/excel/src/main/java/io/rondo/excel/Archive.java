@@ -19,13 +19,15 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * What the library does not check or tell of a workbook's ZIP archive.
  *
  * @param computed false if a program has written the workbook and left its formulas for Excel to compute
+ * @param indented whether texts within a sheet stand in indented XML, whose spaces the library takes for theirs
  */
-record Archive(boolean hasStyles, boolean computed) {
+record Archive(boolean hasStyles, boolean computed, boolean indented) {
     /** A larger workbook may unpack to at most {@link #MAX_RATIO} times its length. */
     private static final long ALWAYS_UNPACKED = 256 << 20;
 
     private static final int MAX_RATIO = 200;
-    private static final int MAX_INDEX_BYTES = 4 << 20;
+    private static final int SEARCHED_BYTES = 4 << 20;
+    private static final Pattern INDENTED_TEXT = Pattern.compile("[<:]is>\\r?\\n");
     private static final Pattern TO_BE_COMPUTED = Pattern.compile("fullCalcOnLoad=[\"'](1|true)");
 
     /** Throws {@link BadValue} for an archive that is too large or damaged. */
@@ -35,23 +37,27 @@ record Archive(boolean hasStyles, boolean computed) {
             requireSmall(entries, Files.size(file));
             boolean hasStyles = false;
             boolean computed = true;
+            boolean indented = false;
             for (ZipArchiveEntry entry : entries) {
                 String name = entry.getName().toLowerCase(Locale.ROOT);
                 if (name.endsWith("workbook.bin")) {
                     throw new BadValue("it is in the format .xlsb. Save it as .xlsx");
                 } else if (name.endsWith(".xml")) {
                     requireIntact(zip, entry);
+                    indented |= INDENTED_TEXT.matcher(start(zip, entry)).find();
                 }
                 hasStyles |= name.matches(".*styles\\d*\\.xml");
                 if (name.endsWith("workbook.xml")) {
-                    try (InputStream in = zip.getInputStream(entry)) {
-                        computed = !TO_BE_COMPUTED
-                                .matcher(new String(in.readNBytes(MAX_INDEX_BYTES), StandardCharsets.UTF_8))
-                                .find();
-                    }
+                    computed = !TO_BE_COMPUTED.matcher(start(zip, entry)).find();
                 }
             }
-            return new Archive(hasStyles, computed);
+            return new Archive(hasStyles, computed, indented);
+        }
+    }
+
+    private static String start(ZipFile zip, ZipArchiveEntry entry) throws IOException {
+        try (InputStream in = zip.getInputStream(entry)) {
+            return new String(in.readNBytes(SEARCHED_BYTES), StandardCharsets.UTF_8);
         }
     }
 

@@ -16,15 +16,16 @@ final class CellTexts {
 
     private static final Pattern ERROR = Pattern.compile("#[A-Z/0]+[!?]|#N/A");
 
-    private final boolean computed;
+    private static final Pattern INDENTATION = Pattern.compile("\\n[ \\t]+");
+
+    private final Archive archive;
     private final Consumer<String> notes;
     private final Map<Integer, NumberFormat> formats = new HashMap<>();
     private boolean toldOfFormula;
     private boolean toldOfError;
 
-    /** @param computed whether an empty or zero result of a formula is one */
-    CellTexts(boolean computed, Consumer<String> notes) {
-        this.computed = computed;
+    CellTexts(Archive archive, Consumer<String> notes) {
+        this.archive = archive;
         this.notes = notes;
     }
 
@@ -42,7 +43,10 @@ final class CellTexts {
                             cell.getDataFormatId(), id -> NumberFormat.of(id, cell.getDataFormatString()))
                     .text(cell, number);
         }
-        String text = cell.getText();
+        String stored = cell.getText();
+        String text = archive.indented() && stored.startsWith("\n")
+                ? INDENTATION.matcher(stored).replaceAll("")
+                : stored;
         if (!toldOfError
                 && cell.getType() != CellType.STRING
                 && ERROR.matcher(text).matches()) {
@@ -59,6 +63,6 @@ final class CellTexts {
 
     /** In place of a result, openpyxl stores nothing and XlsxWriter a zero. */
     private boolean lacksResult(String stored) {
-        return stored == null || (!computed && (stored.isEmpty() || stored.equals("0")));
+        return stored == null || (!archive.computed() && (stored.isEmpty() || stored.equals("0")));
     }
 }

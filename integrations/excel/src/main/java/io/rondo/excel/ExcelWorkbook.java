@@ -20,11 +20,11 @@ final class ExcelWorkbook implements Workbook {
     private static final int MAX_ROWS = 1 << 20;
 
     private final ReadableWorkbook workbook;
-    private final boolean computed;
+    private final Archive archive;
 
     ExcelWorkbook(Path file, Archive archive) throws IOException {
         workbook = new ReadableWorkbook(file.toFile(), new ReadingOptions(archive.hasStyles(), false));
-        computed = archive.computed();
+        this.archive = archive;
     }
 
     @Override
@@ -58,7 +58,7 @@ final class ExcelWorkbook implements Workbook {
     }
 
     private Stream<Row> rows(Sheet sheet, Consumer<String> notes) throws IOException {
-        var texts = new CellTexts(computed, notes);
+        var texts = new CellTexts(archive, notes);
         return sheet.openStream()
                 .map(row -> {
                     if (row.getRowNum() > MAX_ROWS) {

@@ -65,7 +65,9 @@ record NumberFormat(Kind kind, String digits) {
             return code(plain(number));
         }
         LocalDateTime time = cell.asDate();
-        if (value < 1 && (kind != Kind.DATE || value > 0)) {
+        if ((int) value == 60 && time.getYear() == 1900) {
+            return plain(number); // Excel has a 29 February in that year
+        } else if (value < 1 && (kind != Kind.DATE || value > 0)) {
             return ScalarType.format(time.toLocalTime());
         }
         return ScalarType.format(

@@ -123,6 +123,8 @@ class ExcelTest {
         assertCell("1.5", "", number("1.5", 6));
         assertCell("012-34", "", number("1234", 7));
         assertCell("007", "", text("007"));
+        assertCell("60", "", number("60", 1));
+        assertCell("a b", "", "<c t='inlineStr'><is>\n  <r>\n   <t>a </t>\n  </r>\n  <r><t>b</t></r>\n </is></c>");
         assertCell(" \"a\\n\tb\r\n", "", text(" \"a\\n\tb_x000D_\n"));
         assertCell("true", "", "<c t='b'><v>1</v></c>");
         assertCell(null, "", "<c s='1'/>");
