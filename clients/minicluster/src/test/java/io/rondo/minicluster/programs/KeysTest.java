@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Dataset;
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.SortOrder;
 import io.rondo.api.Text;
 import io.rondo.api.codec.ValueCodec;
 import io.rondo.api.local.LocalJobRunner;
@@ -167,6 +168,15 @@ public class KeysTest {
                 List.of("9"),
                 inOrder(rows ->
                         rows.bottom(1, row -> new Both<>(row.shop, row.day)).map(Row::day)));
+    }
+
+    @Test
+    void listsAreTermsOfAnOrder() throws Exception {
+        List<String> order = List.of("a", "a", "ab", "b", "b");
+        assertEquals(
+                order,
+                inOrder(rows -> rows.orderBy(SortOrder.asc(KeysTest::typed)).map(Row::shop)));
+        assertEquals(order, inOrder(rows -> rows.sortedBy(KeysTest::typed).rowNumber((row, n) -> row.shop)));
     }
 
     @Test

@@ -40,7 +40,8 @@ record AsofSteps(String verb, boolean outer, Side left, Side right, Function2<Ob
 
     Flow joined() {
         DataType keyType = left.records.keyType();
-        Codec<Object> moments = Codecs.key(new DataType(Moment.class, List.of(keyType, timeType())));
+        DataType moment = new DataType(Moment.class, List.of(keyType, timeType()));
+        Codec<Object> moments = Codecs.key(timeType()).ordered() ? Codecs.key(moment) : Codecs.sortKey(moment);
         ShuffleFormat format = new ShuffleFormat(
                 Codecs.grouped(moments, List.of("key")),
                 Pair.codec(Codecs.value(left.records.valueType()), Codecs.value(right.records.valueType())),

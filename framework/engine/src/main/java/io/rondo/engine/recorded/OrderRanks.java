@@ -45,7 +45,7 @@ final class OrderRanks implements Function1<Object, OrderRanks.Rank> {
         for (SortOrder.Term<Object> term : terms) {
             DataType type = ResultTypes.of(term.of(), VERB);
             Orders.codec(type, VERB);
-            codecs.add(Codecs.key(new DataType(term.descending() ? Down.class : Up.class, List.of(type))));
+            codecs.add(Codecs.sortKey(new DataType(term.descending() ? Down.class : Up.class, List.of(type))));
         }
     }
 

@@ -108,7 +108,7 @@ final class WholeDatasetSteps {
         DataType untied =
                 new DataType(order.descending() ? UntiedDescending.class : Untied.class, List.of(order.type()));
         ShuffleFormat format =
-                ShuffleFormat.inOrder(Codecs.key(untied), flow.types().pairs(), 0);
+                ShuffleFormat.inOrder(Codecs.sortKey(untied), flow.types().pairs(), 0);
         return flow.mapKeys(sort.verb(), Flow.INTERNAL, order.function(), (key, value, out) -> {
                     Object rank = order.rank().apply(key, value);
                     byte[] record = shortened(valueFirst.encode(new Pair(value, key)));

@@ -15,17 +15,17 @@ public final class Excel {
      * @param path a file, a directory or a pattern
      * @throws io.rondo.api.IllegalPlan if a component cannot be a column
      */
-    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type) {
+    public static <R> Input<Long, R> rows(String path, Class<R> type) {
         return rows(path, type, "");
     }
 
     /** Reads the sheet of this name in each workbook; the only one if the name is empty. */
-    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type, String sheet) {
+    public static <R> Input<Long, R> rows(String path, Class<R> type, String sheet) {
         return rows(path, type, sheet, CsvOptions.DEFAULT);
     }
 
     /** The same with options on the header, on rows to skip and on nulls. Those on how text is cut and decoded have no effect. */
-    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type, String sheet, CsvOptions options) {
+    public static <R> Input<Long, R> rows(String path, Class<R> type, String sheet, CsvOptions options) {
         return new SheetInput<>(type, sheet, options).at(path);
     }
 }

@@ -15,7 +15,7 @@ public final class Orc {
      * @param path a file, a directory or a pattern
      * @throws io.rondo.api.IllegalPlan if a component cannot be a column
      */
-    public static <R extends Record> Input<Long, R> rows(String path, Class<R> type) {
+    public static <R> Input<Long, R> rows(String path, Class<R> type) {
         return new OrcInput<>(RowType.of(type)).at(path);
     }
 }

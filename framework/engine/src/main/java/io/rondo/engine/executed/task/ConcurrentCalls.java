@@ -40,7 +40,13 @@ final class ConcurrentCalls implements Mapper<Object, Object, Object, Object>, A
     private long records;
 
     /** The task's input has moved on when a result leaves, so each call knows where its record came from. */
-    private record Call(Object key, Future<Object> result, Object from, long at) implements Cursor.Origins {
+    private record Call(Object key, Future<Object> result, Object from, long at, long position)
+            implements Cursor.Origins {
+        @Override
+        public long position(int row) {
+            return position;
+        }
+
         @Override
         public Object place(int row) {
             return from;
@@ -72,7 +78,8 @@ final class ConcurrentCalls implements Mapper<Object, Object, Object, Object>, A
     @Override
     public void map(Object key, Object value, Emitter<Object, Object> out) throws InterruptedException {
         long number = records++;
-        held.add(new Call(key, pool.submit(() -> call(number, value)), cursor.place(), cursor.offset()));
+        held.add(new Call(
+                key, pool.submit(() -> call(number, value)), cursor.place(), cursor.offset(), cursor.position()));
         if (held.size() >= mostHeld) {
             emitOldest(out);
         }
