@@ -46,7 +46,8 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * Like {@link #map(Function1)} for a function that waits, as for a service: each task makes several calls at a
      * time, on threads of its own. The results keep the order of the records.
      *
-     * <p>The function must be thread-safe, gets a copy of a mutable value, and cannot use counters or lookups. Of the
+     * <p>The function must be thread-safe, and cannot use counters or lookups. It gets a copy of a mutable value, unless
+     * that is of an abstract type such as {@code ByteBuffer}, which the step before must then not use again. Of the
      * records for which it throws, the first fails the task. The other calls are then interrupted, and the task ends when
      * they have.
      *

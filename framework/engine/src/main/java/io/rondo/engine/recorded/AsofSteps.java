@@ -19,6 +19,10 @@ import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.lang.reflect.Modifier;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -67,7 +71,7 @@ record AsofSteps(String verb, boolean outer, Side left, Side right, Function2<Ob
         boolean inferred = Modifier.isAbstract(type.type().getModifiers())
                 && !type.type().isEnum()
                 && !type.type().isArray();
-        if (inferred || !type.equals(ResultTypes.of(right.time, verb))) {
+        if (inferred || type.type() == OffsetTime.class || !type.equals(ResultTypes.of(right.time, verb))) {
             throw new IllegalPlan(verb + " needs times of one type that can be sorted, and its functions return others."
                     + " Convert one of them, as in order -> order.time().toLocalDate().");
         }
@@ -82,11 +86,19 @@ record AsofSteps(String verb, boolean outer, Side left, Side right, Function2<Ob
         Function1<Object, Object> time = side.time;
         Form form = isLeft ? Form.OPAQUE : new Form.OtherSide();
         return side.records.mapKeys(verb, Flow.INTERNAL, time, form, (key, value, out) -> {
-            Object at = time.apply(value);
+            Object at = inUtc(time.apply(value));
             if (kept || (at != null && (key != null || keyless))) {
                 out.emit(new Moment<>(key, at, isLeft), isLeft ? new Pair(value, null) : new Pair(null, value));
             }
         });
+    }
+
+    /** As keys, two spellings of one instant would differ. */
+    private static Object inUtc(Object time) {
+        if (time instanceof OffsetDateTime moment) {
+            return moment.withOffsetSameInstant(ZoneOffset.UTC);
+        }
+        return time instanceof ZonedDateTime moment ? moment.withZoneSameInstant(ZoneOffset.UTC) : time;
     }
 
     /** Gets the values of each {@link Moment} as a group. */

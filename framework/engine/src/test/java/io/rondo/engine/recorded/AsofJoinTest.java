@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rondo.api.Function2;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -84,6 +85,22 @@ class AsofJoinTest {
                                     tags.tags().add(number.toString());
                                     return tags.tags().toString();
                                 })));
+    }
+
+    @Test
+    void anInstantMatchesItselfInAnotherOffset() throws Exception {
+        assertEquals(
+                List.of("2026-01-01T01:00+01:00"),
+                collect(plan -> plan.createDataset(
+                                List.of(OffsetDateTime.parse("2026-01-01T00:00Z")), OffsetDateTime.class)
+                        .asofJoin(
+                                plan.createDataset(
+                                        List.of(OffsetDateTime.parse("2026-01-01T01:00+01:00")), OffsetDateTime.class),
+                                left -> 1,
+                                right -> 1,
+                                left -> left,
+                                right -> right,
+                                (left, right) -> right.toString())));
     }
 
     @Test

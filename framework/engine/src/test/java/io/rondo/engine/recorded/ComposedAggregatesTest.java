@@ -123,6 +123,7 @@ class ComposedAggregatesTest {
     void aCorrelationNeedsTwoNumbersThatVary() throws Exception {
         var both = corr(Point::x, Point::y);
         assertEquals(-1.0, of(both, at(1, 4), new Point("", null, 9.0), at(3, 0), new Point("", 9.0, null)));
+        assertEquals(0.5, of(both, at(1e100, 1e-60), at(2e100, 3e-60), at(3e100, 2e-60)), 1e-12);
         assertNull(of(both));
         assertNull(of(both, at(1, 2)));
         assertNull(of(both, at(0.1, 1), at(0.1, 2), at(0.1, Double.NaN)));

@@ -42,6 +42,20 @@ class ConcurrentMapTest {
         assertNoThreadIsLeft();
     }
 
+    @Test
+    @SuppressWarnings("ThreadLocalUsage")
+    void aFunctionMayUseItsResultAgain() throws Exception {
+        ThreadLocal<long[]> buffers = ThreadLocal.withInitial(() -> new long[1]);
+        assertEquals(
+                LongStream.range(0, 200).boxed().toList(),
+                collect(plan -> numbers(plan, 200, 1)
+                        .mapConcurrent(2, number -> {
+                            buffers.get()[0] = number;
+                            return buffers.get();
+                        })
+                        .map(buffer -> buffer[0])));
+    }
+
     /** The other branch writes to the same file, so a result that left when it was ready would move. */
     @Test
     void theOrderDoesNotDependOnWhenCallsEnd() throws Exception {

@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 
 /**
  * Calls a function on threads of its own, and emits the results on the task's thread. A result leaves when a fixed number
@@ -27,6 +28,7 @@ final class ConcurrentCalls implements Mapper<Object, Object, Object, Object>, A
     private static final int AHEAD = 4;
 
     private final Function1<Object, Object> function;
+    private final UnaryOperator<Object> copy;
     private final int mostHeld;
     private final Cursor cursor;
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
@@ -58,8 +60,10 @@ final class ConcurrentCalls implements Mapper<Object, Object, Object, Object>, A
         }
     }
 
-    ConcurrentCalls(Form.MapConcurrently form, Cursor cursor) {
+    /** @param copy for a result, which the function may use again while it is held; not thread-safe */
+    ConcurrentCalls(Form.MapConcurrently form, Cursor cursor, UnaryOperator<Object> copy) {
         this.function = form.function();
+        this.copy = copy;
         this.mostHeld = AHEAD * form.calls();
         this.cursor = cursor;
         this.pool = Executors.newFixedThreadPool(form.calls(), work -> {
@@ -87,7 +91,13 @@ final class ConcurrentCalls implements Mapper<Object, Object, Object, Object>, A
 
     private Object call(long number, Object value) throws Exception {
         try {
-            return number > firstFailed.get() ? null : function.apply(value);
+            if (number > firstFailed.get()) {
+                return null;
+            }
+            Object result = function.apply(value);
+            synchronized (this) {
+                return copy.apply(result);
+            }
         } catch (Throwable e) {
             firstFailed.accumulateAndGet(number, Math::min);
             throw e;

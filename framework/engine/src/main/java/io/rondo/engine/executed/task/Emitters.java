@@ -9,6 +9,7 @@ import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.engine.executed.operator.Unchecked;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -52,7 +53,8 @@ public final class Emitters {
         return (key, value) -> out.emit(copyKey.apply(key), copyValue.apply(value));
     }
 
-    private static Optional<UnaryOperator<Object>> copies(Supplier<DataType> type) {
+    /** Empty for a type that needs none. */
+    static Optional<UnaryOperator<Object>> copies(Supplier<DataType> type) {
         try {
             if (type.get().isOpen() || type.get().type() == Map.Entry.class) {
                 return Optional.of(UntypedCopies::of); // its elements may have no codec, and an entry keeps its class

@@ -37,6 +37,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The operators of one attempt, each connected to the next. An engine calls {@link #setup}, gives it the task's records
@@ -211,7 +212,7 @@ public final class Pipeline implements AutoCloseable {
             return planning;
         }
         boolean ofUser = operation instanceof Operation.Each each && each.each().code() == Action.Code.USER;
-        Link link = new Link(mapper(operation), output(operator, ofUser));
+        Link link = new Link(mapper(operation, operator.step()), output(operator, ofUser));
         links.put(operator.id(), link);
         Emitter<Object, Object> input = Emitters.through(link.mapper(), link.out());
         if (link.mapper() instanceof ConcurrentCalls) { // which keeps records that the step before may use again
@@ -221,10 +222,13 @@ public final class Pipeline implements AutoCloseable {
         return operation instanceof Operation.Each ? demand.before(operator.step(), input) : input;
     }
 
-    private Mapper<Object, Object, Object, Object> mapper(Operation operation) throws Exception {
+    private Mapper<Object, Object, Object, Object> mapper(Operation operation, Step step) throws Exception {
         if (operation instanceof Operation.Each each) {
             return each.each().form() instanceof Form.MapConcurrently form && batches != null
-                    ? new ConcurrentCalls(form, host.batchHost().orElseThrow().cursor())
+                    ? new ConcurrentCalls(
+                            form,
+                            host.batchHost().orElseThrow().cursor(),
+                            Emitters.copies(step.types().values()).orElse(UnaryOperator.identity()))
                     : each.each().mapper().get();
         } else if (operation instanceof Operation.MergeJoin join) {
             return new MergeJoin(join.join(), host.partition(join.right()), host);

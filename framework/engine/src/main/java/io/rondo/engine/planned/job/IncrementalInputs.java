@@ -3,6 +3,7 @@ package io.rondo.engine.planned.job;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.io.IncrementalSource;
+import io.rondo.engine.planned.stage.ShownSteps;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.InputPlan;
@@ -37,9 +38,12 @@ final class IncrementalInputs {
                 used = true;
             }
         }
-        if (plan.onlyShows() && !(option.isEmpty() && positions.isEmpty())) {
+        boolean skimmed = ShownSteps.of(plan).keySet().stream()
+                .anyMatch(id -> plan.steps().get(id).action() instanceof Action.Read read
+                        && positions.containsKey(read.input()));
+        if (skimmed || (plan.onlyShows() && !(option.isEmpty() && positions.isEmpty()))) {
             throw new IllegalPlan("The program only shows rows, and would count all of its incremental input as read."
-                    + " Leave out incremental while you look, or write a dataset too.");
+                    + " Leave out incremental while you look, or write its rows too.");
         }
         if (!option.isEmpty() && !used) {
             throw new IllegalPlan("--incremental would have no effect: "

@@ -46,7 +46,7 @@ record Comoments(long count, double meanX, double meanY, double xx, double yy, d
             return null;
         }
         return Double.isFinite(xx) && Double.isFinite(yy)
-                ? Math.max(-1, Math.min(1, xy / xx * Math.sqrt(xx / yy)))
+                ? Math.max(-1, Math.min(1, xy / xx * (Math.sqrt(xx) / Math.sqrt(yy))))
                 : Double.NaN;
     }
 }

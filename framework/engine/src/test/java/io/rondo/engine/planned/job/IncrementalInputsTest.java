@@ -1,7 +1,9 @@
 package io.rondo.engine.planned.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.Text;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -10,6 +12,17 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class IncrementalInputsTest {
+    @Test
+    void anInputThatIsOnlyShownCannotBeIncremental() {
+        JobPlan plan = Plans.define(
+                (steps, args) -> {
+                    steps.read(Text.lines("events").incremental("position")).show(3);
+                    steps.read(Text.lines("other")).write(Text.values("out"));
+                },
+                List.of());
+        assertThrows(IllegalPlan.class, () -> IncrementalInputs.of(plan, ""));
+    }
+
     @Test
     void theOptionLeavesTheRightSideOfAnAsofJoinWhole() {
         JobPlan plan = Plans.define(
