@@ -751,6 +751,9 @@ public final class ForeignOutput implements DirectoryOutput {
             String empty = hidden + "/" + SuccessFile.NAME;
             storage.deleteTree(empty);
             write(empty, new byte[0]);
+            // What is deleted must not return after a power cut, when the marker no longer tells whose output this is.
+            storage.syncDirectory(hidden);
+            storage.syncDirectory(destination.substring(0, destination.lastIndexOf('/') + 1));
             storage.replace(empty, success);
         }
     }

@@ -52,7 +52,7 @@ final class MasteredRun {
                         ? noteReserved(step, steps.take(step))
                         : done;
             case PREPARE -> keepReceipt(step, steps.take(step));
-            case PUBLISH -> commit(steps) ? steps.take(step) : done;
+            case PUBLISH -> commit(steps) ? unlessRecovered(steps.take(step), done) : done;
             case CLEAN -> clean(step, steps);
         };
     }
@@ -87,6 +87,15 @@ final class MasteredRun {
             phase = takenOver ? Phase.ABORTED : Phase.COMMITTED;
         }
         return phase == Phase.COMMITTED;
+    }
+
+    /** A recovery that has ended the run may have left no evidence, and the master would repeat the step for ever. */
+    private synchronized Report unlessRecovered(Report report, Report done) throws IOException {
+        if (report instanceof Report.OutputDone || !run.log().isRemoved()) {
+            return report;
+        }
+        takenOver = true;
+        return done;
     }
 
     private Report clean(RunOutput step, Steps steps) throws IOException {

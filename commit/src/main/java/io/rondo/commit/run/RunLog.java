@@ -1,6 +1,7 @@
 package io.rondo.commit.run;
 
 import io.rondo.base.wire.Wire;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -38,6 +39,9 @@ final class RunLog {
     /** Raised when a message gets a component that a reader must not skip. */
     private static final byte VERSION = 1;
 
+    /** That of a record with an output that is one file, which an earlier release would publish as a directory. */
+    private static final byte VERSION_OF_SINGLE_FILES = 2;
+
     private static final int HEADER_BYTES = Integer.BYTES + 1;
 
     private final RunPlace place;
@@ -47,7 +51,8 @@ final class RunLog {
     }
 
     void begin(RunRecord record) throws IOException {
-        place.writeOnce(RECORD, framed(Wire.of(RunRecord.class).encode(record)));
+        byte version = record.outputs().stream().anyMatch(OutputTarget::singleFile) ? VERSION_OF_SINGLE_FILES : VERSION;
+        place.writeOnce(RECORD, framed(version, Wire.of(RunRecord.class).encode(record)));
     }
 
     /** Empty if the run has reserved nothing yet, or has cleaned everything. */
@@ -66,7 +71,7 @@ final class RunLog {
      */
     Optional<Decision> decide(Decision proposal) throws IOException {
         Wire<Decision> wire = Wire.of(Decision.class);
-        Optional<Decision> decision = place.writeOnce(DECISION, framed(wire.encode(proposal)))
+        Optional<Decision> decision = place.writeOnce(DECISION, framed(VERSION, wire.encode(proposal)))
                 ? Optional.of(proposal)
                 : message(DECISION).map(wire::decode);
         return isRemoved() ? Optional.empty() : decision;
@@ -117,9 +122,9 @@ final class RunLog {
         place.remove(RECORD);
     }
 
-    private static byte[] framed(byte[] message) {
+    private static byte[] framed(byte version, byte[] message) {
         ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + message.length + Integer.BYTES);
-        bytes.putInt(MAGIC).put(VERSION).put(message);
+        bytes.putInt(MAGIC).put(version).put(message);
         return bytes.putInt(checksum(bytes.array(), bytes.position())).array();
     }
 
@@ -133,7 +138,8 @@ final class RunLog {
         if (end < HEADER_BYTES || bytes.getInt() != MAGIC || bytes.getInt(end) != checksum(bytes.array(), end)) {
             throw new IOException("its " + name + " is damaged");
         }
-        if (bytes.get() != VERSION) {
+        byte version = bytes.get();
+        if (version != VERSION && version != VERSION_OF_SINGLE_FILES) {
             throw new IOException("its " + name + " was written by a later release of Rondo, which must recover it");
         }
         return Optional.of(Arrays.copyOfRange(bytes.array(), HEADER_BYTES, end));

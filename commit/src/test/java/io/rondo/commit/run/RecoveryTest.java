@@ -356,7 +356,7 @@ class RecoveryTest {
                 .flatMap(Optional::stream)
                 .findFirst()
                 .orElseThrow();
-        bytes[Integer.BYTES]++;
+        bytes[Integer.BYTES] = Byte.MAX_VALUE;
         assertTrue(refusal("recovery-failed", () -> world.process().run(ALL, false))
                 .contains("damaged"));
         CRC32C crc = new CRC32C();

@@ -91,6 +91,13 @@ class SingleFilesTest {
         assertRefused("can have no directories", cluster, file, "directories");
     }
 
+    @Test
+    void aSpecialFileIsNotReplaced(MiniCluster cluster) throws Exception {
+        String pipe = directory.resolve("pipe").toString();
+        assertEquals(0, new ProcessBuilder("mkfifo", pipe).start().waitFor());
+        assertRefused("a pipe or a device", cluster, pipe, "OVERWRITE");
+    }
+
     private static void assertRefused(String words, MiniCluster cluster, String file, String mode) {
         String message = assertThrows(RuntimeException.class, () -> run(cluster, Sales.class, file, "1", mode))
                 .getMessage();

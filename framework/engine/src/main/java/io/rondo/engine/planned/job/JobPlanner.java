@@ -10,6 +10,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.codec.NoCodecException;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.JobStorages;
@@ -509,10 +510,16 @@ public final class JobPlanner {
             problem = "is one file, to which nothing can be added. Give it SaveMode.OVERWRITE, or leave out asFile().";
         } else if (file.place().endsWith("/")) {
             problem = "is to be one file, but names a directory. Give it the name of a file.";
+        } else if (storage instanceof LocalStorage && isSpecial(LocalStorage.path(file.place()))) {
+            problem = "is to be one file, but is a pipe or a device, which the job would replace. Name a file.";
         } else {
             return;
         }
         throw RondoException.user("output-unusable", "The output " + file.place() + " " + problem);
+    }
+
+    private static boolean isSpecial(Path path) {
+        return Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
     }
 
     private PlannedOutput files(OutputPlan<?, ?> output, Output<?, ?> files, SaveMode mode, boolean recovered) {
