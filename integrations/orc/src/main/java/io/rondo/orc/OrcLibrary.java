@@ -8,9 +8,11 @@ import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.shape.Shape;
 import java.io.IOException;
+import java.util.Set;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.Path;
+import org.apache.orc.OrcConf;
 import org.apache.orc.OrcFile;
 import org.apache.orc.Reader;
 import org.apache.orc.TypeDescription;
@@ -18,6 +20,9 @@ import org.apache.orc.util.StreamWrapperFileSystem;
 
 /** Opens the engine's files with the library, which reads no configuration and no file system of Hadoop's. */
 public final class OrcLibrary implements OrcFiles {
+    /** The footer's numbers for the library in C++, which pandas and PyArrow use, and for cuDF. */
+    private static final Set<Integer> PROLEPTIC_WRITERS = Set.of(1, 5);
+
     @Override
     public Shape.Struct shape(InputFile file) throws IOException {
         try (Reader reader = open(file)) {
@@ -56,6 +61,10 @@ public final class OrcLibrary implements OrcFiles {
         } else if (reader.getColumnEncryptionKeys().length > 0) { // the library would give masked values
             throw new BadValue("it has encrypted columns. Write it without encryption");
         }
+        // The library takes a file that names no calendar for one of old Hive, with Julian days before 1582.
+        OrcConf.PROLEPTIC_GREGORIAN_DEFAULT.setBoolean(
+                settings,
+                PROLEPTIC_WRITERS.contains(reader.getFileTail().getFooter().getWriter()));
         return reader;
     }
 }

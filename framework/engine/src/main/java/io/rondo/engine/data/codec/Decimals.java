@@ -39,7 +39,8 @@ public final class Decimals {
     private static Stream<DataType> parts(DataType type) {
         if (type.type().isSealed()) {
             return Arrays.stream(type.type().getPermittedSubclasses()).map(DataType::of);
-        } else if (ScalarCodecs.of(type.type()) == null && Properties.of(type.type()).isEmpty()) {
+        } else if (ScalarCodecs.of(type.type()) == null
+                && Properties.of(type.type()).isEmpty()) {
             return RegisteredCodec.of(type.type(), RegisteredCodec.jobLoader()).map(RegisteredCodec::stored).stream();
         }
         return Properties.of(type.type()).map(Properties::all).orElse(List.of()).stream()

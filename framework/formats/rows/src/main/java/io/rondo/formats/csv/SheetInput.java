@@ -3,6 +3,7 @@ package io.rondo.formats.csv;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
+import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.RowType;
@@ -48,7 +49,8 @@ public final class SheetInput<R> extends RowInput<R> implements Configurable<Lon
     }
 
     private CsvBatches open(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        var source = new CsvSource(SheetText.open(library, file, sheet, note -> {}), slice);
+        var source = new CsvSource(
+                SheetText.open(library, file, sheet, note -> Connectors.warn(slice.uri() + ": " + note + ".")), slice);
         return new CsvBatches(source, file, slice, columns, SheetText.syntax(options));
     }
 

@@ -1,5 +1,6 @@
 package io.rondo.formats.csv;
 
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.sheet.Workbook;
@@ -66,6 +67,10 @@ final class SheetText extends InputStream {
 
     /** The options for this text, with those of the user on its table. */
     static CsvOptions syntax(CsvOptions given) {
+        if (",".equals(given.text(CsvOption.DECIMAL))) {
+            throw new IllegalPlan(
+                    "A sheet's numbers have a decimal point. Leave out decimal=, and read texts with a comma as String.");
+        }
         CsvOptions all = given.withDelimiter('\t')
                 .withoutQuotes()
                 .withBackslashEscapes()
