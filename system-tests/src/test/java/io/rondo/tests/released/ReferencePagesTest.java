@@ -1,6 +1,5 @@
 package io.rondo.tests.released;
 
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -26,10 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -40,9 +37,6 @@ class ReferencePagesTest {
 
     private static final List<PeerRole> DAEMONS =
             List.of(PeerRole.MASTER, PeerRole.STORAGE, PeerRole.WORKER, PeerRole.WEB);
-
-    private static final Pattern CLAUSE_END = Pattern.compile("[.:;](\\s|$)|, (so|but|and|since|as|not|or) |\n| \\(");
-    private static final Pattern WORD = Pattern.compile("[A-Za-z][\\w'-]*");
 
     private static final String GISTS_FILE = "error-gists.properties";
     private static final Properties GISTS = new Properties();
@@ -64,9 +58,11 @@ class ReferencePagesTest {
         check("settings.md", """
                 # Settings
 
-                Give a setting with `-D KEY=VALUE`, or in a [settings file](commands.md#settings). Sizes are written as `512m`, and
-                durations as `500ms`, `10s`, `5m` or `2h`. A *job* setting takes the submitter's value. `bin/settings` shows the
-                values in force.
+                Give a setting on the command line, as in `-D rondo.reducers=8`, or in a [settings file](commands.md#settings).
+                `bin/settings` shows the values in force. Write sizes as in `512m`, and durations as in `500ms`, `10s`, `5m` or `2h`.
+
+                The column "Used by" says where to set it. A *job* setting takes its value from whoever submits the job. Any other
+                setting is read by the daemons or the client that the column names.
 
                 |Setting|Default|Used by|Meaning|
                 |---|---|---|---|
@@ -95,22 +91,31 @@ class ReferencePagesTest {
         check("errors.md", """
                 # Error codes
 
-                Codes never change, so programs can match them: `failure.code` in the output of `--json`, and `JobFailed.code()` in Java.
-                Messages may change. The tables give the gist of a typical message; the message itself says what to do.
+                Look up a code here to find its usual cause and what to do about it. The error's own message is more specific, so
+                read that first.
 
-                The exit codes below apply to a refused command. A job that fails after it has started exits with 1, or with 2 for
-                `file-corrupt`, `no-such-bucket` and `USER` codes that begin with `input-`, `output-`, `bucket-` or `position-`. Before any
-                task, `access-denied` and `connector-refused` give 2 as well.
+                Programs can match on codes, because codes never change; messages may. The code is `failure.code` in the output of
+                `--json`, and `JobFailed.code()` in Java. Each error also has a kind, by which the tables are grouped. A code that
+                occurs with several kinds is listed under each.
+
+                The exit code in each section is that of a command that is refused. Once a job has started, its failure gives exit
+                code 1, except that these give 2:
+
+                - `file-corrupt` and `no-such-bucket`;
+                - codes of the kind `USER` that begin with `input-`, `output-`, `bucket-` or `position-`;
+                - `access-denied` and `connector-refused`, if they occur before any task has run.
 
                 ## Bad arguments, input or programs
 
-                Kind `USER`, exit code 2. The launch scripts report their refusals as `launch-failed`.
+                Kind `USER`, exit code 2. The launch scripts report their own refusals as `launch-failed`, for example when they
+                find no Java 17 or cannot build a clone; the message says what to install or which log to read.
 
                 %s
                 ## No cluster
 
-                Kind `RETRYABLE`, exit code 3: %s.
+                Kind `RETRYABLE`, exit code 3.
 
+                %s
                 ## Exhausted resources
 
                 Kind `RESOURCE`, exit code 1.
@@ -118,17 +123,19 @@ class ReferencePagesTest {
                 %s
                 ## Temporary conditions
 
-                Kind `RETRYABLE`, exit code 1. The same call may succeed later: %s.
+                Kind `RETRYABLE`, exit code 1. The same call may succeed later.
 
+                %s
                 ## Bugs and damaged data
 
-                Kind `INTERNAL`, exit code 1: %s.
-                """.formatted(
+                Kind `INTERNAL`, exit code 1.
+
+                %s""".formatted(
                         table(site -> site.kind() == ErrorKind.USER),
-                        list(ReferencePagesTest::lacksCluster),
+                        table(ReferencePagesTest::lacksCluster),
                         table(site -> site.kind() == ErrorKind.RESOURCE),
-                        list(site -> site.kind() == ErrorKind.RETRYABLE && !lacksCluster(site)),
-                        list(site -> site.kind() == ErrorKind.INTERNAL)));
+                        table(site -> site.kind() == ErrorKind.RETRYABLE && !lacksCluster(site)),
+                        table(site -> site.kind() == ErrorKind.INTERNAL)));
     }
 
     @Test
@@ -143,36 +150,20 @@ class ReferencePagesTest {
         return ExitCode.of(new RondoException(site.kind(), site.code(), "")) == ExitCode.NO_CLUSTER;
     }
 
-    private static Map<String, List<Site>> byCode(Predicate<Site> chosen) {
-        return new TreeMap<>(ErrorSites.ofProduct().stream().filter(chosen).collect(groupingBy(Site::code)));
-    }
-
-    private static String list(Predicate<Site> chosen) {
-        return byCode(chosen).keySet().stream().map(code -> "`" + code + "`").collect(joining(", "));
-    }
-
     private static String table(Predicate<Site> chosen) {
-        return byCode(chosen).entrySet().stream()
-                .map(code -> "|`" + code.getKey() + "`|" + markdown(gist(code.getKey(), code.getValue())) + "|\n")
-                .collect(joining("", "|Code|Message|\n|---|---|\n", ""));
+        return ErrorSites.ofProduct().stream()
+                .filter(chosen)
+                .map(Site::code)
+                .distinct()
+                .sorted()
+                .map(ReferencePagesTest::row)
+                .collect(joining("", "|Code|Cause|Remedy|\n|---|---|---|\n", ""));
     }
 
-    /** Of the first clauses of a code's messages, the one closest to five words; unless a gist was written for it. */
-    private static String gist(String code, List<Site> sites) {
-        if (GISTS.containsKey(code)) {
-            return GISTS.getProperty(code);
-        }
-        return sites.stream()
-                .map(site -> CLAUSE_END.split(site.message().replaceFirst("^…[:.]? +(?=[A-Z])|^…: ", ""), 2)[0])
-                .map(clause -> clause.replaceAll("…( ?…)+", "…").strip())
-                .filter(clause -> words(clause) > 1)
-                .min(Comparator.<String>comparingLong(clause -> Math.abs(words(clause) - 5))
-                        .thenComparing(Comparator.naturalOrder()))
-                .orElseThrow(() -> new AssertionError("Say what " + code + " means in " + GISTS_FILE));
-    }
-
-    private static long words(String text) {
-        return WORD.matcher(text).results().count();
+    private static String row(String code) {
+        String[] cells = GISTS.getProperty(code, "").split(" \\| ", -1);
+        assertEquals(2, cells.length, "Add the line \"" + code + "=cause | remedy\" to " + GISTS_FILE);
+        return "|`" + code + "`|" + cells[0] + "|" + cells[1] + "|\n";
     }
 
     private static String markdown(String text) {

@@ -28,13 +28,14 @@ public enum SettingKey {
             "rondo.task-users",
             "",
             SettingRule.USER_IDS,
-            "Unused system user ids, such as 70000-70999, of which each running job on a worker gets one;"
-                    + " if empty, jobs run as the worker's user."),
+            "A range of unused system user ids, such as 70000-70999. A worker runs each job under its own"
+                    + " id from the range; if empty, jobs run as the worker's user."),
     BUCKETS(
             "rondo.buckets",
             "",
             SettingRule.TEXT,
-            "A worker's file that says who may use which bucket; without it, a worker with a certificate or task users allows none."),
+            "A file on each worker that says which users may use which buckets. Without it, a worker with"
+                    + " a certificate or task users allows no bucket."),
     DATA_PORT(
             "rondo.data-port",
             "0",
@@ -56,8 +57,9 @@ public enum SettingKey {
             "rondo.host",
             "",
             SettingRule.TEXT,
-            "The name or address that daemons with a certificate announce, also used to find nearby data; if empty,"
-                    + " the bind address, or for 0.0.0.0 the certificate's first name."),
+            "The name or address that a daemon with a certificate announces; also used to find nearby"
+                    + " data. If empty, the daemon announces rondo.bind or, if that is 0.0.0.0, its certificate's"
+                    + " first name."),
     RACK("rondo.rack", "default", SettingRule.TEXT, "The rack of this host, for replica placement."),
     WEIGHT(
             "rondo.weight",
@@ -79,7 +81,8 @@ public enum SettingKey {
             "rondo.durability",
             "seal",
             SettingRule.oneOf("seal", "none"),
-            "seal: a chunk is synced to disk before it is acknowledged; none: it is not."),
+            "With seal, a chunk is synced to disk before its write is acknowledged. With none it is not,"
+                    + " so a power failure can lose data."),
     DISK_RESERVE(
             "rondo.disk-reserve",
             "1g",
@@ -105,40 +108,43 @@ public enum SettingKey {
             "rondo.trash-interval",
             "0s",
             SettingRule.DURATION,
-            "How long storage nodes keep files removed by bin/fs -rm in the user's .Trash, and replaced job"
-                    + " outputs in /.rondo/trash; 0s means no .Trash, and one day for job outputs."),
+            "How long the store keeps files that bin/fs -rm has moved to the user's .Trash, and replaced"
+                    + " job outputs in /.rondo/trash. With 0s there is no .Trash, and replaced outputs are kept for"
+                    + " one day."),
     SLOTS("rondo.slots", "0", SettingRule.count(0), "Tasks that a worker runs at once; 0 means one per processor."),
     WORKER_MEMORY(
             "rondo.worker-memory",
             "0",
             SettingRule.SIZE,
-            "Memory of a worker's tasks for tables, sorting and buffers; 0 means 40% of the heap."),
+            "Memory that a worker's tasks may use for tables, sorting and buffers; 0 means 40% of the heap."),
     SPLIT_SIZE(
             "rondo.split-size",
             "64m",
             SettingRule.POSITIVE_SIZE,
-            "Input of a map task; smaller blocks are combined up to this size, and larger ones are cut."),
+            "The input size of one map task. Smaller blocks are combined up to this size, and larger ones are cut."),
     MAX_RECORD_SIZE(
             "rondo.max-record-size",
             "0",
             SettingRule.SIZE,
-            "The longest line, row or value of an input; 0 for a quarter to half of the task's heap."),
+            "The size of the longest line, row or value that a job accepts in an input; 0 means a quarter"
+                    + " to half of the task's heap."),
     BATCH_THRESHOLD(
             "rondo.batch-threshold",
             "2m",
             SettingRule.SIZE,
-            "Input size from which a job without a cluster gets fewer, longer tasks."),
+            "Input size from which a job without a cluster merges its work into fewer, longer tasks."),
     BROADCAST_LIMIT(
             "rondo.broadcast-limit",
             "128m",
             SettingRule.SIZE,
-            "The largest side of a join that is sent to every task, by its size in memory; 0 for none."),
+            "The largest size in memory at which one side of a join is broadcast to every task; 0 means"
+                    + " never broadcast."),
     FOLD_BUFFER(
             "rondo.fold-buffer",
             "0",
             SettingRule.SIZE,
-            "Keys that a task folds in memory, taking up to eight times as much;"
-                    + " 0 for 2m on a cluster, and by the heap without one."),
+            "Bytes of keys that a task folds in memory before the shuffle; the fold may take up to eight"
+                    + " times as much memory. 0 means 2m on a cluster, and a share of the heap without one."),
     REDUCERS(
             "rondo.reducers",
             "0",
@@ -183,19 +189,21 @@ public enum SettingKey {
             "rondo.fail-on",
             "bad-file",
             SettingRule.someOf("bad-file", "nothing-new", "nothing-good"),
-            "What fails a job: bad-file, which --reject-files takes out; nothing-new and nothing-good, as with --fail-on-…."),
+            "Conditions that fail a job: bad-file, nothing-new and nothing-good. --reject-files removes"
+                    + " the first; --fail-on-nothing-new and --fail-on-nothing-good add the others."),
     CSV(
             "rondo.csv",
             "",
             SettingRule.TEXT,
-            "Options for CSV inputs that the program leaves open, such as skip=2 charset=windows-1250 short-rows."),
+            "Options for CSV inputs, where the program does not set them, such as skip=2"
+                    + " charset=windows-1250 short-rows."),
     INPUT_COMPRESSION(
             "rondo.input-compression",
             "auto",
             SettingRule.oneOf(
                     "auto", "none", "gzip", "bzip2", "zstd", "xz", "deflate", "lz4", "snappy", "compress", "zip"),
-            "Compression of text inputs if the program names none, such as gzip or none;"
-                    + " auto goes by each file's suffix and first bytes."),
+            "Compression of text inputs if the program names none, such as gzip or none; auto detects it"
+                    + " from each file's suffix and first bytes."),
     MAX_ATTEMPTS("rondo.max-attempts", "4", SettingRule.count(1), "Attempts of a task before its job fails."),
     QUEUE(
             "rondo.queue",
@@ -216,8 +224,8 @@ public enum SettingKey {
             "rondo.task-timeout",
             "600s",
             SettingRule.DURATION,
-            "How long a task may neither read nor write a record nor report progress before it counts as hung; 0s"
-                    + " means no limit."),
+            "A task counts as hung after this long without reading a record, writing one or reporting"
+                    + " progress; 0s means no limit."),
     WORKER_TIMEOUT(
             "rondo.worker-timeout",
             "10s",
@@ -232,17 +240,20 @@ public enum SettingKey {
             "rondo.task-heap",
             "0",
             SettingRule.SIZE,
-            "Heap of each running job's task process on a cluster, unless the job asks for more; 0 means as much as the worker's own heap."),
+            "The heap of the process that runs one job's tasks on a worker, unless the job asks for more;"
+                    + " 0 means the size of the worker's own heap."),
     RUN_DIRECTORY(
             "rondo.run-directory",
             "",
             SettingRule.TEXT,
-            "Where a job without a cluster keeps its decision if it writes only to sinks; empty for ~/.rondo/runs."),
+            "Where a job without a cluster keeps its commit decision if it writes only to sinks; if"
+                    + " empty, in ~/.rondo/runs."),
     LOG_LEVEL(
             "rondo.log-level",
             "info",
             SettingRule.LOG_LEVELS,
-            "What a daemon logs: a level for Rondo, and others by package, such as warn,org.apache.zookeeper=info."),
+            "The log level for Rondo, optionally followed by levels for single packages, such as"
+                    + " warn,org.apache.zookeeper=info."),
     LOG_DIRECTORY(
             "rondo.log-directory",
             "",
@@ -252,14 +263,14 @@ public enum SettingKey {
             "rondo.keep-jobs",
             "1000",
             SettingRule.count(0),
-            "Finished jobs that the master remembers until they are in the history; beyond this number the oldest"
-                    + " are lost."),
+            "How many finished jobs the master remembers while they are not yet in the history. Beyond"
+                    + " this number, the oldest are lost."),
     HISTORY(
             "rondo.history",
             "720h",
             SettingRule.DURATION,
-            "How long finished jobs are kept in the store for bin/jobs to show; if it is not set, an embedded engine"
-                    + " keeps the last 200."),
+            "How long finished jobs are kept in the store for bin/jobs to show. If it is not set, an"
+                    + " embedded engine keeps the last 200 jobs."),
     TASK_MEMORY(
             "rondo.task-memory",
             "0",
