@@ -184,9 +184,9 @@ class ComparisonTest {
 
         assertEquals(
                 List.of(
-                        new Site("too-late", ErrorKind.RETRYABLE, "The path … is late."),
-                        new Site("no-space", ErrorKind.RESOURCE, "Full."),
-                        new Site("no-disk", ErrorKind.RESOURCE, "Gone.")),
+                        new Site("too-late", ErrorKind.RETRYABLE),
+                        new Site("no-space", ErrorKind.RESOURCE),
+                        new Site("no-disk", ErrorKind.RESOURCE)),
                 ErrorSites.in(List.of(source)));
     }
 }

@@ -38,10 +38,9 @@ import javax.tools.ToolProvider;
  * value of a variable of that name.
  */
 final class ErrorSites {
-    /** @param message with an ellipsis for each part that is computed */
-    record Site(String code, ErrorKind kind, String message) {}
+    record Site(String code, ErrorKind kind) {}
 
-    /** A method or constructor with a code; the message follows the code. */
+    /** A method or constructor with a code. */
     private record Receiver(String name, int parameters, int codeAt, Tree body) {}
 
     private static final Pattern RELEVANT =
@@ -154,12 +153,12 @@ final class ErrorSites {
             return super.visitVariable(variable, null);
         }
 
-        /** The branches of a method may each assign a kind, a code and a message. */
+        /** The branches of a method may each assign a kind and a code. */
         @Override
         public Void visitAssignment(AssignmentTree assignment, Void unused) {
             if (assignment.getVariable().toString().equals("code")) {
                 Tree block = getCurrentPath().getParentPath().getParentPath().getLeaf();
-                add(assignment.getExpression(), assignedIn(block, "kind"), assignedIn(block, "message"));
+                add(assignment.getExpression(), assignedIn(block, "kind"));
             }
             return super.visitAssignment(assignment, null);
         }
@@ -198,31 +197,25 @@ final class ErrorSites {
                 if (receiver.name().equals(name) && receiver.parameters() == arguments.size()) {
                     int at = receiver.codeAt();
                     List<? extends ExpressionTree> before = arguments.subList(0, at);
-                    add(
-                            arguments.get(at),
-                            KIND.matcher(before.toString()).find() ? before : receiver.body(),
-                            at + 1 < arguments.size() ? arguments.get(at + 1) : null);
+                    add(arguments.get(at), KIND.matcher(before.toString()).find() ? before : receiver.body());
                 }
             }
         }
 
         /** @param kind code that names one kind, or several of which one is chosen */
-        private void add(ExpressionTree code, Object kind, ExpressionTree message) {
+        private void add(ExpressionTree code, Object kind) {
             if (code instanceof IdentifierTree variable && values.containsKey(variable.toString())) {
-                add(values.get(variable.toString()), kind, message);
+                add(values.get(variable.toString()), kind);
             } else if (code instanceof ConditionalExpressionTree choice) {
-                add(choice.getTrueExpression(), branch(kind, choice, true), (ExpressionTree)
-                        branch(message, choice, true));
-                add(choice.getFalseExpression(), branch(kind, choice, false), (ExpressionTree)
-                        branch(message, choice, false));
+                add(choice.getTrueExpression(), branch(kind, choice, true));
+                add(choice.getFalseExpression(), branch(kind, choice, false));
             } else if (code.getKind() != Tree.Kind.NULL_LITERAL) {
                 Matcher constant = CONSTANT.matcher(code.toString());
                 String name = constant.matches()
                         ? ErrorCode.valueOf(constant.group(1)).text()
                         : text(code);
                 if (name.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*")) {
-                    String wording = text(message);
-                    kindsIn(kind).forEach(each -> sites.add(new Site(name, each, wording)));
+                    kindsIn(kind).forEach(each -> sites.add(new Site(name, each)));
                 }
             }
         }
@@ -238,18 +231,15 @@ final class ErrorSites {
             return expression;
         }
 
-        private String text(ExpressionTree message) {
-            if (message instanceof LiteralTree literal) {
+        private String text(ExpressionTree code) {
+            if (code instanceof LiteralTree literal) {
                 return String.valueOf(literal.getValue());
             }
-            if (message instanceof BinaryTree sum && sum.getKind() == Tree.Kind.PLUS) {
+            if (code instanceof BinaryTree sum && sum.getKind() == Tree.Kind.PLUS) {
                 return text(sum.getLeftOperand()) + text(sum.getRightOperand());
             }
-            if (message instanceof ConditionalExpressionTree choice) {
+            if (code instanceof ConditionalExpressionTree choice) {
                 return text(choice.getFalseExpression());
-            }
-            if (message instanceof IdentifierTree variable && variable.getName().contentEquals("message")) {
-                return text(values.remove("message"));
             }
             return "…";
         }
