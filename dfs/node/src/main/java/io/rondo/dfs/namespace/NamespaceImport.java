@@ -263,7 +263,8 @@ public final class NamespaceImport {
                 "namespace-served",
                 "The store is serving its namespace, and an import would replace it. The files of the last"
                         + " export can be read below /.snapshot. If ZooKeeper's data is an older copy nevertheless, save its"
-                        + " namespace with bin/ring export, then add --replace. Nothing was changed.");
+                        + " namespace with bin/ring export, then import that new export with --replace. Nothing was"
+                        + " changed.");
     }
 
     /**
