@@ -109,10 +109,10 @@ class ComposedAggregatesTest {
 
     @Test
     void aValueThatIsUsedAgainIsCopied() throws Exception {
-        long[] reused = new long[1];
-        List<long[]> first = collect(plan -> numbers(plan, 3, 1)
+        byte[] reused = new byte[1];
+        List<byte[]> first = collect(plan -> numbers(plan, 3, 1)
                 .map(number -> {
-                    reused[0] = number;
+                    reused[0] = number.byteValue();
                     return reused;
                 })
                 .aggregate(minBy(array -> array, array -> array[0])));
