@@ -175,8 +175,10 @@ final class VectorReaders {
         return ((LongColumnVector) vector).vector[row];
     }
 
-    private static Instant instant(ColumnVector vector, int row) {
+    /** The milliseconds include those of the fraction, which Arrow stores as a negative number before 1970. */
+    static Instant instant(ColumnVector vector, int row) {
         var times = (TimestampColumnVector) vector;
-        return Instant.ofEpochSecond(Math.floorDiv(times.time[row], 1000), times.nanos[row]);
+        int nanos = times.nanos[row];
+        return Instant.ofEpochSecond(Math.floorDiv(times.time[row] - nanos / 1_000_000, 1000), nanos);
     }
 }

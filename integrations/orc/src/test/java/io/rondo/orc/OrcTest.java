@@ -159,6 +159,16 @@ class OrcTest {
     }
 
     @Test
+    void aFractionBefore1970MayHaveEitherSign() {
+        var times = new TimestampColumnVector(2);
+        Arrays.fill(times.time, -1750);
+        times.nanos[0] = 250_000_000;
+        times.nanos[1] = -750_000_000;
+        assertEquals(Instant.parse("1969-12-31T23:59:58.250Z"), VectorReaders.instant(times, 0));
+        assertEquals(Instant.parse("1969-12-31T23:59:58.250Z"), VectorReaders.instant(times, 1));
+    }
+
+    @Test
     void whatDoesNotFitIsNamed() throws Exception {
         record Small(byte id) {}
         record Missing(long other) {}
