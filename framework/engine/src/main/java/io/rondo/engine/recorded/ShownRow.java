@@ -2,7 +2,10 @@ package io.rondo.engine.recorded;
 
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.Excerpt;
+import io.rondo.engine.data.bytecode.Beans;
+import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.Properties;
+import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,6 +36,9 @@ record ShownRow(List<Cell> cells) {
         List<Cell> cells = new ArrayList<>();
         Optional<Properties> properties = value == null ? Optional.empty() : Properties.of(value.getClass());
         properties.ifPresent(found -> found.all().forEach(part -> cells.add(Cell.of(part.name(), part.of(value)))));
+        if (properties.isEmpty() && value != null && isShownByFields(value.getClass())) {
+            Beans.fields(value.getClass()).forEach(field -> cells.add(Cell.of(field.getName(), read(field, value))));
+        }
         if (cells.isEmpty()) {
             cells.add(Cell.of("value", value));
         }
@@ -43,6 +49,25 @@ record ShownRow(List<Cell> cells) {
         List<Cell> cells = new ArrayList<>(List.of(Cell.of(KEY, key)));
         cells.addAll(of(value).cells);
         return new ShownRow(cells);
+    }
+
+    /** Plain beans are, and other classes of the program that have no text of their own. */
+    private static boolean isShownByFields(Class<?> type) {
+        try {
+            return Beans.mayBeOne(type)
+                    && (PlainRecords.isPlainRow(type)
+                            || type.getMethod("toString").getDeclaringClass() == Object.class);
+        } catch (NoSuchMethodException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static Object read(Field field, Object bean) {
+        try {
+            return field.trySetAccessible() ? field.get(bean) : "?";
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private static String textOf(Object value) {

@@ -27,6 +27,16 @@ class ShownRowTest {
                         ShownRow.of(null, new Refund("\033", new byte[] {0, -1})))));
     }
 
+    static class Shop {
+        String town = "Ulm";
+        int floors = 2;
+    }
+
+    @Test
+    void theFieldsOfABeanAreColumns() {
+        assertEquals("town  floors\n----  ------\nUlm        2\n", ShownRow.table(List.of(ShownRow.of(new Shop()))));
+    }
+
     @Test
     void otherValuesHaveOneColumnAndLongOnesAreCut() {
         List<String> lines = ShownRow.table(List.of(ShownRow.of(null), ShownRow.of("x".repeat(500))))
