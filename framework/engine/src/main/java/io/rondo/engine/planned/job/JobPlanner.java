@@ -541,7 +541,9 @@ public final class JobPlanner {
                 throw RondoException.user(
                         "output-exists",
                         "The output " + path + " exists already and nothing in it was touched. Choose"
-                                + " another, remove it, or give --overwrite.");
+                                + " another, remove it, or give "
+                                + (files.singleFile() ? "" : "--append to add to it, or ")
+                                + "--overwrite to replace it.");
             }
         } catch (IOException e) {
             throw unusable(path, e);

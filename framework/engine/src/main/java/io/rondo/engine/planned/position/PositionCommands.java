@@ -9,7 +9,8 @@ public final class PositionCommands {
     public static final String START = "start";
 
     /** How to pass over all that an input has at present, as a clause. */
-    public static final String MARK_READ = "give the job's command --mark-read once";
+    public static final String MARK_READ =
+            "give the job's command --mark-read once, which passes over what is new in all its incremental inputs";
 
     private PositionCommands() {}
 
