@@ -23,32 +23,37 @@ import java.time.LocalDateTime;
 final class MirrorJob implements Program {
     static final String CATALOG = "lake";
 
-    record Customer(long id, String name, LocalDateTime changed, boolean deleted) {}
+    interface Narrow {
+        record Customer(long id, String name, LocalDateTime changed, boolean deleted) {}
 
-    record WideCustomer(
-            long id,
-            String name,
-            LocalDateTime changed,
-            boolean deleted,
-            @Column(optional = true) String tier) {}
+        record Order(
+                long id,
+                LocalDate day,
+                @Decimal(precision = 12, scale = 2) BigDecimal amount) {}
+    }
 
-    record Order(
-            long id,
-            LocalDate day,
-            @Decimal(precision = 12, scale = 2) BigDecimal amount) {}
+    /** The same records after their author has added a component. A recovery knows a sink by its record's name. */
+    interface Wide {
+        record Customer(
+                long id,
+                String name,
+                LocalDateTime changed,
+                boolean deleted,
+                @Column(optional = true) String tier) {}
 
-    record WideOrder(
-            long id,
-            LocalDate day,
-            @Decimal(precision = 12, scale = 2) BigDecimal amount,
-            @Column(optional = true) String coupon) {}
+        record Order(
+                long id,
+                LocalDate day,
+                @Decimal(precision = 12, scale = 2) BigDecimal amount,
+                @Column(optional = true) String coupon) {}
+    }
 
     @Override
     public void define(Plan plan, Args args) {
         if (args.get(3).equals("wide")) {
-            mirror(plan, args, WideCustomer.class, WideOrder.class);
+            mirror(plan, args, Wide.Customer.class, Wide.Order.class);
         } else {
-            mirror(plan, args, Customer.class, Order.class);
+            mirror(plan, args, Narrow.Customer.class, Narrow.Order.class);
         }
     }
 

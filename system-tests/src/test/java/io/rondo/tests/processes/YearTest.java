@@ -36,8 +36,8 @@ class YearTest extends KilledRuns {
     /** The days between two rounds of maintenance. */
     private static final int MONTH = Math.min(30, DAYS / 2);
 
-    private static final int NEW_COLUMNS = DAYS / 4;
-    private static final int BROKEN_FILE = DAYS / 3;
+    private static final int NEW_COLUMNS = DAYS / 4 + 1;
+    private static final int BROKEN_FILE = DAYS / 3 + 1;
     private static final int MOVE = 2 * DAYS / 3;
     private static final int BACKDATED_ROW = 5 * DAYS / 6;
 
@@ -99,9 +99,13 @@ class YearTest extends KilledRuns {
             nanos.add(System.nanoTime() - start);
         }
 
-        /** The next run is a day later, so the heartbeat is old. */
         void killedRun() throws Exception {
-            List<String> arguments = new ArrayList<>(List.of(String.valueOf(random.nextInt(FAULT_POINTS))));
+            killedRun(String.valueOf(random.nextInt(FAULT_POINTS)));
+        }
+
+        /** The next run is a day later, so the heartbeat is old. */
+        void killedRun(String when) throws Exception {
+            List<String> arguments = new ArrayList<>(List.of(when));
             arguments.addAll(List.of(submission().split(" ")));
             BufferedReader lines = start(DoomedRuns.Submit.class, arguments);
             assertEquals(DoomedRuns.REACHED, lines.readLine(), Files.readString(directory.resolve("log")));
@@ -177,7 +181,8 @@ class YearTest extends KilledRuns {
         } else if (day % MONTH == 0) {
             maintain(site, readers);
         } else if (day == NEW_COLUMNS - 1 || day == MOVE - 1) {
-            site.killedRun(); // the next run is another command
+            // The next run is another command, and has to finish or undo this one.
+            site.killedRun((SEED % 2 == 0) == (day < NEW_COLUMNS) ? "RUN_DECIDED" : "RUN_DECIDING");
         } else if (day > DAYS - COMPARED_DAYS) {
             site.timedRun();
         } else if (day > 1 && day < DAYS && random.nextInt(DAYS_PER_KILL) == 0) {
@@ -200,7 +205,8 @@ class YearTest extends KilledRuns {
         site.run(0);
         String before = site.shop.backdateCustomer();
         JsonNode result = site.run(0);
-        assertEquals(1, result.path("warnings").size(), result.toString());
+        assertEquals(1, result.path("warnings").size(), result + ", seed " + SEED);
+        assertTrue(result.at("/warnings/0").asText().contains("position"), result.toString());
         Commands.run(0, List.of("position", "set", site.root + "/position", site.input("changed in "), before));
         site.run(0);
     }
