@@ -6,7 +6,7 @@
 
   <groupId>io.rondo</groupId>
   <artifactId>rondo-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
 
   <name>Rondo</name>
