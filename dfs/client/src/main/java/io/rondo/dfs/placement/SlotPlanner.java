@@ -12,6 +12,9 @@ import java.util.Map;
  * or a leave moves as little as possible. The places of a node are spread evenly over the slots, as a file's chunks lie
  * in nearby slots; see {@link SlotChooser}. Among nodes that need a place equally, rendezvous hashing decides, so that
  * a node's data is repaired from and to many others.
+ *
+ * <p>The journal records which nodes joined and left, and a leader that replays it plans the tables again. So the
+ * planner's choices are part of the stored format: a different choice needs a new journal record.
  */
 public final class SlotPlanner {
     private SlotPlanner() {}
