@@ -72,6 +72,7 @@
     <!-- On two cores, the optimising compiler and parallel collection cost short tests more than they gain. -->
     <rondo.test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms512m -Xmn256m</rondo.test.jvm>
     <rondo.test.children>-XX:TieredStopAtLevel=1</rondo.test.children>
+    <rondo.test.servers>false</rondo.test.servers> <!-- see OnDatabases -->
     <rondo.test.pages/>
     <rondo.test.quiet>true</rondo.test.quiet>
     <rondo.test.seconds>600</rondo.test.seconds>
@@ -843,6 +844,7 @@
             <argLine>-Xmx1g "-Duser.home=${project.build.directory}" ${rondo.test.pages} ${rondo.test.jvm}</argLine>
             <systemPropertyVariables>
               <rondo.seed>${rondo.seed}</rondo.seed>
+              <rondo.test.servers>${rondo.test.servers}</rondo.test.servers>
             </systemPropertyVariables>
             <environmentVariables>
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
@@ -1128,12 +1130,13 @@
       </build>
     </profile>
     <profile>
-      <!-- Runs the tests tagged "process" (they start and kill JVMs), and only those. -->
+      <!-- Runs the tests tagged "process", which start and kill JVMs, and those tagged "database" on servers. -->
       <id>processes</id>
       <properties>
         <rondo.test.quiet>false</rondo.test.quiet>
         <rondo.seed/>
-        <rondo.test.groups>process</rondo.test.groups>
+        <rondo.test.groups>process | database</rondo.test.groups>
+        <rondo.test.servers>true</rondo.test.servers>
         <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
         <rondo.test.seconds>7200</rondo.test.seconds>
         <rondo.test.method.timeout>20 m</rondo.test.method.timeout>

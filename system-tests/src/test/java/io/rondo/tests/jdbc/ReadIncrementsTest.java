@@ -25,11 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each run reads the rows that are new. */
-@Tag("process")
 @Isolated("diverts the log")
 class ReadIncrementsTest extends ReadDatabases {
     /** Runs that each commit their position. Those that warn must be asked for as such. */
@@ -72,8 +69,7 @@ class ReadIncrementsTest extends ReadDatabases {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void eachNewRowIsReadOnceThoughEqualValuesComeLater(Kind kind) throws Exception {
         sql(kind, "CREATE TABLE days (n int, k date)");
         Runs runs = new Runs(jdbc(kind), "days");
@@ -113,8 +109,7 @@ class ReadIncrementsTest extends ReadDatabases {
         assertEquals(List.of(9), runs.next());
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void theRowWithTheGreatestIdOfAQueryIsReadOnceThoughItChanges(Kind kind) throws Exception {
         sql(kind, "CREATE TABLE tickets (n int, k int, step int); INSERT INTO tickets VALUES (1, 1, 0), (2, 2, 0)");
         Callable<?> change = () -> databases.client(kind, "UPDATE tickets SET step = step + 1;");
@@ -134,8 +129,7 @@ class ReadIncrementsTest extends ReadDatabases {
         assertEquals(List.of(), runs.nextWarning("has changed"));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void aColumnThatTheQueryComputesAnewIsNoChange(Kind kind) throws Exception {
         record Loaded(int n, String loaded) {}
         String now = kind == Kind.SQLITE ? "strftime('%f', 'now')" : "CURRENT_TIMESTAMP(6)";
@@ -164,8 +158,7 @@ class ReadIncrementsTest extends ReadDatabases {
         return new Runs(jdbc(kind), "orders");
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void aRowThatChangesWithThePositionsTimeIsReadAgain(Kind kind) throws Exception {
         Runs runs = orders(kind, "date", "VALUES (1, 1, '2024-01-01'), (2, 2, '2024-01-01')");
         assertEquals(List.of(1, 2), runs.next());
@@ -181,8 +174,7 @@ class ReadIncrementsTest extends ReadDatabases {
         assertEquals(List.of(6), runs.next());
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void aRowWithAFineTimeIsReadOnceAndItsChangeIsReported(Kind kind) throws Exception {
         String insert = "INSERT INTO orders (id, n, k) VALUES ";
         Runs runs = orders(kind, timeType(kind), "VALUES (1, 1, '2024-01-01 10:00:00.25')");
@@ -202,6 +194,7 @@ class ReadIncrementsTest extends ReadDatabases {
     }
 
     @Test
+    @Tag("process")
     void anInvisiblePrimaryKeyTellsRowsApart() throws Exception {
         Kind kind = Kind.MARIADB;
         sql(
@@ -215,8 +208,7 @@ class ReadIncrementsTest extends ReadDatabases {
         assertEquals(List.of(2), runs.next());
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void aLateRowIsReportedThoughAColumnHasBeenRenamed(Kind kind) throws Exception {
         record Noted(int n, Optional<String> note) {}
         Runs runs = orders(kind, "int UNIQUE", "VALUES (1, 1, 1), (3, 3, 3)");
@@ -229,8 +221,7 @@ class ReadIncrementsTest extends ReadDatabases {
         assertEquals(List.of(), runs.next());
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void aRowWithAnIdIsReadOnceAndItsChangeIsReported(Kind kind) throws Exception {
         Runs runs = orders(kind, "int UNIQUE", "VALUES (1, 1, 1)");
         assertEquals(List.of(1), runs.next());
@@ -245,8 +236,7 @@ class ReadIncrementsTest extends ReadDatabases {
         assertEquals(List.of(2), runs.nextWarning("are read again"), "a number that is no id may count seconds");
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void thePositionStaysBehindTheClock(Kind kind) throws Exception {
         DateTimeFormatter form = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
         LocalDateTime east = LocalDateTime.now(ZoneOffset.ofHours(14));
@@ -279,8 +269,7 @@ class ReadIncrementsTest extends ReadDatabases {
                 .format(LocalDateTime.now(ZoneOffset.UTC).plusHours(hours));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void aRowThatIsHoursAheadHidesNoLaterOnes(Kind kind) throws Exception {
         for (int hours : kind == Kind.SQLITE ? List.of(0) : List.of(0, -8)) {
             inDatabaseZone(kind, hours, () -> {
@@ -296,8 +285,7 @@ class ReadIncrementsTest extends ReadDatabases {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void localTimesOfANamedZoneGoOnFromAPositionThatIsAhead(Kind kind) throws Exception {
         ZoneId tokyo = ZoneId.of("Asia/Tokyo");
         inDatabaseZone(kind, 0, () -> {
@@ -317,8 +305,7 @@ class ReadIncrementsTest extends ReadDatabases {
         });
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "MARIADB"})
+    @OnDatabases({"POSTGRES", "MARIADB"})
     void aPositionThatOnlyTheDatabasesZoneHasReachedIsReported(Kind kind) throws Exception {
         inDatabaseZone(kind, 9, () -> {
             Runs runs = orders(kind, timeType(kind), "VALUES (1, 1, " + inHours(0) + "), (2, 2, " + inHours(9) + ")");
@@ -348,8 +335,7 @@ class ReadIncrementsTest extends ReadDatabases {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void rowsMayLeaveFromBehindThePositionAndHideNoneThatComeThere(Kind kind) throws Exception {
         Runs runs = orders(kind, "int", "SELECT n, n, 2 * n FROM " + numbers(kind, 5000));
         assertEquals(upTo(5000), runs.next());
@@ -368,8 +354,7 @@ class ReadIncrementsTest extends ReadDatabases {
         assertEquals(List.of(), runs.next());
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void aRunGoesOnAboveAValueThatWasSet(Kind kind) throws Exception {
         Runs runs = orders(kind, "int UNIQUE", "SELECT n, n, n FROM " + numbers(kind, 12));
         assertEquals(List.of(10, 11, 12), runs.from("9").next());
@@ -388,8 +373,7 @@ class ReadIncrementsTest extends ReadDatabases {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void idsThatBeginAgainAreReportedThoughTheyHavePassedThePosition(Kind kind) throws Exception {
         for (int rows : List.of(3, 1500)) {
             Runs runs = orders(kind, "int UNIQUE", "SELECT n, n, n FROM " + numbers(kind, rows));
@@ -401,8 +385,7 @@ class ReadIncrementsTest extends ReadDatabases {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void aChangeAmongTooManyRowsWithAFineTimeIsReported(Kind kind) throws Exception {
         String time = "'2024-01-01 10:00:00.123456'";
         Runs runs = orders(kind, timeType(kind), "SELECT n, n, " + time + " FROM " + numbers(kind, 1500));
@@ -425,8 +408,7 @@ class ReadIncrementsTest extends ReadDatabases {
     }
 
     /** The texts are those that release 0.3.0 has stored for these rows. */
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void aPositionThatHasHashedOnlyPrimaryKeysGoesOn(Kind kind) throws Exception {
         String seen = kind == Kind.SQLITE ? "1bb32095d76e7176" : "2dba77735e75b7a2";
         Runs runs = orders(kind, "date", "VALUES (1, 1, '2024-01-01'), (2, 2, '2024-01-02')")
@@ -443,6 +425,7 @@ class ReadIncrementsTest extends ReadDatabases {
     }
 
     @Test
+    @Tag("process")
     void inMariaDbThePositionDoesNotPassAnOpenUpdate() throws Exception {
         Kind kind = Kind.MARIADB;
         orders(kind, "datetime", "VALUES (1, 1, '2024-01-01'), (2, 2, '2024-01-03')");
@@ -463,6 +446,7 @@ class ReadIncrementsTest extends ReadDatabases {
 
     /** With no time for retries, every look at the table takes longer than the wait may last. */
     @Test
+    @Tag("process")
     void inMariaDbTheWaitGoesOnWhileTransactionsEnd() throws Exception {
         Kind kind = Kind.MARIADB;
         orders(kind, "int", "VALUES (3, 3, 3)");
@@ -503,6 +487,7 @@ class ReadIncrementsTest extends ReadDatabases {
     }
 
     @Test
+    @Tag("process")
     void thePositionDoesNotPassAnOpenTransaction() throws Exception {
         String insert = "INSERT INTO events (n) VALUES (1)";
         assertOpenTransactionIsAwaited(Kind.MARIADB, "serial", insert, "SELECT 1");

@@ -20,14 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Values of each type, and the keys by which tables are split. */
-@Tag("process")
 class ReadRowsTest extends ReadDatabases {
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void valuesArriveAsTheClientPrintsThemInAnyZone(Kind kind) throws Exception {
         List<ReadValues.Value> values = ReadValues.of(kind);
         String columns = IntStream.range(0, values.size())
@@ -123,8 +119,7 @@ class ReadRowsTest extends ReadDatabases {
             datetime | datetime(n * 100000, 'unixepoch')
             """);
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void eachRowIsReadOnceByAKeyOfAnyType(Kind kind) throws Exception {
         int tables = 0;
         for (String line : KEYS.get(kind).lines().toList()) {
@@ -143,6 +138,7 @@ class ReadRowsTest extends ReadDatabases {
     }
 
     @Test
+    @Tag("process")
     void aKeyThatIsSortedOtherwiseThanComparedRepeatsNoRow() throws Exception {
         sql(
                 Kind.MARIADB,
@@ -151,8 +147,7 @@ class ReadRowsTest extends ReadDatabases {
         assertEquals(upTo(ROWS), sorted(bySplit(jdbc(Kind.MARIADB).rows("moods", "k", Row.class), 10)));
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void thePrimaryKeyIsFoundAndOneTaskReadsWithoutAKey(Kind kind) throws Exception {
         Jdbc database = jdbc(kind);
         String table = database.quoted("Order items");
@@ -174,8 +169,7 @@ class ReadRowsTest extends ReadDatabases {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void aKeyThatIsMadeUpIsRefusedAlsoInAView(Kind kind) throws Exception {
         fill(kind, "plain", ROWS);
         String random = kind == Kind.MARIADB ? "rand()" : "random()";
@@ -194,6 +188,7 @@ class ReadRowsTest extends ReadDatabases {
     }
 
     @Test
+    @Tag("process")
     void aQueryMayHaveAQuestionMarkAndComparesTimesInUtc() throws Exception {
         String query = "(SELECT n FROM generate_series(1, 48) n WHERE '{\"a\": 1}'::jsonb ? 'a'"
                 + " AND timestamptz '2024-01-01 00:00Z' + n * interval '1 hour' <= '2024-01-02') q";

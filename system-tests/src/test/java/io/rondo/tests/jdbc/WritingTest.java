@@ -45,11 +45,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Writes real databases in all modes. No test may leave a staging table or a transaction. */
-@Tag("process")
 @Isolated("changes the JVM's time zone")
 class WritingTest {
     private static final WriteMode APPEND = WriteMode.append();
@@ -118,8 +115,7 @@ class WritingTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void eachModeChangesTheRowsThatItNames(Kind kind) throws Exception {
         use(kind);
         write(APPEND, sale(3, "NL", null));
@@ -147,8 +143,7 @@ class WritingTest {
             @Column(optional = true) String extra,
             String other) {}
 
-    @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "POSTGRES_PUBLISHED")
+    @OnDatabases(except = "POSTGRES_PUBLISHED")
     void anOptionalComponentBecomesAColumnOnRequest(Kind kind) throws Exception {
         use(kind);
         WriteMode mode = WriteMode.upsert("id").addingColumns();
@@ -162,6 +157,7 @@ class WritingTest {
     }
 
     @Test
+    @Tag("process")
     void noColumnIsAddedToATableThatSubscribersFollow() throws Exception {
         use(Kind.POSTGRES_PUBLISHED);
         assertRefused(
@@ -174,8 +170,7 @@ class WritingTest {
         write(table, Event.class, mode, List.of(rows));
     }
 
-    @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "POSTGRES_PUBLISHED")
+    @OnDatabases(except = "POSTGRES_PUBLISHED")
     void anUpsertKeepsTheNewerVersionAndDeletesMarkedRows(Kind kind) throws Exception {
         use(kind);
         WriteMode newer = WriteMode.upsert("id").keepingNewer("amount");
@@ -221,8 +216,7 @@ class WritingTest {
         assertRefused("versions as texts", () -> write("texts", Sale.class, newer, List.of()));
     }
 
-    @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SQLITE")
+    @OnDatabases(except = "SQLITE")
     void aVersionIsComparedAfterTheTransactionThatTheUpsertWaitsFor(Kind kind) throws Exception {
         use(kind);
         WriteMode mode = WriteMode.upsert("id").keepingNewer("amount").deletingMarked("gone");
@@ -233,8 +227,7 @@ class WritingTest {
         assertSales("1 DE 25 new");
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void whatCanBeCheckedIsRefusedBeforeTheDecision(Kind kind) throws Exception {
         use(kind);
         WriteMode upsert = WriteMode.upsert("id");
@@ -251,6 +244,7 @@ class WritingTest {
     }
 
     @Test
+    @Tag("process")
     void aFullDiskAfterTheDecisionIsExplained() throws Exception {
         use(Kind.POSTGRES);
         try (Job<Sale> job = job(APPEND)) {
@@ -282,8 +276,7 @@ class WritingTest {
         assertRefused("not to jdbc:h2", () -> Jdbc.database("jdbc:h2:mem:").table("t", Sale.class));
     }
 
-    @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "POSTGRES_PUBLISHED")
+    @OnDatabases(except = "POSTGRES_PUBLISHED")
     void aCreatedTableKeepsExactTotalsAndComesOnlyWithGoodRows(Kind kind) throws Exception {
         schema = databases.newSchema(kind);
         String table = Jdbc.database(schema.url()).quoted("To\"ta`ls? {x}");
@@ -304,8 +297,7 @@ class WritingTest {
     }
 
     /** The job also reads the database that it writes, which SQLite's locks must allow. */
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void tablesThatReferToEachOtherAreReplacedTogether(Kind kind) throws Exception {
         use(kind);
         String deferred = kind.isMariaDb() ? "" : " DEFERRABLE INITIALLY DEFERRED";
@@ -323,8 +315,7 @@ class WritingTest {
         assertEquals(List.of("11", "12"), schema.sql("SELECT id FROM notes ORDER BY id"));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "MARIADB", "SQLITE"})
+    @OnDatabases({"POSTGRES", "MARIADB", "SQLITE"})
     void manyBatchesArrive(Kind kind) throws Exception {
         use(kind);
         schema.sql("CREATE TABLE wide (id bigint, country text, amount int)");
@@ -337,8 +328,7 @@ class WritingTest {
         assertEquals(List.of("5000 12497500"), schema.sql("SELECT concat_ws(' ', count(*), sum(id)) FROM wide"));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "POSTGRES_PUBLISHED", "MARIADB_AS_MYSQL", "SQLITE"})
+    @OnDatabases({"POSTGRES", "POSTGRES_PUBLISHED", "MARIADB_AS_MYSQL", "SQLITE"})
     void aConflictThatArisesAfterTheCheckIsReportedUntilItIsRemovedOrTheRowsAreGivenUp(Kind kind) throws Exception {
         use(kind);
         try (Job<Sale> mended = job(APPEND).prepare(List.of(sale(3, "NL", 3)));
@@ -354,8 +344,7 @@ class WritingTest {
         assertSales("1 NL 10 old", "2 BE 20 old", "3 NL 3 new");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "SQLITE"})
+    @OnDatabases({"POSTGRES", "SQLITE"})
     void aRunIsFinishedInItsOwnModeByAProgramThatHasAnother(Kind kind) throws Exception {
         use(kind);
         try (Job<Sale> job = job(WriteMode.replaceWhere("country = 'NL'")).prepare(List.of(sale(3, "NL", 3)))) {
@@ -374,8 +363,7 @@ class WritingTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
+    @OnDatabases
     void ofJobsThatReplaceATableAtOnceOneIsLeftAndAllOfThoseThatAddCount(Kind kind) throws Exception {
         use(kind);
         schema.sql("CREATE TABLE totals (country varchar(2) PRIMARY KEY, orders bigint, amount decimal(9, 2))");
@@ -428,8 +416,7 @@ class WritingTest {
     }
 
     /** The server rolls back the transaction that has changed fewer rows. */
-    @ParameterizedTest
-    @EnumSource(names = {"MARIADB", "MARIADB_AS_MYSQL"})
+    @OnDatabases({"MARIADB", "MARIADB_AS_MYSQL"})
     void aTrialThatLosesADeadlockIsRepeated(Kind kind) throws Exception {
         use(kind);
         schema.sql("CREATE TABLE ballast (n int)");
@@ -443,8 +430,7 @@ class WritingTest {
         assertSales("1 NL 101 old", "2 BE 202 old");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "MARIADB"})
+    @OnDatabases({"POSTGRES", "MARIADB"})
     void aTrialWhoseWaitForALockTimesOutIsRepeated(Kind kind) throws Exception {
         use(kind);
         String url = schema.url() + "&socketFactory=" + WatchedSockets.class.getName()
@@ -506,8 +492,7 @@ class WritingTest {
     }
 
     /** The server of MariaDB has snapshot isolation on. */
-    @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SQLITE")
+    @OnDatabases(except = "SQLITE")
     void anUpsertComesAfterTheTransactionThatItWaitsFor(Kind kind) throws Exception {
         use(kind);
         assertUpsertFollowsOtherWriters("sales");
@@ -518,6 +503,7 @@ class WritingTest {
     }
 
     @Test
+    @Tag("process")
     void soDoesOneThroughAViewIntoPartitionsWhoseTriggerSkipsNeedlessUpdates() throws Exception {
         schema = databases.newSchema(Kind.POSTGRES_XA);
         schema.sql("""
@@ -535,6 +521,7 @@ class WritingTest {
     }
 
     @Test
+    @Tag("process")
     void anUpsertThatChangesNothingIsDoneThoughMariaDbCountsOnlyChangedRows() throws Exception {
         use(Kind.MARIADB);
         schema = new Schema(Kind.MARIADB, schema.name(), schema.url() + "&useAffectedRows=true");
@@ -555,8 +542,7 @@ class WritingTest {
                                 + event + "()");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "POSTGRES_XA", "SQLITE"})
+    @OnDatabases({"POSTGRES", "POSTGRES_XA", "SQLITE"})
     void aRowThatATriggerSwallowsFailsTheJobUnlessThatIsAllowed(Kind kind) throws Exception {
         use(kind);
         skipBelgians("INSERT", "");
@@ -574,8 +560,7 @@ class WritingTest {
         assertSales("2 BE 20 old", "3 NL 3 new");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "POSTGRES_XA", "SQLITE"})
+    @OnDatabases({"POSTGRES", "POSTGRES_XA", "SQLITE"})
     void aTriggerMayRouteRowsElsewhere(Kind kind) throws Exception {
         use(kind);
         schema.sql("CREATE TABLE routed (id bigint)");
@@ -590,6 +575,7 @@ class WritingTest {
     }
 
     @Test
+    @Tag("process")
     void rulesPoliciesAndConflictClausesSwallowNothingUnnoticed() throws Exception {
         use(Kind.POSTGRES);
         schema.sql("CREATE TABLE routed (id bigint); CREATE RULE routes AS ON INSERT TO sales"
@@ -616,6 +602,7 @@ class WritingTest {
     }
 
     @Test
+    @Tag("process")
     void rowsDoNotComeWithoutTheirMarker() throws Exception {
         use(Kind.POSTGRES);
         try (Job<Sale> job = job(APPEND).prepare(List.of(sale(3, "NL", 3)))) {
@@ -627,8 +614,7 @@ class WritingTest {
     }
 
     /** The statements put the database back, as a failover to a replica that lags does. */
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "MARIADB_AS_MYSQL", "SQLITE"})
+    @OnDatabases({"POSTGRES", "MARIADB_AS_MYSQL", "SQLITE"})
     void stagedRowsAreNotDroppedIfTheirPublicationHasBeenLost(Kind kind) throws Exception {
         use(kind);
         try (Job<Sale> job = job(APPEND).prepare(List.of(sale(3, "NL", 3)))) {
@@ -638,8 +624,7 @@ class WritingTest {
         assertSales("1 NL 10 old", "2 BE 20 old", "3 NL 3 new");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "MARIADB", "SQLITE"})
+    @OnDatabases({"POSTGRES", "MARIADB", "SQLITE"})
     void anOptionalComponentNeedsItsColumn(Kind kind) throws Exception {
         record Offer(
                 long id,
@@ -655,8 +640,7 @@ class WritingTest {
         assertEquals(List.of("SPRING"), schema.sql("SELECT coupon FROM sales WHERE id = 3"));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "POSTGRES_PUBLISHED"})
+    @OnDatabases({"POSTGRES", "POSTGRES_PUBLISHED"})
     void defaultPrivilegesOpenNothingThatTheTargetDenies(Kind kind) throws Exception {
         use(kind);
         String reader = "\"Reader of " + schema.name() + "\"";
@@ -685,6 +669,7 @@ class WritingTest {
     }
 
     @Test
+    @Tag("process")
     void mariaDbNeitherMistakesAnotherIndexForTheKeyNorWritesWhatItCannotUndo() throws Exception {
         use(Kind.MARIADB);
         schema.sql("ALTER TABLE sales ADD UNIQUE (country), MODIFY id bigint AUTO_INCREMENT");
@@ -706,8 +691,7 @@ class WritingTest {
         assertEquals(List.of("2"), schema.sql("SELECT id FROM sales"));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "MARIADB", "SQLITE"})
+    @OnDatabases({"POSTGRES", "MARIADB", "SQLITE"})
     void aGeneratedColumnIsComputedAndCannotBeWritten(Kind kind) throws Exception {
         schema = databases.newSchema(kind);
         schema.sql("CREATE TABLE sales (id bigint, country text, amount int GENERATED ALWAYS AS (2 * id) STORED)");
@@ -718,6 +702,7 @@ class WritingTest {
     }
 
     @Test
+    @Tag("process")
     void aPlainAppendToPostgresIsCheckedWithoutWritingAllRowsTwice() throws Exception {
         use(Kind.POSTGRES);
         List<Sale> rows =
@@ -729,6 +714,7 @@ class WritingTest {
     }
 
     @Test
+    @Tag("process")
     void unloggedRowsOutliveACrashAfterTheDecisionAndAreMissedBeforeIt() throws Exception {
         use(Kind.POSTGRES_PUBLISHED);
         try (Job<Sale> decided = job(WriteMode.replaceAll()).prepare(List.of(sale(3, "NL", 3)));
@@ -744,6 +730,7 @@ class WritingTest {
     }
 
     @Test
+    @Tag("process")
     void aSubscriberOfAllTablesKeepsRunning() throws Exception {
         Postgres server = databases.plain();
         Postgres.sql(server.adminUrl(), "CREATE DATABASE origin OWNER etl");
@@ -772,8 +759,7 @@ class WritingTest {
         Postgres.sql(replica, "DROP SUBSCRIPTION everything");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES_PUBLISHED", "MARIADB", "SQLITE"})
+    @OnDatabases({"POSTGRES_PUBLISHED", "MARIADB", "SQLITE"})
     void markersGoAWeekAfterTheirJobs(Kind kind) throws Exception {
         use(kind);
         write(APPEND);
@@ -791,8 +777,7 @@ class WritingTest {
         assertFalse(schema.sql(markers).contains(old));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "POSTGRES_XA"})
+    @OnDatabases({"POSTGRES", "POSTGRES_XA"})
     void aPooledConnectionIsLeftAsItWas(Kind kind) throws Exception {
         try (PgBouncer pool = new PgBouncer(kind.prepares() ? databases.preparing() : databases.plain(), 1)) {
             schema = new Schema(kind, "etl", pool.url() + "&prepareThreshold=0");
@@ -812,8 +797,7 @@ class WritingTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "MARIADB", "SQLITE"})
+    @OnDatabases({"POSTGRES", "MARIADB", "SQLITE"})
     void extremeValuesArriveAsTheyAreInAnyTimeZone(Kind kind) throws Exception {
         schema = databases.newSchema(kind);
         WrittenValues.Table<?> table = WrittenValues.of(kind);
@@ -869,6 +853,7 @@ class WritingTest {
     record Entry(LocalDate day, String label) {}
 
     @Test
+    @Tag("process")
     void postgresTellsTodayAsADateFromTodayAsAText() throws Exception {
         schema = databases.newSchema(Kind.POSTGRES);
         schema.sql("CREATE TABLE entries (day date, label text)");
@@ -883,6 +868,7 @@ class WritingTest {
 
     /** A column of the type inet makes all rows text, and so does a long decimal with the rest of its batch. */
     @Test
+    @Tag("process")
     void rowsInPostgresBinaryFormatEqualThoseInText() throws Exception {
         schema = databases.newSchema(Kind.POSTGRES);
         String columns = "arrival serial, id bigint, small smallint, whole int, single real, wide float8, free numeric,"
@@ -917,8 +903,7 @@ class WritingTest {
         };
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "MARIADB", "SQLITE"})
+    @OnDatabases({"POSTGRES", "MARIADB", "SQLITE"})
     void aValueThatWouldChangeIsRefusedInWords(Kind kind) throws Exception {
         schema = databases.newSchema(kind);
         int tables = 0;
@@ -937,8 +922,7 @@ class WritingTest {
     }
 
     /** Reading the table back shows that the created types hold what the record does. */
-    @ParameterizedTest
-    @EnumSource(names = {"POSTGRES", "MARIADB", "SQLITE"})
+    @OnDatabases({"POSTGRES", "MARIADB", "SQLITE"})
     void aTableThatIsCreatedFromARecordGivesItBack(Kind kind) throws Exception {
         schema = databases.newSchema(kind);
         write("things", WrittenValues.Usual.class, APPEND.creatingTable(), List.of(WrittenValues.USUAL));
