@@ -87,7 +87,7 @@ public final class EmbeddedEngine implements Engine {
     private MiniCluster startCluster() {
         Path data = parts.add(LocalDirectory.make()).path().resolve("minicluster");
         MiniClusterSettings shape = new MiniClusterSettings(data, true, 1, 1, 1, settings);
-        return parts.add(new MiniCluster(shape, shape.takeDirectory(), networks(data), true, runs));
+        return parts.add(new MiniCluster(shape, shape.takeDirectory(), networks(data), true, runs, Clock.SYSTEM));
     }
 
     /** Ports are opened only for tasks in other processes: on loopback, and with secrets. */

@@ -16,7 +16,9 @@ import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcNetwork;
+import io.rondo.base.security.AccessControl;
 import io.rondo.base.security.Secrets;
+import io.rondo.base.time.Clock;
 import io.rondo.client.JobFailed;
 import io.rondo.client.Rondo;
 import io.rondo.client.Submission;
@@ -97,6 +99,7 @@ public final class MiniCluster implements AutoCloseable {
 
     private final List<JobMaster> masters = new ArrayList<>();
     private final StepSupervisor supervisor;
+    private final Clock storeClock;
     private final FileStore store;
     private final Storages storages;
     private final JobClient jobs;
@@ -116,8 +119,10 @@ public final class MiniCluster implements AutoCloseable {
             DataDirectory data,
             Networks networks,
             boolean embedded,
-            StepSupervisor supervisor) {
+            StepSupervisor supervisor,
+            Clock storeClock) {
         this.supervisor = supervisor;
+        this.storeClock = storeClock;
         this.embedded = embedded;
         this.shape = shape;
         closer.add(data);
@@ -176,7 +181,7 @@ public final class MiniCluster implements AutoCloseable {
     }
 
     MiniCluster(MiniClusterSettings shape, DataDirectory data, Networks networks, boolean embedded) {
-        this(shape, data, networks, embedded, StepSupervisor.NONE);
+        this(shape, data, networks, embedded, StepSupervisor.NONE, Clock.SYSTEM);
     }
 
     /** Starts a cluster whose only open port is ZooKeeper's. */
@@ -187,6 +192,11 @@ public final class MiniCluster implements AutoCloseable {
     /** Starts a cluster with other networks, for example so that other processes can reach it. */
     public static MiniCluster start(MiniClusterSettings shape, Networks networks) {
         return new MiniCluster(shape, shape.takeDirectory(), networks, false);
+    }
+
+    /** Starts a cluster whose storage nodes keep a test's time. */
+    static MiniCluster startWithStoreClock(MiniClusterSettings shape, Clock clock) {
+        return new MiniCluster(shape, shape.takeDirectory(), Networks.inProcess(), false, StepSupervisor.NONE, clock);
     }
 
     private RondoFileStore startStore(Closer parts) {
@@ -271,7 +281,10 @@ public final class MiniCluster implements AutoCloseable {
                                 : settings),
                 networks.rpc(PeerRole.STORAGE),
                 networks.bulk(PeerRole.STORAGE),
-                coordination));
+                coordination,
+                AccessControl.NONE,
+                0,
+                storeClock));
         nodes.put(number, new RunningNode(node, running));
     }
 

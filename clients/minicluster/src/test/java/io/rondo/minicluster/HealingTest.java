@@ -11,6 +11,7 @@ import io.rondo.dfs.client.StoreCheck;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceReply.RingNode;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.testing.clock.FastClock;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ class HealingTest {
     private static final int FILES = 12;
 
     private final MiniClusterSettings shape = MiniClusterSettings.small()
-            .with(Settings.of(Map.of("rondo.chunk-size", "100k", "rondo.dead-after", "3s")))
+            .with(Settings.of(Map.of("rondo.chunk-size", "100k", "rondo.dead-after", "20s")))
             .with(1, 4, 1);
     private final Random random = new Random(SEED);
     private final List<byte[]> contents = new ArrayList<>();
@@ -49,7 +50,7 @@ class HealingTest {
     @BeforeEach
     void writeFiles() throws IOException {
         System.out.println("seed " + SEED);
-        cluster = MiniCluster.start(shape);
+        cluster = MiniCluster.startWithStoreClock(shape, new FastClock(10));
         for (int i = 0; i < FILES; i++) {
             byte[] content = new byte[random.nextInt(700_000)];
             random.nextBytes(content);

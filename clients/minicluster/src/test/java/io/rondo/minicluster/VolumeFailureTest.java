@@ -14,6 +14,7 @@ import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceReply.RingNode;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.testing.clock.FastClock;
 import io.rondo.testing.disk.DiskCall.Kind;
 import io.rondo.testing.disk.DiskFaults;
 import io.rondo.testing.disk.FaultyDisk;
@@ -47,7 +48,7 @@ class VolumeFailureTest {
     private static MiniClusterSettings threeNodes() {
         System.out.println("seed " + SEED);
         return MiniClusterSettings.small()
-                .with(Settings.of(Map.of("rondo.chunk-size", "100k", "rondo.dead-after", "3s")))
+                .with(Settings.of(Map.of("rondo.chunk-size", "100k", "rondo.dead-after", "20s")))
                 .with(1, 3, 1);
     }
 
@@ -106,7 +107,7 @@ class VolumeFailureTest {
     @Test
     void aNodeContinuesWithItsOtherVolume() throws IOException {
         MiniClusterSettings shape = threeNodes();
-        try (MiniCluster cluster = MiniCluster.start(shape)) {
+        try (MiniCluster cluster = MiniCluster.startWithStoreClock(shape, new FastClock(10))) {
             cluster.stopNode(1);
             Path one = shape.data().resolve("storage-1");
             Path two = shape.data().resolve("storage-1-second");
@@ -175,7 +176,7 @@ class VolumeFailureTest {
     @Test
     void withAllDisksFailedFilesCanBeReadAndARepairedDiskTakesChunksAgain() throws IOException {
         MiniClusterSettings shape = threeNodes();
-        try (MiniCluster cluster = MiniCluster.start(shape)) {
+        try (MiniCluster cluster = MiniCluster.startWithStoreClock(shape, new FastClock(10))) {
             write(cluster, 4);
             for (int i = 0; i < 3; i++) {
                 breakDisk(shape, i);
@@ -209,7 +210,7 @@ class VolumeFailureTest {
     @Tag("exhaustive")
     void replicasOnFailedDisksAreKeptWhileThereAreTooFewOthers() throws IOException {
         MiniClusterSettings shape = threeNodes();
-        try (MiniCluster cluster = MiniCluster.start(shape)) {
+        try (MiniCluster cluster = MiniCluster.startWithStoreClock(shape, new FastClock(10))) {
             write(cluster, 4);
             await("all replicas in place", () -> cluster.check("/").healthy());
             long each = cluster.check("/").chunks();

@@ -6,6 +6,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RequestStamp;
+import io.rondo.base.time.Clock;
 import io.rondo.base.transfer.BulkSink;
 import io.rondo.base.wire.Wire;
 import io.rondo.coordination.Role;
@@ -135,7 +136,8 @@ final class StorageDaemon extends SimulatedDaemon {
                 new NodeChunks(store, book, orders),
                 () -> table,
                 new PeerNodes(direct, direct.bulk()),
-                new RepairSettings(Duration.ofMinutes(1), 0, 0));
+                new RepairSettings(Duration.ofMinutes(1), 0, 0),
+                Clock.SYSTEM);
         namespace = new SimulatedLeaderClient<>(this, world.nodes);
         leadership = new Leadership<>(
                 this,

@@ -139,7 +139,7 @@ public final class NamespaceServer implements AutoCloseable {
      * @param advertised host:port of the listener
      * @param chunks reads a whole chunk
      */
-    public void campaign(String advertised, SnapshotStore store, Function<ChunkRef, byte[]> chunks) {
+    public void campaign(String advertised, SnapshotStore store, Function<ChunkRef, byte[]> chunks, Clock clock) {
         snapshots = store;
         host = LeaderHost.start(
                 coordination,
@@ -149,7 +149,7 @@ public final class NamespaceServer implements AutoCloseable {
                         store,
                         term -> new NamespaceCore(term.epoch(), settings),
                         Wire.of(NamespaceRecord.class),
-                        Clock.SYSTEM,
+                        clock,
                         (term, effect) -> run(effect, chunks)));
         if (ProcessLog.isOfDaemon()) {
             ringLog.watch(host);

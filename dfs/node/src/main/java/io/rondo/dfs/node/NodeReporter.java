@@ -8,6 +8,7 @@ import io.rondo.base.lifecycle.HostLoad;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.log.StateLog;
 import io.rondo.base.metrics.LastContact;
+import io.rondo.base.time.Clock;
 import io.rondo.coordination.Membership.Member;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.node.chunks.ChunkStore;
@@ -95,13 +96,13 @@ final class NodeReporter implements AutoCloseable {
         return leader;
     }
 
-    void start() {
+    void start(Clock clock) {
         thread.scheduleWithFixedDelay(
-                RepeatedTask.loggingFailures(this::report), 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+                RepeatedTask.loggingFailures(this::report), 0, clock.realMillis(PERIOD_MILLIS), TimeUnit.MILLISECONDS);
         thread.scheduleWithFixedDelay(
                 RepeatedTask.loggingFailures(this::sweepDaily),
-                FIRST_SWEEP.toMillis(),
-                SWEEP_PERIOD.toMillis(),
+                clock.realMillis(FIRST_SWEEP.toMillis()),
+                clock.realMillis(SWEEP_PERIOD.toMillis()),
                 TimeUnit.MILLISECONDS);
     }
 

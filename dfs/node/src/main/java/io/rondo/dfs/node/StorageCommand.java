@@ -8,6 +8,7 @@ import io.rondo.base.rpc.grpc.GrpcNetwork;
 import io.rondo.base.security.AccessControl;
 import io.rondo.base.security.RevocationExchange;
 import io.rondo.base.security.Secrets;
+import io.rondo.base.time.Clock;
 import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.command.DaemonCommand;
 import io.rondo.command.DaemonKind;
@@ -60,8 +61,8 @@ public final class StorageCommand extends DaemonCommand {
                 .ifPresent(own ->
                         closer.add(new RevocationExchange(own, rpc, () -> ClusterDescription.servers(coordination))));
 
-        StorageNode node = closer.add(
-                StorageNode.start(ofNode, rpc, bulk, coordination, access, settings.number(SettingKey.DATA_PORT)));
+        StorageNode node = closer.add(StorageNode.start(
+                ofNode, rpc, bulk, coordination, access, settings.number(SettingKey.DATA_PORT), Clock.SYSTEM));
         node.ended().thenRun(() -> {
             System.err.println("The node stopped: none of its directories can be used any more.");
             System.exit(ExitCode.FAILED.number());

@@ -71,7 +71,8 @@ public final class StorageNode implements AutoCloseable {
             Coordination coordination,
             AutoCloseable directories,
             AccessControl access,
-            int dataPort) {
+            int dataPort,
+            Clock clock) {
         parts.add(directories);
         DiskOperations disk = settings.disk();
         id = NodeIdentity.of(settings.data(), disk);
@@ -79,12 +80,7 @@ public final class StorageNode implements AutoCloseable {
         OrderCheckpoint checkpoint = new OrderCheckpoint(settings.data(), disk, store::healthyDirectories);
         SlotTableFence fence = new SlotTableFence(store);
         Scrubber scrubber = parts.add(new Scrubber(
-                store,
-                store::healthyDirectories,
-                disk,
-                Clock.SYSTEM,
-                settings.repair().scrubRate(),
-                this::repair));
+                store, store::healthyDirectories, disk, clock, settings.repair().scrubRate(), this::repair));
         EndedTransactions endedTransactions = new EndedTransactions(settings.remembered());
         ChunkService chunkService = new ChunkService(
                 store,
@@ -166,12 +162,13 @@ public final class StorageNode implements AutoCloseable {
                 address.toString(),
                 new ChunkSnapshotStore(
                         () -> namespace.leads() ? leading : recovering, members, RondoFileStore.snapshotDeleter(calls)),
-                chunks::readAll);
+                chunks::readAll,
+                clock);
         namespace.firstTerm().thenRun(calls::retryNow);
         DeleteOrderExecutor orders = new DeleteOrderExecutor(checkpoint, store, endedTransactions, calls, chunks);
         NodeChunks stored = new NodeChunks(store, checkpoint, orders);
         repairer = parts.add(new Repairer(
-                id, settings.replication(), stored, fence::table, new PeerNodes(rpc, bulk), settings.repair()));
+                id, settings.replication(), stored, fence::table, new PeerNodes(rpc, bulk), settings.repair(), clock));
         reporter = parts.add(new NodeReporter(
                 member,
                 stored,
@@ -184,12 +181,12 @@ public final class StorageNode implements AutoCloseable {
                 () -> ClusterDescription.of(coordination, ClusterView::new)
                         .namespaceLeader()
                         .equals(address.toString()),
-                Clock.SYSTEM,
+                clock,
                 settings.trash()));
         monitored.addAll(List.of(traffic, repairer, new NodeMetrics(store, reporter.leader())));
         monitored.addAll(namespace.monitored());
         settings.data().forEach(directory -> monitored.add(new DiskSpace(directory, settings.diskReserve())));
-        reporter.start();
+        reporter.start(clock);
         trash.start();
         scrubber.start();
     }
@@ -242,20 +239,24 @@ public final class StorageNode implements AutoCloseable {
     /** Starts a node on its data directories, which contain its id; see {@link NodeIdentity}. */
     public static StorageNode start(
             StorageNodeSettings settings, RpcNetwork rpc, BulkNetwork bulk, Coordination coordination) {
-        return start(settings, rpc, bulk, coordination, AccessControl.NONE, 0);
+        return start(settings, rpc, bulk, coordination, AccessControl.NONE, 0, Clock.SYSTEM);
     }
 
-    /** @param dataPort for bulk transfer; 0 for a free one */
+    /**
+     * @param dataPort for bulk transfer; 0 for a free one
+     * @param clock times reports, repairs, scrubbing and the trash, and the silence of other nodes while this one leads
+     */
     public static StorageNode start(
             StorageNodeSettings settings,
             RpcNetwork rpc,
             BulkNetwork bulk,
             Coordination coordination,
             AccessControl access,
-            int dataPort) {
+            int dataPort,
+            Clock clock) {
         Closer directories = NodeDirectories.take(settings.data());
         try {
-            return new StorageNode(settings, rpc, bulk, coordination, directories, access, dataPort);
+            return new StorageNode(settings, rpc, bulk, coordination, directories, access, dataPort, clock);
         } catch (RuntimeException e) {
             directories.close();
             throw e;

@@ -4,6 +4,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.metrics.Monitored;
 import io.rondo.base.metrics.Readings;
+import io.rondo.base.time.Clock;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.node.chunks.ChunkStore;
 import io.rondo.dfs.node.orders.DeleteOrderExecutor;
@@ -47,6 +48,7 @@ public final class Repairer implements Monitored, AutoCloseable {
     private final Throttle throttle;
     private final ChunkCopier copier;
     private final RepairSettings settings;
+    private final Clock clock;
     private final Object wake = new Object();
     private boolean woken;
     private Thread thread;
@@ -67,7 +69,8 @@ public final class Repairer implements Monitored, AutoCloseable {
             NodeChunks chunks,
             Supplier<SlotTable> table,
             PeerNodes peers,
-            RepairSettings settings) {
+            RepairSettings settings,
+            Clock clock) {
         this.self = self;
         this.replicas = replicas;
         this.store = chunks.store();
@@ -78,6 +81,7 @@ public final class Repairer implements Monitored, AutoCloseable {
         this.throttle = new Throttle(settings.repairRate());
         this.copier = new ChunkCopier(peers, store, throttle);
         this.settings = settings;
+        this.clock = clock;
     }
 
     /** The latest table for which this node has all chunks of its slots. */
@@ -135,7 +139,7 @@ public final class Repairer implements Monitored, AutoCloseable {
         synchronized (wake) {
             try {
                 if (!woken && !closed) {
-                    wake.wait(millis);
+                    wake.wait(clock.realMillis(millis));
                 }
             } catch (InterruptedException e) {
                 return false;

@@ -8,6 +8,11 @@ public interface Clock {
     /** Returns monotonic nanoseconds since an arbitrary moment. */
     long nanos();
 
+    /** Returns how long a timer must wait for {@link #millis} to advance by this much. Only a test's clock differs. */
+    default long realMillis(long millis) {
+        return millis;
+    }
+
     Clock SYSTEM = new Clock() {
         @Override
         public long millis() {
