@@ -37,5 +37,11 @@
       <artifactId>rondo-jqwik</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Writes the tests' files; the writer of Commons Compress is very slow. -->
+      <groupId>at.yawk.lz4</groupId>
+      <artifactId>lz4-java</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

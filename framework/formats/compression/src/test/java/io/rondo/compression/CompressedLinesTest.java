@@ -290,6 +290,7 @@ class CompressedLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "bzip2", "zstd"})
+    @Tag("exhaustive")
     void outputsAreReadableAndReproducible(String name) throws Exception {
         for (int records : new int[] {0, 1, 1_000_000}) {
             byte[] first = written(name, records);

@@ -32,8 +32,21 @@ public final class Lz4 extends StreamFormat {
             return new LegacyLz4Stream(buffered);
         }
         return FramedLZ4CompressorInputStream.matches(first, first.length)
-                ? new FramedLZ4CompressorInputStream(buffered, true)
+                ? new Frames(buffered)
                 : new HadoopBlockStream(buffered, BlockLZ4CompressorInputStream::new);
+    }
+
+    /** The library reports an end if the file is cut right behind a block's length, and fails only when asked again. */
+    private static final class Frames extends FramedLZ4CompressorInputStream {
+        Frames(InputStream file) throws IOException {
+            super(file, true);
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            int read = super.read(target, offset, length);
+            return read < 0 ? super.read(target, offset, length) : read;
+        }
     }
 
     private static boolean isSkippable(byte[] first) {
