@@ -222,11 +222,15 @@
   </dependencies>
 
   <profiles>
-    <!-- A Hadoop job leaves its store and file systems in static fields, where later tests of commands would find them. -->
+    <!--
+      Each class gets its own JVM: a Hadoop job leaves its store and file systems in static fields, where later tests would find them.
+      Two classes run at once, since they often wait for timeouts.
+    -->
     <profile>
       <id>processes</id>
       <properties>
         <reuseForks>false</reuseForks>
+        <rondo.test.forks>2</rondo.test.forks>
       </properties>
     </profile>
   </profiles>

@@ -42,10 +42,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The rules of the architecture, checked for the main classes of all modules. */
+@Tag("exhaustive")
 class ArchitectureTest {
 
     /** The top directories in order; each may depend only on those before it. */

@@ -28,6 +28,7 @@ class ClusterRestartTest {
     Path data;
 
     @Test
+    @Tag("exhaustive")
     void theNamespaceLeaderFindsItsSnapshotWithoutANamespace() {
         MiniClusterSettings shape = new MiniClusterSettings(data, false, 1, 3, 1, Settings.of(Map.of()));
         try (MiniCluster cluster = MiniCluster.start(shape)) {

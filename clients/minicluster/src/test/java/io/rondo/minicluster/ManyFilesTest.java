@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -124,6 +125,7 @@ class ManyFilesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aDirectoryThatNeedsSeveralRepliesIsListedCompletely() throws IOException {
         List<String> names =
                 IntStream.range(0, 2_500).mapToObj(i -> "/wide/" + (10_000 + i)).toList();

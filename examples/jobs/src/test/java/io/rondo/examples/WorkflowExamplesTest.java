@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -118,6 +119,7 @@ class WorkflowExamplesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void eachCentreIsTheMeanOfThePointsNearestToIt(Rondo rondo) throws Exception {
         List<double[]> points =
                 Stream.generate(() -> random.doubles(2).toArray()).limit(40).toList();

@@ -171,9 +171,12 @@ final class Lake implements AutoCloseable {
 
         private String write() throws Exception {
             try (SinkWriter<Object, R> writer = sink.open(new Attempt(id, 0, calls.incrementAndGet(), Object.class))) {
+                String partition = null;
                 for (R row : rows) {
-                    if (writer instanceof PartitionedWriter<Object, R> partitioned) {
-                        partitioned.begin(partitioned.partitionOf(row));
+                    if (writer instanceof PartitionedWriter<Object, R> partitioned
+                            && !partitioned.partitionOf(row).equals(partition)) {
+                        partition = partitioned.partitionOf(row);
+                        partitioned.begin(partition);
                     }
                     writer.write(null, row);
                 }

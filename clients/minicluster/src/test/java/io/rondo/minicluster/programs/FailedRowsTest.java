@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The report of a function that has thrown names the line and the row, wherever in the file they are. */
-@MiniClusterTest(workers = 1)
+@MiniClusterTest(shared = true)
 class FailedRowsTest {
     private static final int BAD = 2500;
 

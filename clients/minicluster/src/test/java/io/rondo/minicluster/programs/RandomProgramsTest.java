@@ -8,7 +8,7 @@ import io.rondo.api.local.TestJob;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;
-import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.minicluster.junit.MiniClusterTest;
 import io.rondo.minicluster.programs.ProgramSource.Shape;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares jobs with plain Java: groups are those of a HashMap, and the order is that of compareTo. Keys and values
  * have random types. {@code -Drondo.programs} sets the number of programs, and {@code -Drondo.seed} the first seed.
  */
+@MiniClusterTest(shared = true)
 class RandomProgramsTest {
     private static final int PROGRAMS = Integer.getInteger("rondo.programs", 40);
     private static final int PER_COMPILATION = 100;
@@ -70,17 +71,15 @@ class RandomProgramsTest {
     }
 
     @Test
-    void jobsWithAnyTypesGiveWhatPlainJavaGives() throws Exception {
+    void jobsWithAnyTypesGiveWhatPlainJavaGives(MiniCluster cluster) throws Exception {
         long first = Long.getLong("rondo.seed", new Random().nextInt(1_000_000_000));
         System.out.println("seed " + first);
-        try (MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small())) {
-            for (int done = 0; done < PROGRAMS; done += PER_COMPILATION) {
-                long from = first + done;
-                long to = from + Math.min(PER_COMPILATION, PROGRAMS - done);
-                compile(from, to);
-                for (long seed = from; seed < to; seed++) {
-                    check(cluster, seed);
-                }
+        for (int done = 0; done < PROGRAMS; done += PER_COMPILATION) {
+            long from = first + done;
+            long to = from + Math.min(PER_COMPILATION, PROGRAMS - done);
+            compile(from, to);
+            for (long seed = from; seed < to; seed++) {
+                check(cluster, seed);
             }
         }
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rondo.api.Program;
 import io.rondo.api.local.TestJob;
 import io.rondo.minicluster.MiniCluster;
-import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.minicluster.junit.MiniClusterTest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client cannot trust class files that are younger than its JVM, whereas a worker trusts its copy of them. */
+@MiniClusterTest(shared = true)
 class RebuiltClassesTest {
     private static final String SOURCE = """
             import io.rondo.api.*;
@@ -50,7 +51,7 @@ class RebuiltClassesTest {
     }
 
     @Test
-    void aJoinOnARecordThatOnlyTheTasksCanAnalyseRuns() throws Exception {
+    void aJoinOnARecordThatOnlyTheTasksCanAnalyseRuns(MiniCluster cluster) throws Exception {
         Path source = Files.writeString(directory.resolve("Pairs.java"), SOURCE);
         Path classes = Files.createDirectory(directory.resolve("classes"));
         String api = Path.of(Program.class
@@ -65,9 +66,7 @@ class RebuiltClassesTest {
                         .run(null, null, null, "-cp", api, "-d", classes.toString(), source.toString()));
         Path out = directory.resolve("out");
         try (URLClassLoader loader =
-                        new URLClassLoader(new URL[] {classes.toUri().toURL()});
-                MiniCluster cluster =
-                        MiniCluster.start(MiniClusterSettings.small().with(1, 1, 1))) {
+                new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
             cluster.run(TestJob.of(
                             loader.loadClass("Pairs").asSubclass(Program.class),
                             numbers(2500),

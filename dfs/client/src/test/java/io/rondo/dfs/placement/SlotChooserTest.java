@@ -116,6 +116,7 @@ class SlotChooserTest {
      * that for every ring.
      */
     @Test
+    @Tag("exhaustive")
     void aFileOf160ChunksIsSpreadWithinTwoChunksOnAnyRing() {
         requireWithin(2, 2, 1, STEP);
     }

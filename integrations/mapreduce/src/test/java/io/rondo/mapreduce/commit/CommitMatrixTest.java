@@ -82,6 +82,7 @@ class CommitMatrixTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NEW_DIRECTORY", "EXISTING_DIRECTORY"})
+    @Tag("exhaustive")
     void theOutputIsWholeOrAbsentWhereverAStepDiesOrStalls(Kind kind) throws Exception {
         strikeEverywhere(kind);
     }

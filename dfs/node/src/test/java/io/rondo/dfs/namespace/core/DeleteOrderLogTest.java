@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Delete orders are kept for the slowest node, up to a limit. */
@@ -59,6 +60,7 @@ class DeleteOrderLogTest {
 
     /** A leader has half a gigabyte of heap, and so have its successors. */
     @Test
+    @Tag("exhaustive")
     void ordersForAStuckNodeFitIntoTheHeap() {
         DeleteOrderLog usual = new DeleteOrderLog(log);
         usual.join("stuck");

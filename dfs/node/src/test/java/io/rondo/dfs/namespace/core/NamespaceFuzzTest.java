@@ -2,6 +2,7 @@ package io.rondo.dfs.namespace.core;
 
 import io.rondo.base.wire.Wire;
 import io.rondo.testing.leader.CommandFuzz;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends random requests through the loop that journals decisions. {@code -Drondo.commands} sets how many. */
@@ -9,6 +10,7 @@ class NamespaceFuzzTest {
     private static final NamespaceSettings SETTINGS = new NamespaceSettings(2, Long.MAX_VALUE);
 
     @Test
+    @Tag("exhaustive")
     void noCommandEndsALeaderOrBreaksRecovery() {
         long seed = Long.getLong("rondo.seed", System.nanoTime());
         long count = Long.getLong("rondo.commands", 20_000);

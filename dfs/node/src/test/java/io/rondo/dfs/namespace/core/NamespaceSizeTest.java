@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -63,6 +64,7 @@ class NamespaceSizeTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void printsTheMemoryAndTimeThatFilesTake() {
         long before = used();
         long begun = System.nanoTime();

@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * Random requests never break the namespace leader. Each decided record can be applied, a rollback restores the same
@@ -44,6 +45,7 @@ class RandomRequestsTest {
     private final Map<String, Integer> outcomes = new TreeMap<>();
 
     @Property(tries = 30)
+    @Tag("exhaustive")
     void randomRequestsLeaveAStateThatASuccessorRecovers(@ForAll long seed) {
         random = new Random(seed);
         core = new NamespaceCore(1, SETTINGS);

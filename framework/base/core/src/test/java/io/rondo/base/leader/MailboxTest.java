@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.base.error.RondoException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader decides nothing for a time, as when ZooKeeper is unreachable, and callers keep retrying. */
@@ -20,6 +21,7 @@ class MailboxTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void abandonedCommandsAreRemoved() {
         CompletableFuture<Object> kept = mailbox.submit(-1, () -> false);
         CompletableFuture<Object> first = mailbox.submit(0, () -> true);

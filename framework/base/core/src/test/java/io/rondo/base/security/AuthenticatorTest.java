@@ -12,6 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class AuthenticatorTest {
 
     /** A busy client makes hundreds of thousands of calls within a few minutes. */
     @Test
+    @Tag("exhaustive")
     void theNumberOfCallsIsNotLimited() {
         for (int i = 0; i < 250_000; i++) {
             master.check("p", worker.pass("p"));

@@ -56,6 +56,7 @@ class FairSharesTest {
      * person has all slots when the others come, and the ten minutes begin when those tasks have ended.
      */
     @Test
+    @Tag("exhaustive")
     void manyPeopleGetTheirSharesAndNobodyStarves() {
         start(10 * PEOPLE, 4);
         Map<String, Integer> shares = new HashMap<>();
@@ -142,6 +143,7 @@ class FairSharesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void morePeopleThanSlotsTakeTurnsByTheirShares() {
         start(1, 2);
         Map<String, Integer> shares = new HashMap<>();

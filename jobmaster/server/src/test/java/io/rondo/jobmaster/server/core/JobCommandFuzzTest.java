@@ -8,6 +8,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.wire.Wire;
 import io.rondo.testing.leader.CommandFuzz;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends random commands to the jobmaster's core in the real loop, with a journal that sometimes fails. */
@@ -45,6 +46,7 @@ class JobCommandFuzzTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void noCommandEndsALeaderOrBreaksRecovery() {
         long seed = Long.getLong("rondo.seed", System.nanoTime());
         System.out.println("-Drondo.seed=" + seed);

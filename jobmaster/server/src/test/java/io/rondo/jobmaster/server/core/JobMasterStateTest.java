@@ -144,6 +144,7 @@ class JobMasterStateTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void tasksWithManyCountersAreWrittenInSmallPages() {
         int maps = 3_000;
         driver.submit(maps, 1, "rondo:/out");
