@@ -7,10 +7,8 @@ import io.rondo.base.wire.Wire;
 import io.rondo.commit.output.ForeignOutput.Owner;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.BucketLayout;
-import io.rondo.engine.data.storage.BucketReservation;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.BucketStorage.Content;
-import io.rondo.engine.data.storage.BucketStorage.Upload;
 import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -24,7 +22,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
@@ -35,16 +32,13 @@ import java.util.regex.Pattern;
  * <pre>
  * NAME/part-r-00000-ID-RANDOM  pending until the decision
  * NAME/_SUCCESS                written when all uploads are completed, and before the old files are deleted
- * NAME/_rondo/reserved         with NAME/_rondo/ID/holder, the {@link BucketReservation}
- * NAME/_rondo/ID/plan-RANDOM   all that publishing needs; one for each preparation, whose receipt is its name
+ * NAME/_rondo/                 the {@link HiddenObjects}
  * </pre>
  *
  * ID is the submission's. A late step changes no other job's files: it touches only keys with that ID, the old files
  * in its plan, and {@code _SUCCESS} on the condition that it is the one in its plan.
  */
 public final class BucketOutput implements DirectoryOutput {
-    private static final String PLAN = "plan-";
-
     /** Within a path in an output: the reservation, plan or run record of a job that writes further down. */
     private static final Pattern OF_INNER_JOB =
             Pattern.compile("/" + BucketLayout.HIDDEN + "/|\\.rondo-run-[0-9a-f-]{36}/");
@@ -58,9 +52,7 @@ public final class BucketOutput implements DirectoryOutput {
     private final String inside;
 
     private final String success;
-    private final BucketReservation reservation;
-    private final String hiddenOfAll;
-    private final String hidden;
+    private final HiddenObjects hidden;
 
     /**
      * @param success the content of the new {@code _SUCCESS}
@@ -84,14 +76,17 @@ public final class BucketOutput implements DirectoryOutput {
         this.kept = target.kept();
         this.inside = BucketLayout.prefix(bucket, destination);
         this.success = inside + SuccessFile.NAME;
-        this.reservation = new BucketReservation(bucket, destination, owner.submission());
-        this.hiddenOfAll = inside + BucketLayout.HIDDEN + "/";
-        this.hidden = hiddenOfAll + owner.submission();
+        this.hidden = new HiddenObjects(bucket, destination, destination, owner);
     }
 
     @Override
     public String hiddenPrefix() {
         return HiddenNames.beside(destination);
+    }
+
+    @Override
+    public Optional<String> hiddenInBucket() {
+        return Optional.of(hidden.directory());
     }
 
     /** Evidence: the ETags of the reservation and of its copy, and then a listing that shows no other job's. */
@@ -100,40 +95,30 @@ public final class BucketOutput implements DirectoryOutput {
         if (bucket.stat(destination).filter(entry -> !entry.directory()).isPresent()) {
             throw exists("It is a file: choose another, or remove it.");
         }
-        Optional<String> holder = reservation.take(owner.text());
-        if (!reservation.isOurs(holder)) {
-            throw ForeignOutput.reservedBy(holder.map(Owner::parse), destination, hiddenOfAll);
-        }
-        FaultPoint.OUTPUT_RESERVED.reached();
+        hidden.reserve();
         List<Entry> objects = BucketLayout.objects(bucket, destination);
-        if (objects.stream().anyMatch(object -> isPlan(object) && isOurs(object.uri()))) {
+        if (hidden.hasOwnPlan(objects)) {
             return; // this call is late
         }
         if (objects.stream().anyMatch(object -> object.uri().equals(success)) && isPublished()) {
-            release(); // later still
+            hidden.release(); // later still
             return;
         }
         try {
-            Optional<Owner> rival = reservation.rival(objects).map(Owner::parse);
-            if (rival.isPresent()) {
-                throw ForeignOutput.reservedBy(rival, destination, hiddenOfAll);
-            }
+            hidden.requireNoRival(objects);
             replaced(objects);
         } catch (RondoException e) {
-            release();
+            hidden.release();
             throw e;
         }
-        new BucketRehearsal(bucket, destination, hidden + "/rehearsal-" + UUID.randomUUID()).run();
+        hidden.rehearse();
     }
 
     /** Returns the objects of the old output, or throws if they may not be replaced or added to. */
     private List<Entry> replaced(List<Entry> objects) {
-        // A prepared job may have committed, whatever has become of its reservation.
-        if (objects.stream().anyMatch(object -> isPlan(object) && !isOurs(object.uri()))) {
-            throw ForeignOutput.reservedBy(Optional.empty(), destination, hiddenOfAll);
-        }
+        hidden.requireNoOtherPlan(objects);
         List<Entry> old = objects.stream()
-                .filter(object -> !object.uri().startsWith(hiddenOfAll) && !isOurs(object.uri()))
+                .filter(object -> !hidden.contains(object) && !isOurs(object.uri()))
                 .toList();
         for (Entry object : old) {
             if (OF_INNER_JOB.matcher(object.uri().substring(inside.length())).find()) {
@@ -164,17 +149,13 @@ public final class BucketOutput implements DirectoryOutput {
                 "The output " + destination + " exists already and nothing in it was touched. " + advice);
     }
 
-    private boolean isPlan(Entry object) {
-        return object.uri().startsWith(hiddenOfAll) && bucket.name(object).startsWith(PLAN);
-    }
-
     private boolean isOurs(String uri) {
         return uri.startsWith(inside) && uri.indexOf(owner.submission(), inside.length()) >= 0;
     }
 
     @Override
     public Optional<Owner> holder() throws IOException {
-        return reservation.holder().map(Owner::parse);
+        return hidden.holder();
     }
 
     private boolean isPublished() throws IOException {
@@ -196,18 +177,7 @@ public final class BucketOutput implements DirectoryOutput {
         FaultPoint.OUTPUT_GATHERED.reached();
         List<Entry> old = replaced(BucketLayout.objects(bucket, destination));
         Plan plan = kept.any() ? planToAdd(files, counters, old) : planToReplace(files, counters, old);
-        String receipt = PLAN + UUID.randomUUID();
-        bucket.put(hidden + "/" + receipt, Wire.of(Plan.class).encode(plan));
-        // Only now, so that this or the next job's reservation sees the other. Earlier releases made no copy.
-        if (!reservation.hasCopy() && !reservation.isReserved()) {
-            bucket.delete(List.of(hidden + "/" + receipt));
-            throw RondoException.user(
-                    "output-reserved",
-                    "The job has lost its reservation " + inside + BucketLayout.RESERVATION
-                            + ", so it cannot commit. Run it again.");
-        }
-        FaultPoint.OUTPUT_READY.reached();
-        return receipt;
+        return hidden.keepPlan(Wire.of(Plan.class).encode(plan));
     }
 
     private Plan planToReplace(List<PrivateFile> files, Map<String, Long> counters, List<Entry> old)
@@ -238,14 +208,11 @@ public final class BucketOutput implements DirectoryOutput {
 
     private void verify(PrivateFile file) throws IOException {
         if (!isOurs(file.uri()) // the job's code could name any upload
-                || !ForeignOutput.staysInside(file.name())
+                || !PreparedDirectory.staysInside(file.name())
                 || !file.uri().equals(bucket.resolve(destination, file.name()))) {
-            throw damaged("cannot take " + file.uri() + " as " + file.name() + ".");
+            throw hidden.damaged("cannot take " + file.uri() + " as " + file.name() + ".");
         }
-        if (!bucket.partsOf(upload(file)).equals(Optional.of(file.parts()))) {
-            throw damaged("has lost the upload of " + file.name() + ". If the bucket has a rule that aborts"
-                    + " incomplete uploads, it must leave a job enough time. Run the job again.");
-        }
+        hidden.requirePending(file);
     }
 
     private byte[] successOf(List<SuccessFile.Part> earlier, List<PrivateFile> files, Map<String, Long> counters)
@@ -264,17 +231,17 @@ public final class BucketOutput implements DirectoryOutput {
      */
     @Override
     public void publish(String receipt) throws IOException {
-        Optional<Content> stored = bucket.get(hidden + "/" + receipt);
+        Optional<Content> stored = bucket.get(hidden.plan(receipt));
         boolean published = isPublished();
         if (stored.isEmpty()) {
             if (published) {
                 return;
             }
-            throw planRemoved(receipt);
+            throw hidden.planRemoved(receipt);
         }
         Plan plan = Wire.of(Plan.class).decode(stored.get().bytes());
         if (!plan.oldFiles().stream().allMatch(uri -> uri.startsWith(inside))) {
-            throw damaged("has a plan that would delete objects elsewhere.");
+            throw hidden.damaged("has a plan that would delete objects elsewhere.");
         }
         if (!published) {
             forEach(plan.files(), this::complete);
@@ -290,12 +257,11 @@ public final class BucketOutput implements DirectoryOutput {
     }
 
     private void complete(PrivateFile file) throws IOException {
-        if (!bucket.complete(upload(file), file.parts())
+        if (!bucket.complete(HiddenObjects.upload(file), file.parts())
                 && bucket.stat(file.uri())
                         .filter(object -> !object.directory() && object.length() == file.length())
                         .isEmpty()) {
-            throw damaged("is committed, but its file " + file.name() + " is lost: the upload was aborted, or the"
-                    + " object deleted. The output has to be removed and written anew.");
+            throw hidden.lost(file);
         }
     }
 
@@ -304,11 +270,11 @@ public final class BucketOutput implements DirectoryOutput {
             return;
         }
         // There was no old one, or it was removed. If the plan went with it, this call is late and must not revive it.
-        boolean planned = bucket.get(hidden + "/" + receipt).isPresent();
+        boolean planned = bucket.get(hidden.plan(receipt)).isPresent();
         boolean written = planned && bucket.putIfAbsent(success, plan.success());
         if (!written && !isPublished()) {
             if (!planned) {
-                throw planRemoved(receipt);
+                throw hidden.planRemoved(receipt);
             }
             throw new RondoException(
                     ErrorKind.RETRYABLE,
@@ -332,7 +298,7 @@ public final class BucketOutput implements DirectoryOutput {
                 .toList();
         byte[] content =
                 successOf(new BucketContents(inside, others).kept(old, plan.oldFiles()), plan.files(), plan.counters());
-        boolean planned = bucket.get(hidden + "/" + receipt).isPresent();
+        boolean planned = bucket.get(hidden.plan(receipt)).isPresent();
         boolean written = planned
                 && (old.isPresent()
                         ? bucket.putIfMatch(success, old.get().identity(), content)
@@ -343,16 +309,8 @@ public final class BucketOutput implements DirectoryOutput {
                             "destination-in-the-way",
                             "the job is committed, but somebody else has just written " + success
                                     + ". Publication goes on by itself.")
-                    : planRemoved(receipt);
+                    : hidden.planRemoved(receipt);
         }
-    }
-
-    private RondoException planRemoved(String receipt) {
-        return damaged("is committed, but cannot be published: " + hidden + "/" + receipt + " was removed.");
-    }
-
-    private RondoException damaged(String how) {
-        return new RondoException(ErrorKind.INTERNAL, "output-damaged", "The output " + destination + " " + how);
     }
 
     /** Evidence: whole listings say what is left, and the storage confirms each abort and each deleted key. */
@@ -363,24 +321,7 @@ public final class BucketOutput implements DirectoryOutput {
                         .filter(upload -> isOurs(upload.uri()))
                         .toList(),
                 bucket::abort);
-        deleteHidden();
-        FaultPoint.OUTPUT_CLEANING.reached();
-        reservation.dropReservation();
-        deleteHidden(); // of a late preparation that has still seen the reservation
-        FaultPoint.OUTPUT_CLEANED.reached();
-    }
-
-    private void deleteHidden() throws IOException {
-        bucket.delete(bucket.listTree(hidden).stream().map(Entry::uri).toList());
-    }
-
-    private void release() throws IOException {
-        reservation.dropCopy();
-        reservation.dropReservation();
-    }
-
-    private static Upload upload(PrivateFile file) {
-        return new Upload(file.uri(), file.upload());
+        hidden.clean();
     }
 
     private interface Request<T> {

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One job's output directory outside Rondo's store. Each step can be repeated after a crash at any point. */
-public sealed interface DirectoryOutput permits ForeignOutput, BucketOutput {
+/** One job's output outside Rondo's store: a directory, or one file. Each step can be repeated after a crash at any point. */
+public sealed interface DirectoryOutput permits ForeignOutput, BucketOutput, BucketFileOutput {
     static DirectoryOutput of(Storage storage, OutputTarget target, Owner owner) {
         if (storage instanceof BucketStorage bucket) {
-            return new BucketOutput(bucket, target, owner);
+            return target.singleFile()
+                    ? new BucketFileOutput(bucket, target, owner)
+                    : new BucketOutput(bucket, target, owner);
         } else if (storage instanceof OutputStorage files) {
             return new ForeignOutput(files, target, owner);
         }
@@ -45,4 +47,9 @@ public sealed interface DirectoryOutput permits ForeignOutput, BucketOutput {
 
     /** How the URIs of the hidden directories beside the destination begin. */
     String hiddenPrefix();
+
+    /** The URI of the directory with the reservation and the plans, if the output is in a bucket. */
+    default Optional<String> hiddenInBucket() {
+        return Optional.empty();
+    }
 }

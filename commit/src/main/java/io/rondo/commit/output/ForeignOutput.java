@@ -1,7 +1,5 @@
 package io.rondo.commit.output;
 
-import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -11,8 +9,6 @@ import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.OutputGuard;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage.Entry;
-import io.rondo.engine.planned.job.ListedFiles;
-import io.rondo.engine.planned.job.ListedFiles.Listed;
 import io.rondo.engine.planned.job.PositionDirectory;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -23,18 +19,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 
 /**
  * One job's output directory on a foreign store, and the steps of its commit. All hidden directories are siblings of
@@ -56,7 +46,7 @@ import java.util.zip.CRC32C;
  * <p>Like an output that is overwritten, one that is added to is renamed away first, so readers find it as it was, not at
  * all, or complete. Nothing is copied or linked, and nothing that others have put into it can be missed.
  *
- * <p>An output that is one file is prepared in the same way. That file is renamed to NAME, and then ready to published.
+ * <p>An output that is one file is reserved, prepared and cleaned in the same way; {@link FilePublication} publishes it.
  *
  * <p>Every step can be repeated after a crash at any point, since the state follows from the directories that are there:
  *
@@ -81,9 +71,6 @@ public final class ForeignOutput implements DirectoryOutput {
     /** The names of a job's files, and of their checksums, as Rondo, Hadoop and Spark write them. */
     private static final Pattern PART = Pattern.compile("\\.?part-([a-z]-)?[0-9]{5,}.*");
 
-    /** A name that stays within its directory, also when it is decoded as part of a URI. */
-    private static final Pattern FILE_NAME = Pattern.compile("(?i)(?!.*%2f)\\w[^/]*");
-
     /** Lasting failures for which Java has no class of exception, in the words of the C library. */
     private static final Set<String> LASTING =
             Set.of("Not a directory", "Read-only file system", "Operation not permitted");
@@ -95,12 +82,7 @@ public final class ForeignOutput implements DirectoryOutput {
     /** Holds replaced files, which their own directories no longer protect. */
     private static final String BIN = "/replaced";
 
-    /** The name of {@link #ready} once its single file is in place. */
-    private static final String DONE = "/published";
-
     private static final String OWNER = "owner";
-    /** Bytes to read of a file to find its owner. */
-    private static final int START = 16 << 10;
 
     private final OutputStorage storage;
     private final String destination;
@@ -115,6 +97,7 @@ public final class ForeignOutput implements DirectoryOutput {
     private final String old;
     private final String adding;
     private final Guard guard;
+    private final PreparedDirectory prepared;
 
     /**
      * The job that owns an output.
@@ -159,6 +142,7 @@ public final class ForeignOutput implements DirectoryOutput {
         this.old = sibling + HiddenNames.OLD + owner.submission();
         this.adding = sibling + HiddenNames.ADDING + owner.submission();
         this.guard = new Guard();
+        this.prepared = new PreparedDirectory(storage, hidden, owner);
     }
 
     @Override
@@ -173,12 +157,12 @@ public final class ForeignOutput implements DirectoryOutput {
 
     /** The URI of the directory for the files of attempts, which the reservation makes. */
     public String attempts() {
-        return hidden + "/attempts";
+        return prepared.attempts();
     }
 
     /** The URI of the prepared output. */
     public String ready() {
-        return hidden + "/ready";
+        return prepared.uri();
     }
 
     /** Evidence: this job's name, read back from the reservation. */
@@ -343,13 +327,8 @@ public final class ForeignOutput implements DirectoryOutput {
         if (entry.isEmpty()) {
             return Optional.empty();
         }
-        String text = readStart(entry.get());
+        String text = PreparedDirectory.readStart(storage, entry.get());
         return text.isEmpty() ? Optional.empty() : Optional.of(Owner.parse(text));
-    }
-
-    /** The first bytes of a small file. */
-    private String readStart(Entry entry) throws IOException {
-        return new String(storage.readStart(entry, START), StandardCharsets.UTF_8);
     }
 
     private void write(String uri, byte[] bytes) throws IOException {
@@ -369,27 +348,12 @@ public final class ForeignOutput implements DirectoryOutput {
             return "";
         }
         if (storage.stat(hidden).isEmpty() && !isOurs(holder())) {
-            throw damaged("is gone, and so is the reservation"); // a late call must leave nothing behind
+            throw prepared.damaged("is gone, and so is the reservation"); // a late call must leave nothing behind
         }
         if (singleFile && chosen.size() != 1) {
-            throw damaged("would have " + chosen.size() + " files in place of one");
+            throw prepared.damaged("would have " + chosen.size() + " files in place of one");
         }
-        storage.makeDirectories(ready());
-        Map<String, PrivateFile> files = new TreeMap<>();
-        chosen.forEach(file -> files.put(file.name(), file));
-        List<SuccessFile.Part> parts = new ArrayList<>();
-        for (PrivateFile file : files.values()) {
-            gather(file);
-            parts.add(new SuccessFile.Part(file.name(), file.length(), file.crc()));
-        }
-        syncSubdirectories(files.keySet());
-        String success = ready() + "/" + SuccessFile.NAME;
-        storage.deleteTree(success); // may be incomplete after a crash
-        long length;
-        try (OutputFile file = storage.create(success)) {
-            length = SuccessFile.write(owner.job(), owner.submission(), parts, counters, file::write);
-        }
-        check(files, length);
+        prepared.fill(chosen, counters);
         if (kept.any()) {
             storage.makeDirectories(adding + BIN);
             storage.makePrivate(adding + BIN);
@@ -414,94 +378,19 @@ public final class ForeignOutput implements DirectoryOutput {
         return new DirectoryMerge(storage, kept, owner.submission(), ready(), into);
     }
 
-    private void gather(PrivateFile file) throws IOException {
-        String prefix = attempts() + "/";
-        if (!file.uri().startsWith(prefix)
-                || !FILE_NAME.matcher(file.uri().substring(prefix.length())).matches()
-                || !staysInside(file.name())) {
-            throw damaged("cannot take " + file.uri() + " as " + file.name()); // the job's code could name any file
-        }
-        String target = storage.resolve(ready(), file.name());
-        Optional<Entry> there = storage.stat(target);
-        if (there.isPresent() && storage.stat(file.uri()).isPresent()) {
-            storage.deleteTree(target); // from an attempt that an earlier run of this step had chosen
-            there = Optional.empty();
-        }
-        if (there.isEmpty() && file.name().contains("/")) {
-            storage.moveUnsynced(file.uri(), target);
-        } else if (there.isEmpty()) {
-            storage.move(file.uri(), target);
-        }
-        FaultPoint.OUTPUT_GATHERED.reached();
-    }
-
-    /** Makes the moves into subdirectories durable, also those of an earlier run of this step. */
-    private void syncSubdirectories(Set<String> files) throws IOException {
-        Set<String> directories = new TreeSet<>();
-        for (String file : files) {
-            for (int slash = file.indexOf('/'); slash >= 0; slash = file.indexOf('/', slash + 1)) {
-                directories.add(file.substring(0, slash));
-            }
-        }
-        if (directories.isEmpty()) {
-            return;
-        }
-        try (DiskWaits syncs = new DiskWaits()) {
-            for (String directory : directories) {
-                syncs.start(() -> storage.syncDirectory(storage.resolve(ready(), directory)));
-            }
-            syncs.await();
-        }
-        storage.syncDirectory(ready());
-        storage.syncDirectory(attempts());
-    }
-
-    static boolean staysInside(String path) {
-        return Stream.of(path.split("/", -1)).noneMatch(name -> name.isEmpty() || name.startsWith("."));
-    }
-
-    private void check(Map<String, PrivateFile> files, long successLength) throws IOException {
-        long present = countFiles(ready());
-        if (present != files.size() + 1L) {
-            throw damaged("has " + present + " files in place of " + (files.size() + 1));
-        }
-        checkLength(SuccessFile.NAME, successLength);
-        for (PrivateFile file : files.values()) {
-            checkLength(file.name(), file.length());
-        }
-    }
-
-    private long countFiles(String directory) throws IOException {
-        long count = 0;
-        for (Entry entry : storage.list(directory)) {
-            count += entry.directory() ? countFiles(entry.uri()) : 1;
-        }
-        return count;
-    }
-
-    private void checkLength(String path, long length) throws IOException {
-        long found = storage.stat(storage.resolve(ready(), path))
-                .orElseThrow(() -> damaged("lacks the file " + path))
-                .length();
-        if (found != length) {
-            throw damaged("has a file " + path + " of " + found + " bytes in place of " + length);
-        }
-    }
-
-    private RondoException damaged(String how) {
-        return new RondoException(
-                ErrorKind.INTERNAL, "output-damaged", "The prepared output " + ready() + " " + how + ".");
-    }
-
     private boolean published() throws IOException {
-        return storage.stat(ready()).isEmpty()
-                && (singleFile ? storage.stat(hidden + DONE).isPresent() : containsOurs());
+        return singleFile ? file().isDone() : storage.stat(ready()).isEmpty() && containsOurs();
+    }
+
+    private FilePublication file() {
+        return new FilePublication(storage, prepared, destination, this::mayOverwrite);
     }
 
     /** Whether this job published the destination, according to its _SUCCESS. */
     private boolean containsOurs() throws IOException {
         Optional<Entry> entry = storage.stat(destination + "/" + SuccessFile.NAME);
-        return entry.isPresent() && SuccessFile.isOf(owner.submission(), readStart(entry.get()));
+        return entry.isPresent()
+                && SuccessFile.isOf(owner.submission(), PreparedDirectory.readStart(storage, entry.get()));
     }
 
     @Override
@@ -518,7 +407,7 @@ public final class ForeignOutput implements DirectoryOutput {
      */
     public void publish() throws IOException {
         if (singleFile) {
-            publishFile();
+            file().run();
             return;
         }
         if (kept.any() && add()) {
@@ -528,12 +417,12 @@ public final class ForeignOutput implements DirectoryOutput {
             requirePublished();
             return;
         }
-        requireWhole();
+        prepared.requireWhole(this::preparedFile);
         Optional<Entry> present = overwrite ? storage.stat(destination) : Optional.empty();
         if (present.isPresent() && storage.stat(old).isEmpty()) {
             if (!mayOverwrite(present.get())
                     || !looksLikeOutput()) { // it has appeared or changed since the reservation
-                throw inTheWay(null);
+                throw prepared.blockedAt(destination, null);
             }
             storage.move(destination, old);
         }
@@ -541,57 +430,10 @@ public final class ForeignOutput implements DirectoryOutput {
         try {
             storage.move(ready(), destination);
         } catch (FileAlreadyExistsException e) {
-            throw inTheWay(e);
+            throw prepared.blockedAt(destination, e);
         }
         requireInPlace();
         FaultPoint.OUTPUT_PUBLISHED.reached();
-    }
-
-    /**
-     * Evidence: the file is renamed only if it is whole. If it is gone from the prepared directory, the destination must have
-     * its length and checksum.
-     */
-    private void publishFile() throws IOException {
-        if (published()) {
-            return;
-        } else if (storage.stat(attempts()).isEmpty() && storage.stat(ready()).isEmpty()) {
-            throw new NoSuchFileException(ready());
-        }
-        Map.Entry<String, Listed> file =
-                listedFiles().entrySet().stream().findFirst().orElseThrow(() -> damaged("lists no file"));
-        String source = storage.resolve(ready(), file.getKey());
-        if (storage.stat(source).isPresent()) {
-            requireWhole();
-            Optional<Entry> present = storage.stat(destination);
-            FaultPoint.OUTPUT_PUBLISHING.reached();
-            if (present.isEmpty()) {
-                storage.move(source, destination);
-            } else if (mayOverwrite(present.get())) {
-                storage.replace(source, destination);
-            } else {
-                throw inTheWay(null);
-            }
-        } else if (!destinationIs(file.getValue())) {
-            throw damaged("has lost its file, which is not at the destination either");
-        }
-        storage.move(ready(), hidden + DONE);
-        FaultPoint.OUTPUT_PUBLISHED.reached();
-    }
-
-    private boolean destinationIs(Listed file) throws IOException {
-        Optional<Entry> present = storage.stat(destination);
-        if (present.isEmpty() || present.get().directory() || present.get().length() != file.length()) {
-            return false;
-        }
-        CRC32C crc = new CRC32C();
-        byte[] buffer = new byte[1 << 16];
-        try (InputFile in = storage.open(new FileSlice(destination, "", 0, file.length(), file.length(), List.of()))) {
-            long position = 0;
-            for (int count; (count = in.read(position, buffer, 0, buffer.length)) >= 0; position += count) {
-                crc.update(buffer, 0, count);
-            }
-        }
-        return file.crc().equals(OptionalInt.of((int) crc.getValue()));
     }
 
     /**
@@ -603,7 +445,7 @@ public final class ForeignOutput implements DirectoryOutput {
             return;
         }
         if (!kept.any() && storage.stat(old).isPresent()) {
-            throw damaged("is gone, and is not at the destination. If it has been moved from there, remove "
+            throw prepared.damaged("is gone, and is not at the destination. If it has been moved from there, remove "
                     + PositionDirectory.readable(old) + ", which holds the earlier output; otherwise move that back");
         }
         boolean ofAnotherJob = (overwrite || kept.any())
@@ -611,32 +453,12 @@ public final class ForeignOutput implements DirectoryOutput {
         if (storage.stat(attempts()).isEmpty()) {
             throw new NoSuchFileException(ready()); // a late run must not move what is at the destination now
         } else if (ofAnotherJob && !containsOurs()) { // a late call may have set it aside for a moment
-            throw damaged("is gone, and the destination holds the output of another job");
-        }
-    }
-
-    private Map<String, Listed> listedFiles() throws IOException {
-        Entry success = prepared(SuccessFile.NAME).orElseThrow(() -> damaged("has lost its " + SuccessFile.NAME));
-        if (!SuccessFile.isOf(owner.submission(), readStart(success))) {
-            throw damaged("has lost its " + SuccessFile.NAME);
-        }
-        return ListedFiles.in(storage.readStart(success, Integer.MAX_VALUE))
-                .orElseThrow(() -> damaged("has a " + SuccessFile.NAME + " that cannot be read"));
-    }
-
-    /** Days may lie between the preparation and a recovery, in which a cleaner of old files may have come by. */
-    private void requireWhole() throws IOException {
-        for (Map.Entry<String, Listed> file : listedFiles().entrySet()) {
-            if (!prepared(file.getKey())
-                    .map(Entry::length)
-                    .equals(Optional.of(file.getValue().length()))) {
-                throw damaged("has lost all or part of " + file.getKey());
-            }
+            throw prepared.damaged("is gone, and the destination holds the output of another job");
         }
     }
 
     /** Looks where the file is moved from before where it is moved to, since a late call may be moving it. */
-    private Optional<Entry> prepared(String path) throws IOException {
+    private Optional<Entry> preparedFile(String path) throws IOException {
         Optional<Entry> file = storage.stat(storage.resolve(ready(), path));
         if (file.isEmpty() && kept.any()) {
             file = storage.stat(storage.resolve(adding + HiddenNames.SET_ASIDE, path));
@@ -664,16 +486,16 @@ public final class ForeignOutput implements DirectoryOutput {
                 if (storage.stat(ready()).isEmpty() || !requireCanAdd()) {
                     return false;
                 }
-                requireWhole();
+                prepared.requireWhole(this::preparedFile);
                 storage.move(destination, opened);
             } else {
-                requireWhole();
+                prepared.requireWhole(this::preparedFile);
             }
             FaultPoint.OUTPUT_PUBLISHING.reached();
             if (storage.stat(ready()).isPresent()) {
                 // An earlier release has prepared no bin.
                 merge(opened).run(storage.stat(adding + BIN).isPresent() ? adding + BIN : adding);
-                if (countFiles(ready()) > 0) {
+                if (prepared.countFiles() > 0) {
                     throw new IOException("files are left in " + ready() + " after their renames");
                 }
                 storage.move(ready(), adding + "/" + UUID.randomUUID());
@@ -712,16 +534,6 @@ public final class ForeignOutput implements DirectoryOutput {
                 cause);
     }
 
-    private RondoException inTheWay(IOException cause) {
-        return new RondoException(
-                ErrorKind.RETRYABLE,
-                "destination-in-the-way",
-                "the job is committed, and its output lies ready in " + ready()
-                        + ", but something is in its place at " + destination
-                        + ". Move that away; publication then goes on by itself.",
-                cause);
-    }
-
     /** Evidence: a directory can be removed only when it is empty, and the reservation goes last. */
     @Override
     public void clean() throws IOException {
@@ -745,7 +557,8 @@ public final class ForeignOutput implements DirectoryOutput {
         String success = destination + "/" + SuccessFile.NAME;
         Optional<Entry> entry =
                 storage.replaces() && storage.stat(hidden).isPresent() ? storage.stat(success) : Optional.empty();
-        String start = entry.isEmpty() || entry.get().directory() ? "" : readStart(entry.get());
+        String start =
+                entry.isEmpty() || entry.get().directory() ? "" : PreparedDirectory.readStart(storage, entry.get());
         if (SuccessFile.isOf(owner.submission(), start)
                 && !OTHER_THAN_TABLE.matcher(start).find()) {
             String empty = hidden + "/" + SuccessFile.NAME;

@@ -109,7 +109,7 @@ public final class OutputActionRunner {
                 return;
             } catch (RondoException e) {
                 Optional<ForeignOutput.Owner> ended =
-                        output instanceof BucketOutput && e.code().equals("output-reserved")
+                        output.hiddenInBucket().isPresent() && e.code().equals("output-reserved")
                                 ? output.holder().filter(this::hasEnded)
                                 : Optional.empty();
                 if (ended.isEmpty() || !cleaned.add(ended.get())) {

@@ -10,7 +10,6 @@ import io.rondo.commit.output.DirectoryOutput;
 import io.rondo.commit.output.ForeignOutput;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.data.disk.LocalStorage;
-import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.executed.connector.OutputLost;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -366,7 +365,7 @@ public final class Recovery {
                     && !place.get().exists()
                     && sites.output(uri).holder().equals(Optional.of(holder))) {
                 if (sites.isInBucket(holder.run()) && place.get().vouchesFor(uri)) {
-                    sites.output(new OutputTarget("", uri, false), holder).clean();
+                    sites.output(uri, holder).clean();
                     return;
                 }
                 throw RondoException.user(
@@ -392,15 +391,16 @@ public final class Recovery {
     private String warning(String uri, ForeignOutput.Owner job) {
         try {
             return sites.output(uri) instanceof ForeignOutput files ? files.warningBeforeRemoval(job) : "";
-        } catch (RondoException e) {
+        } catch (IOException | RondoException e) {
             return ""; // this machine lacks the storage, which the failure says
         }
     }
 
-    private String hiddenFiles(String uri) {
-        return sites.isInBucket(uri)
-                ? ShellWords.path(uri + "/" + BucketLayout.HIDDEN)
-                : ShellWords.path(readable(sites.output(uri).hiddenPrefix())) + "*";
+    private String hiddenFiles(String uri) throws IOException {
+        DirectoryOutput output = sites.output(uri);
+        return output.hiddenInBucket()
+                .map(ShellWords::path)
+                .orElseGet(() -> ShellWords.path(readable(output.hiddenPrefix())) + "*");
     }
 
     /** The command that recovers a run. */

@@ -4,10 +4,13 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.config.UserHome;
 import io.rondo.base.disk.ScratchDirectories;
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Clock;
+import io.rondo.commit.output.BucketFileOutput;
 import io.rondo.commit.output.DirectoryOutput;
 import io.rondo.commit.output.ForeignOutput;
+import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.JobStorages;
@@ -67,7 +70,7 @@ public final class RunSites {
                 .orElseGet(() -> runDirectory() + "/sinks");
         if (storages.apply(beside) instanceof BucketStorage bucket) {
             try {
-                return BucketPlace.makeBeside(output(beside), bucket, clock);
+                return BucketPlace.makeBeside(output(new OutputTarget("", beside, false), NOBODY), bucket, clock);
             } catch (RondoException e) {
                 throw BucketPlace.explained(e, beside);
             }
@@ -129,8 +132,24 @@ public final class RunSites {
     }
 
     /** An output as somebody sees it who has not reserved it. */
-    DirectoryOutput output(String uri) {
-        return output(new OutputTarget("", uri, false), NOBODY);
+    DirectoryOutput output(String uri) throws IOException {
+        return output(uri, NOBODY);
+    }
+
+    /** For somebody who does not know whether the output is one file, whose reservation in a bucket lies elsewhere. */
+    DirectoryOutput output(String uri, ForeignOutput.Owner owner) throws IOException {
+        return output(new OutputTarget("", uri, false, Kept.NONE, isFileUnderWay(uri)), owner);
+    }
+
+    private boolean isFileUnderWay(String uri) throws IOException {
+        try {
+            return storages.apply(uri) instanceof BucketStorage bucket && BucketFileOutput.isUnderWay(bucket, uri);
+        } catch (RondoException e) {
+            if (e.is(ErrorCode.ACCESS_DENIED)) {
+                return false; // the search for runs beside the output will say what is lacking
+            }
+            throw e;
+        }
     }
 
     DirectoryOutput output(OutputTarget target, ForeignOutput.Owner owner) {

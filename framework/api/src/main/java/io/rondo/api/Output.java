@@ -35,7 +35,7 @@ public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<Save
     }
 
     /**
-     * The same output as one file whose name is the path, on a disk or on HDFS. One task writes all records, in the order that the part
+     * The same output as one file whose name is the path. One task writes all records, in the order that the part
      * files would have. The setting {@code rondo.output-compression} does not apply.
      */
     public Output<K, V> asFile() {

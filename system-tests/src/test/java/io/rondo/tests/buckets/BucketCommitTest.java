@@ -19,12 +19,13 @@ import io.rondo.client.JobFailed;
 import io.rondo.client.Jobs;
 import io.rondo.client.PortableProgram;
 import io.rondo.client.Rondo;
-import io.rondo.commit.output.BucketOutput;
+import io.rondo.commit.output.DirectoryOutput;
 import io.rondo.commit.output.ForeignOutput.Owner;
 import io.rondo.commit.run.Recovered;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.planned.job.WholeFiles;
+import io.rondo.formats.Csv;
 import io.rondo.formats.Parquet;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commits to a real server: MinIO, which is the more awkward, or another by {@code -Drondo.object-server=KIND}. */
 @Tag("process")
@@ -64,6 +66,7 @@ class BucketCommitTest {
 
     private String bucket;
     private String output;
+    private boolean singleFile;
     /** MinIO lists those of all buckets. */
     private List<String> otherUploads;
 
@@ -94,6 +97,7 @@ class BucketCommitTest {
         private final String output = BucketCommitTest.this.output;
         private final String version;
         private final Kept kept;
+        private boolean overwrite;
         private List<PrivateFile> files;
         private String receipt;
 
@@ -103,11 +107,23 @@ class BucketCommitTest {
 
         Commit(String version, Kept kept) {
             this.kept = kept;
+            this.overwrite = !kept.any();
             this.version = version;
         }
 
-        BucketOutput on(BucketStorage storage) {
-            return new BucketOutput(storage, new OutputTarget("", output, !kept.any(), kept), owner);
+        Commit withoutOverwrite() {
+            overwrite = false;
+            return this;
+        }
+
+        DirectoryOutput on(BucketStorage storage) {
+            return DirectoryOutput.of(storage, new OutputTarget("", output, overwrite, kept, singleFile), owner);
+        }
+
+        private List<PrivateFile> attempts() throws IOException {
+            return singleFile
+                    ? BucketJobs.attemptsAtFile(S3, output, version)
+                    : BucketJobs.attempts(S3, output, owner.submission(), version);
         }
 
         /** Takes the steps from one up to another: 0 reserves, 1 prepares, 2 publishes and 3 cleans. */
@@ -115,7 +131,7 @@ class BucketCommitTest {
             for (int step = from; step < to; step++) {
                 String prepared = step(step, S3);
                 receipt = step == 1 ? prepared : receipt;
-                files = step == 0 ? BucketJobs.attempts(S3, output, owner.submission(), version) : files;
+                files = step == 0 ? attempts() : files;
             }
             return this;
         }
@@ -135,8 +151,14 @@ class BucketCommitTest {
 
     private void assertOnly(List<String> version, String when) throws IOException {
         assertEquals(version, read(output), when);
-        assertEquals(version.size() + 1, server.keys(bucket).size(), when + ": " + server.keys(bucket));
+        assertEquals(
+                version.size() + (singleFile ? 0 : 1), server.keys(bucket).size(), when + ": " + server.keys(bucket));
         assertEquals(otherUploads, server.pendingUploads(bucket), when);
+    }
+
+    /** The content of the output's files. */
+    private List<String> of(String version) {
+        return singleFile ? List.of(version) : List.of(version, version);
     }
 
     private static void assertRefused(String code, Executable action) {
@@ -144,8 +166,10 @@ class BucketCommitTest {
         assertEquals(code, refusal.code(), refusal.getMessage());
     }
 
-    @Test
-    void theOldOutputStaysWhileCompletionsAreAnsweredWithNothing() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theOldOutputStaysWhileCompletionsAreAnsweredWithNothing(boolean asFile) throws Exception {
+        singleFile = asFile;
         new Commit("old").take(0, 4);
         Commit commit = new Commit("new").take(0, 2);
         List<String> before = server.keys(bucket);
@@ -158,20 +182,22 @@ class BucketCommitTest {
             }
         }
         assertEquals(before, server.keys(bucket));
-        assertEquals(OLD, read(output));
+        assertEquals(of("old"), read(output));
         commit.take(2, 4);
-        assertOnly(NEW, "once the server completes");
+        assertOnly(of("new"), "once the server completes");
     }
 
     /** Only requests that change something count: a death after one is a death before the next. */
-    @Test
-    void aRunThatDiesBeforeAnyRequestIsFinishedOrUndone() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRunThatDiesBeforeAnyRequestIsFinishedOrUndone(boolean asFile) throws IOException {
+        singleFile = asFile;
         new Commit("v").take(0, 4);
-        List<String> before = List.of("v", "v");
+        List<String> before = of("v");
         AtomicInteger left = new AtomicInteger(-1);
         for (int changes = 0; left.get() < 0; changes++) {
             String version = "v" + changes;
-            List<String> after = List.of(version, version);
+            List<String> after = of(version);
             left.set(changes);
             try {
                 BucketStorage dying = BucketJobs.beforeEachChange(() -> {
@@ -179,7 +205,12 @@ class BucketCommitTest {
                         throw new IllegalStateException("dead");
                     }
                 });
-                BucketJobs.run(dying, output, version, () -> {});
+                BucketJobs.run(
+                        dying,
+                        asFile ? BucketJobs.FileJob.class : BucketJobs.Job.class,
+                        List.of(output),
+                        version,
+                        () -> {});
             } catch (IllegalStateException e) {
                 assertEquals("dead", e.getMessage());
             }
@@ -193,8 +224,10 @@ class BucketCommitTest {
         }
     }
 
-    @Test
-    void aStepThatStallsBeforeAnyRequestIsRepeatedAndThenDoesNoHarm() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStepThatStallsBeforeAnyRequestIsRepeatedAndThenDoesNoHarm(boolean asFile) throws IOException {
+        singleFile = asFile;
         new Commit("old").take(0, 4);
         for (int number = 0; number < 4; number++) {
             int step = number;
@@ -203,7 +236,7 @@ class BucketCommitTest {
                 String version = step + "." + changes;
                 Commit commit = new Commit(version).take(0, step);
                 Action rest = () -> {
-                    assertEquals(2, read(output).size(), version);
+                    assertEquals(of(version).size(), read(output).size(), version);
                     commit.take(step, 4);
                 };
                 left.set(changes);
@@ -218,8 +251,10 @@ class BucketCommitTest {
                 }
                 if (left.get() >= 0) {
                     rest.run();
+                } else if (asFile && step == 0) {
+                    commit.take(3, 4); // as the next job does: no _SUCCESS tells this reservation that it is late
                 }
-                assertOnly(List.of(version, version), version);
+                assertOnly(of(version), version);
             }
         }
     }
@@ -269,9 +304,11 @@ class BucketCommitTest {
         assertEquals(List.of("late", "other", "x", "x"), sorted());
     }
 
-    @Test
-    void aPublicationThatComesAfterTheNextJobLeavesItsOutput() throws IOException {
-        for (String request : List.of("putIfAbsent", "complete", "putIfMatch", "delete")) {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPublicationThatComesAfterTheNextJobLeavesItsOutput(boolean asFile) throws IOException {
+        singleFile = asFile;
+        for (String request : asFile ? List.of("complete", "putIfMatch") : List.of("putIfAbsent", "complete", "putIfMatch", "delete")) {
             Commit first = new Commit("old").take(0, 2);
             AtomicBoolean stalled = new AtomicBoolean();
             try {
@@ -284,7 +321,7 @@ class BucketCommitTest {
             } catch (RondoException e) {
                 assertTrue(e.code().matches("output-damaged|destination-in-the-way"), e.toString());
             }
-            assertOnly(NEW, request);
+            assertOnly(of("new"), request);
         }
     }
 
@@ -376,6 +413,86 @@ class BucketCommitTest {
             assertThrows(Throwable.class, () -> cluster.run(Numbers.class, 1, true, output, "-2"));
             foreign.take(1, 4);
             assertOnly(NEW, "of another cluster");
+        }
+    }
+
+    @Test
+    void aLateCleaningLeavesTheUploadOfTheNextJobsFile() throws IOException {
+        singleFile = true;
+        Commit first = new Commit("old").take(0, 2);
+        assertRefused("output-reserved", () -> new Commit("rival").take(0, 1));
+        new Commit("rival").take(3, 4);
+        first.take(2, 3);
+        Commit next = new Commit("new");
+        first.step(3, BucketJobs.before(Set.of("uploadsIn"), () -> {
+            first.take(3, 4);
+            next.take(0, 2);
+            server.delete(bucket, "x/.out.rondo-file/_rondo/reserved");
+            assertRefused("output-reserved", () -> first.take(0, 1));
+            server.put(bucket, "x/.out.rondo-file/_rondo/reserved", first.owner.submission() + " j1-1");
+        }));
+        next.take(2, 4);
+        assertOnly(of("new"), "after a late reservation and cleaning");
+    }
+
+    @Test
+    void aFileCountsAsPublishedOnlyOnEvidenceAndMayThenBeTakenAway() throws IOException {
+        singleFile = true;
+        new Commit("old").take(0, 4);
+        Commit lost = new Commit("new").take(0, 2);
+        S3.abort(new BucketStorage.Upload(output, lost.files.get(0).upload()));
+        assertRefused("output-damaged", () -> lost.take(1, 2));
+        assertRefused("output-damaged", () -> lost.take(2, 3));
+        lost.take(3, 4);
+        assertOnly(of("old"), "of the same length");
+
+        Commit fetched = new Commit("new").take(0, 3);
+        server.delete(bucket, "x/out");
+        fetched.take(2, 4);
+        assertEquals(List.of(), server.keys(bucket));
+    }
+
+    @Test
+    void aFileReplacesNoDirectoryAndWithoutOverwriteNoFile() throws IOException {
+        singleFile = true;
+        Commit early = new Commit("new").withoutOverwrite().take(0, 1);
+        server.put(bucket, "x/out", "mine");
+        assertRefused("output-exists", () -> early.take(1, 2));
+        early.take(3, 4);
+        assertRefused(
+                "output-exists", () -> new Commit("new").withoutOverwrite().take(0, 1));
+        assertOnly(of("mine"), "before the decision");
+
+        server.delete(bucket, "x/out");
+        Commit decided = new Commit("new").withoutOverwrite().take(0, 2);
+        server.put(bucket, "x/out", "mine");
+        assertRefused("destination-in-the-way", () -> decided.take(2, 3));
+        server.delete(bucket, "x/out");
+        decided.take(2, 4);
+        assertOnly(of("new"), "after the decision");
+
+        output = "s3://" + bucket + "/x";
+        assertRefused("output-exists", () -> new Commit("new").take(0, 1));
+    }
+
+    @Test
+    void wholeJobsWriteReadAndReplaceOneFile() throws Exception {
+        singleFile = true;
+        String path = output = "s3://" + bucket + "/all sales ü.csv";
+        try (Rondo rondo = Rondo.embedded(Map.of())) {
+            PortableProgram sales = plan -> plan.read(Range.of(3, 3))
+                    .mapWithKey((day, nothing) -> new Sale(day, "a"))
+                    .write(Csv.rows(path).asFile());
+            rondo.run(sales);
+            assertOnly(of("day,run\n0,a\n1,a\n2,a\n"), "written");
+            assertEquals(
+                    "output-exists",
+                    assertThrows(JobFailed.class, () -> rondo.run(sales)).code());
+            rondo.overwrite()
+                    .run(plan -> plan.read(Csv.rows(path, Sale.class))
+                            .filter(sale -> sale.day() > 1)
+                            .write(Csv.rows(path).asFile()));
+            assertOnly(of("day,run\n2,a\n"), "after replacing what was read");
         }
     }
 

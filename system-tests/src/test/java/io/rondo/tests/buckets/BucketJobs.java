@@ -52,6 +52,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
 
 /** The commits of jobs that have no tasks to wait for, on whichever server this JVM uses. */
 final class BucketJobs {
@@ -105,6 +106,13 @@ final class BucketJobs {
         }
     }
 
+    static final class FileJob implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Range.of(1, 1)).write(Text.table(args.get(0)).asFile());
+        }
+    }
+
     /** Runs as Spark's driver does, and replaces the output. */
     static void run(BucketStorage storage, String output, String version, Action beforeDecision) throws IOException {
         run(storage, Job.class, List.of(output), version, beforeDecision);
@@ -129,7 +137,9 @@ final class BucketJobs {
             start.done(submission);
             try (DriverCommit commit = start.commit(submission)) {
                 commit.reserve("j1-1");
-                List<PrivateFile> files = attempts(storage, output, submission.submission(), version);
+                List<PrivateFile> files = submission.outputs().get(0).singleFile()
+                        ? attemptsAtFile(storage, output, version)
+                        : attempts(storage, output, submission.submission(), version);
                 String name = submission.uniqueName("j1-1");
                 writeSinks(storage, job.plan(), new Attempt(name, 0, 1, Object.class)); // a lost attempt
                 Map<Integer, String> receipts = writeSinks(storage, job.plan(), new Attempt(name, 0, 2, Object.class));
@@ -191,6 +201,16 @@ final class BucketJobs {
                 upload(storage, output, BucketLayout.uniquePath("part-m-00001.txt", submission), version));
     }
 
+    /** Returns one file, and leaves those of lost attempts before and after it. */
+    static List<PrivateFile> attemptsAtFile(BucketStorage storage, String output, String version) throws IOException {
+        int name = output.lastIndexOf('/') + 1;
+        List<PrivateFile> files = new ArrayList<>();
+        for (String text : List.of("lost", version, "lost")) {
+            files.add(upload(storage, output.substring(0, name), output.substring(name), text));
+        }
+        return files.subList(1, 2);
+    }
+
     private static PrivateFile upload(BucketStorage storage, String output, String name, String text)
             throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -198,8 +218,15 @@ final class BucketJobs {
         try (file) {
             file.write(bytes, 0, bytes.length);
         }
+        CRC32C crc = new CRC32C();
+        crc.update(bytes);
         return new PrivateFile(
-                name, file.upload().uri(), bytes.length, 0, file.upload().id(), file.parts());
+                name,
+                file.upload().uri(),
+                bytes.length,
+                (int) crc.getValue(),
+                file.upload().id(),
+                file.parts());
     }
 
     /** As {@code bin/rondo recover} would, this many milliseconds from now. */

@@ -42,7 +42,8 @@ final class DoomedRuns {
 
     /**
      * Writes the table NAME and, unless that begins with "table", two directories that are not siblings. If it contains
-     * "bucket", there is a third in a bucket, and if it contains "lake", there are two Iceberg tables.
+     * "bucket", there is a third in a bucket, and if it contains "lake", there are two Iceberg tables. If it contains
+     * "file", its first output is one file, which takes the place of the directory in the bucket.
      */
     static final class Job implements Program {
         @Override
@@ -53,10 +54,16 @@ final class DoomedRuns {
                 seen.add(1);
                 return new Row(id);
             });
+            boolean inBucket = args.get(2).contains("bucket");
+            boolean file = args.get(2).contains("file");
+            if (file) {
+                String parent = inBucket ? System.getProperty(BUCKET) + "/" + args.get(2) : directory + "/one";
+                rows.write(Text.table(parent + "/c.txt").asFile());
+            }
             if (!args.get(2).startsWith("table")) {
                 rows.write(Text.table(directory + "/one/a b")).write(Text.table(directory + "/two/b"));
             }
-            if (args.get(2).contains("bucket")) {
+            if (inBucket && !file) {
                 rows.write(Text.table(System.getProperty(BUCKET) + "/" + args.get(2) + "/c"));
             }
             if (args.get(2).contains("lake")) {

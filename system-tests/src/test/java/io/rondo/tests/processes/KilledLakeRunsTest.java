@@ -32,6 +32,9 @@ class KilledLakeRunsTest extends KilledRuns {
             List<String> jobs = List.of(
                     table("bucket_undone") + ":RUN_DECIDING",
                     table("bucket_finished") + ":OUTPUT_PUBLISHED",
+                    table("bucket_file_undone") + ":OUTPUT_READY",
+                    table("bucket_file_pending") + ":OUTPUT_PUBLISHING",
+                    table("bucket_file_completed") + ":OUTPUT_PUBLISHED",
                     table("bucket_elsewhere") + ":RUN_DECIDED");
             startUntilReached(jobs);
             kill();
@@ -46,7 +49,12 @@ class KilledLakeRunsTest extends KilledRuns {
             setHeartbeat(objects, bucket, "bucket_elsewhere", 0);
             assertEquals(DoomedRuns.ROWS, run("bucket_elsewhere").counter("test", "rows"));
 
-            runInChild(List.of("bucket_undone", "bucket_finished"));
+            runInChild(List.of(
+                    "bucket_undone",
+                    "bucket_finished",
+                    "bucket_file_undone",
+                    "bucket_file_pending",
+                    "bucket_file_completed"));
             for (String job : jobs) {
                 assertOnce(objects, bucket, job.split(":", 2)[0]);
             }
@@ -134,9 +142,12 @@ class KilledLakeRunsTest extends KilledRuns {
         List<String> keys = objects.keys(bucket).stream()
                 .filter(key -> key.startsWith(name + "/"))
                 .toList();
-        assertEquals(2, keys.size(), keys + ", seed " + SEED);
-        assertEquals(name + "/c/_SUCCESS", keys.get(0));
-        assertEquals(DoomedRuns.ROWS, objects.text(bucket, keys.get(1)).lines().count());
+        boolean file = name.contains("file");
+        assertEquals(file ? 1 : 2, keys.size(), keys + ", seed " + SEED);
+        assertEquals(name + (file ? "/c.txt" : "/c/_SUCCESS"), keys.get(0));
+        assertEquals(
+                DoomedRuns.ROWS,
+                objects.text(bucket, keys.get(keys.size() - 1)).lines().count());
         assertOnce(name);
     }
 }

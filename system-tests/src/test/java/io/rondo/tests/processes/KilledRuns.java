@@ -214,6 +214,13 @@ abstract class KilledRuns {
                     DoomedRuns.lake(directory.toString(), url, name).rows(true),
                     which);
         }
+        if (name.contains("file") && !name.contains("bucket")) {
+            assertEquals(
+                    DoomedRuns.ROWS,
+                    Files.readAllLines(directory.resolve(name).resolve("one/c.txt"))
+                            .size(),
+                    which);
+        }
         if (!name.startsWith("table")) {
             Path a = directory.resolve(name).resolve("one/a b");
             Path b = directory.resolve(name).resolve("two/b");

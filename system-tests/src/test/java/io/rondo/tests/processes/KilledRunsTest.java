@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -49,10 +50,14 @@ class KilledRunsTest extends KilledRuns {
             if (DoomedRuns.isOfJob(point) && !point.name().matches("ATTEMPT_[BD].*|SINK_.*ING")) {
                 jobs.add("at_" + point + ":" + point);
             }
+            if (point.name().startsWith("OUTPUT_")) {
+                jobs.add("file_" + point + ":" + point);
+            }
         }
         jobs.addAll(List.of(
                 "overwrite_undone:SINK_PREPARED",
                 "overwrite_finished:OUTPUT_PUBLISHING",
+                "overwrite_file:OUTPUT_PUBLISHING",
                 "table_undone:SINK_PREPARED",
                 "table_finished:RUN_DECIDED",
                 "command_undone:RUN_DECIDING",
@@ -161,10 +166,11 @@ class KilledRunsTest extends KilledRuns {
                             root,
                             url,
                             table("hdfs_undone") + ":RUN_DECIDING",
-                            table("hdfs_finished") + ":OUTPUT_PUBLISHED"));
+                            table("hdfs_finished") + ":OUTPUT_PUBLISHED",
+                            table("hdfs_file") + ":OUTPUT_PUBLISHED"));
             assertEquals(
-                    List.of(DoomedRuns.REACHED, DoomedRuns.REACHED),
-                    lines.lines().limit(2).toList());
+                    Collections.nCopies(3, DoomedRuns.REACHED),
+                    lines.lines().limit(3).toList());
             kill();
             for (FileStatus beat : glob(files, "/*/one/.*/alive-*")) {
                 files.rename(beat.getPath(), beat.getPath().suffix("0")); // in the future, however slow this test is
@@ -177,6 +183,12 @@ class KilledRunsTest extends KilledRuns {
 
             DoomedRuns.run(rondo, root, url, "hdfs_undone");
             DoomedRuns.run(rondo, root, url, "hdfs_finished");
+            DoomedRuns.run(rondo, root, url, "hdfs_file");
+            assertRowsOnce("hdfs_file");
+            assertEquals(3, glob(files, "/hdfs_file/*/*").length);
+            assertEquals(
+                    glob(files, "/hdfs_file/two/b/part-m-00000")[0].getLen(),
+                    glob(files, "/hdfs_file/one/c.txt")[0].getLen());
             Commands.run(0, "submit " + submission(root, table("hdfs_command")));
 
             for (String name : List.of("hdfs_undone", "hdfs_finished", "hdfs_command")) {

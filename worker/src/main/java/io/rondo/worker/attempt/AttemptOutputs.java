@@ -179,7 +179,14 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
 
     private PrivateOutputFile privateFile(OutputTarget target, String path) throws IOException {
         if (!target.inStore() && storages.of(target.uri()) instanceof BucketStorage bucket) {
-            return pending(bucket, target, BucketLayout.uniquePath(path, submission.submission()));
+            if (target.singleFile()) {
+                return pending(
+                        bucket,
+                        target.uri(),
+                        target.uri().substring(target.uri().lastIndexOf('/') + 1));
+            }
+            String unique = BucketLayout.uniquePath(path, submission.submission());
+            return pending(bucket, bucket.resolve(target.uri(), unique), unique);
         }
         String name = target.kept().any() ? BucketLayout.tagged(path, submission.submission()) : path;
         return target.inStore() ? inStore(name) : foreign(target, name);
@@ -259,8 +266,7 @@ final class AttemptOutputs implements OutputHost, AutoCloseable {
         return measured(storage.create(uri), (length, crc) -> new PrivateFile(name, uri, length, crc));
     }
 
-    private PrivateOutputFile pending(BucketStorage bucket, OutputTarget target, String name) throws IOException {
-        String uri = bucket.resolve(target.uri(), name);
+    private PrivateOutputFile pending(BucketStorage bucket, String uri, String name) throws IOException {
         PendingFile file = bucket.beginUpload(uri);
         aborts.add(() -> bucket.abort(file.upload()));
         return measured(

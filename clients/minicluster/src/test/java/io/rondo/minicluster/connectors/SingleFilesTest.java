@@ -15,6 +15,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.junit.MiniClusterTest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -84,9 +85,21 @@ class SingleFilesTest {
     }
 
     @Test
+    void aFileInTheStoreIsWrittenReadAndReplaced(MiniCluster cluster) throws IOException {
+        String file = "rondo:/single files/sales.csv";
+        run(cluster, Sales.class, file, "3000", "ERROR_IF_EXISTS");
+        assertRefused("--overwrite", cluster, file, "ERROR_IF_EXISTS");
+        run(cluster, Doubled.class, file);
+        assertEquals(
+                table(LongStream.range(0, 3000).map(id -> 2 * (2999 - id))),
+                new String(cluster.store().readAll("/single files/sales.csv"), StandardCharsets.UTF_8));
+        assertEquals(1, cluster.store().list("/single files").size());
+        assertRefused("It is a directory", cluster, "rondo:/single files", "OVERWRITE");
+    }
+
+    @Test
     void whatCannotBeOneFileIsRefused(MiniCluster cluster) {
         String file = directory.resolve("a.csv").toString();
-        assertRefused("only a directory can be committed in rondo:", cluster, "rondo:/a.csv", "OVERWRITE");
         assertRefused("nothing can be added", cluster, file, "APPEND");
         assertRefused("can have no directories", cluster, file, "directories");
     }

@@ -3,6 +3,7 @@ package io.rondo.dfs.client;
 import io.rondo.base.leader.Guard;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.Kept;
+import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.model.SealedFile;
 import java.io.IOException;
 import java.util.List;
@@ -20,7 +21,11 @@ public interface OutputTransactions {
      */
     void reserve(String transaction, String owner, List<Reservation> outputs);
 
-    record Reservation(String path, boolean overwrite, Kept kept) {
+    record Reservation(String path, boolean overwrite, Kept kept, OutputKind kind) {
+        public Reservation(String path, boolean overwrite, Kept kept) {
+            this(path, overwrite, kept, OutputKind.DIRECTORY);
+        }
+
         public Reservation(String path, boolean overwrite) {
             this(path, overwrite, Kept.NONE);
         }

@@ -43,7 +43,8 @@ final class RemoteTransactions implements OutputTransactions {
     @Override
     public void reserve(String transaction, String owner, List<Reservation> outputs) {
         List<NamespaceRequest.Target> targets = outputs.stream()
-                .map(output -> new NamespaceRequest.Target(output.path(), output.overwrite(), output.kept()))
+                .map(output ->
+                        new NamespaceRequest.Target(output.path(), output.overwrite(), output.kept(), output.kind()))
                 .toList();
         namespace.call(new NamespaceRequest.Reserve(transaction, targets, owner));
     }

@@ -5,6 +5,7 @@ import io.rondo.base.rpc.Principal;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.Kept;
+import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.placement.NodeInfo;
 import java.util.List;
 
@@ -121,10 +122,15 @@ public sealed interface NamespaceRequest
         }
     }
 
-    /** An output directory, whether it may be overwritten as a whole, and else what is kept of it. */
-    record Target(String path, boolean overwrite, Kept kept) {
+    /** An output, whether it may be overwritten as a whole, and else what is kept of it. */
+    record Target(String path, boolean overwrite, Kept kept, OutputKind kind) {
         public Target {
             kept = Kept.orNone(kept);
+            kind = OutputKind.orDirectory(kind);
+        }
+
+        public Target(String path, boolean overwrite, Kept kept) {
+            this(path, overwrite, kept, OutputKind.DIRECTORY);
         }
 
         public Target(String path, boolean overwrite) {

@@ -16,6 +16,7 @@ import io.rondo.dfs.client.OutputTransactions;
 import io.rondo.dfs.client.OutputTransactions.Reservation;
 import io.rondo.dfs.client.OutputTransactions.UnpublishedFile;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.jobmaster.client.protocol.JobFile;
@@ -70,7 +71,11 @@ final class StoreEffects {
 
     JobCommand reserve(StoreJob job) {
         List<Reservation> reservations = job.inStore().stream()
-                .map(output -> new Reservation(StoreUri.path(output.uri()), output.overwrite(), output.kept()))
+                .map(output -> new Reservation(
+                        StoreUri.path(output.uri()),
+                        output.overwrite(),
+                        output.kept(),
+                        output.singleFile() ? OutputKind.FILE : OutputKind.DIRECTORY))
                 .toList();
         return attempt(job, OutputStep.RESERVED, transactions -> {
             FaultPoint.STORE_RESERVING.reached();
@@ -87,7 +92,9 @@ final class StoreEffects {
             for (int i = 0; i < outputs.size(); i++) {
                 if (outputs.get(i).inStore()) {
                     List<SealedFile> files = written.get(i);
-                    files.add(success(job, files, transactions));
+                    if (!outputs.get(i).singleFile()) {
+                        files.add(success(job, files, transactions));
+                    }
                     transactions.prepare(job.id(), StoreUri.path(outputs.get(i).uri()), files);
                     FaultPoint.STORE_OUTPUT_PREPARED.reached();
                 }

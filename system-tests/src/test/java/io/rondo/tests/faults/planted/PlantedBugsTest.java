@@ -156,7 +156,10 @@ class PlantedBugsTest {
                             "for (HeldOutputs held : poll.held()) {",
                             "for (HeldOutputs held : List.<HeldOutputs>of()) {")
                     .caughtBy(CORE_TEST + "finishedTasksDoNotRunAgainAfterAChangeOfLeader"),
-            bug("The prepared output is not compared with the manifests", "commit", FOREIGN)
+            bug(
+                            "The prepared output is not compared with the manifests",
+                            "commit",
+                            "io.rondo.commit.output.PreparedDirectory")
                     .where("        check(files, length);\n", "")
                     .caughtBy(FOREIGN_TEST + "aFileThatDiffersFromItsManifestFailsThePreparation"),
             bug("The reservation of an output is forgotten", "commit", FOREIGN)

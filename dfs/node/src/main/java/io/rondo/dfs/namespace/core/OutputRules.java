@@ -2,6 +2,7 @@ package io.rondo.dfs.namespace.core;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.protocol.NamespaceRequest.Target;
 import java.util.Collection;
@@ -94,6 +95,11 @@ final class OutputRules {
     }
 
     private void requireFree(Target output, StorePath path) {
+        boolean file = output.kind() == OutputKind.FILE;
+        if (file && output.kept().any()) {
+            throw RondoException.user(
+                    "output-unusable", "The output rondo:" + path + " is one file, to which nothing can be added.");
+        }
         Optional<Inode> present = tree.inode(path);
         if (present.isEmpty()) {
             return;
@@ -105,13 +111,14 @@ final class OutputRules {
             }
             return;
         }
-        if (!output.overwrite() || !present.get().directory()) {
+        boolean sameKind = present.get().directory() != file;
+        if (!output.overwrite() || !sameKind) {
             throw RondoException.user(
                     "output-exists",
                     "The output rondo:" + path + " exists already and nothing in it was touched. "
-                            + (present.get().directory()
+                            + (sameKind
                                     ? "Choose another, remove it, or give --overwrite."
-                                    : "It is a file: choose another, or remove it."));
+                                    : "It is a " + (file ? "directory" : "file") + ": choose another, or remove it."));
         }
         SnapshotRules.requireNoneBelow(tree, present.get(), path.toString());
     }

@@ -58,7 +58,7 @@ record Transaction(
     /**
      * The vote of an output.
      *
-     * @param number for an output that adds to a directory: the key of its manifest in {@link Unsealing}, which no inode
+     * @param number for an output that adds to a directory or is one file: the key of its manifest in {@link Unsealing}, which no inode
      *     has; else 0
      * @param listed whether all parts of that manifest are journaled
      */

@@ -1,6 +1,8 @@
 package io.rondo.dfs.namespace.core;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Excerpt;
+import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Finished;
 import io.rondo.dfs.namespace.core.NamespaceRecord.OutputListed;
@@ -11,6 +13,7 @@ import io.rondo.dfs.namespace.core.NamespaceRecord.SkippedRemoved;
 import io.rondo.dfs.namespace.core.Transaction.PreparedOutput;
 import io.rondo.dfs.protocol.NamespaceReply.ManifestRef;
 import io.rondo.dfs.protocol.NamespaceRequest.Target;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -89,7 +92,35 @@ final class TransactionChanges {
         }
         present.ifPresent(old -> replace(old, time, published.atOnce()));
         DirectoryInode parent = tree.makeDirectories(path.parent(), transaction.owner(), time);
-        tree.attach(sealed(transaction, vote, tree.takeNumber(), parent, time), parent.number(), time);
+        if (output.kind() == OutputKind.FILE) {
+            Inode file = singleFile(sealed(transaction, vote, vote.number(), parent, time), tree::takeNumber);
+            tree.attach(file, parent.number(), time);
+            state.chunkRetention.added(vote.manifest(), transaction.id());
+        } else {
+            tree.attach(sealed(transaction, vote, tree.takeNumber(), parent, time), parent.number(), time);
+        }
+    }
+
+    /** Throws {@link NeedsUnsealing} until the journal has the output's manifest, and USER unless that lists one file. */
+    void requireSingleFile(Transaction transaction, Target output) {
+        PreparedOutput vote = transaction.vote(StorePath.known(output.path())).orElseThrow();
+        SealedDirectory written = sealed(transaction, vote, vote.number(), state.tree.root(), 0);
+        if (!vote.listed()) {
+            throw new NeedsUnsealing(written);
+        }
+        singleFile(written, () -> 0);
+    }
+
+    /** The only file of an output, under the output's name. */
+    private Inode singleFile(SealedDirectory written, LongSupplier numbers) {
+        List<Inode> children = new ArrayList<>();
+        state.unsealing.written(written, numbers).children().forEach(children::add);
+        if (children.size() != 1 || children.get(0).directory() || written.files() != 1) {
+            throw RondoException.user(
+                    "output-unusable",
+                    "The output " + written.name() + " is to be one file, but its job wrote something else.");
+        }
+        return children.get(0).movedTo(written.name(), written.history());
     }
 
     /** @param above gives the group */

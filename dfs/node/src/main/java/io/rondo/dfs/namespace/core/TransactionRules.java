@@ -3,6 +3,7 @@ package io.rondo.dfs.namespace.core;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.CommandResult;
+import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Finished;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Prepared;
@@ -47,7 +48,8 @@ final class TransactionRules {
             throw over(reserve.transaction());
         }
         List<Target> outputs = reserve.outputs().stream()
-                .map(output -> new Target(outputs().place(output).toString(), output.overwrite(), output.kept()))
+                .map(output -> new Target(
+                        outputs().place(output).toString(), output.overwrite(), output.kept(), output.kind()))
                 .toList();
         outputs().require(outputs, reserve.owner());
         outputs().requireNotReserved(outputs);
@@ -98,13 +100,11 @@ final class TransactionRules {
             throw RondoException.user("not-reserved", path + " is not an output of " + transaction.id() + ".");
         }
         outputs().require(transaction.outputs(), transaction.owner());
-        boolean adds = transaction
-                .outputs()
-                .get(transaction.places().indexOf(path))
-                .kept()
-                .any();
+        Target output = transaction.outputs().get(transaction.places().indexOf(path));
+        boolean adds = output.kept().any();
+        boolean file = output.kind() == OutputKind.FILE;
         if (!adds || state.tree.inode(path).isEmpty()) {
-            requireQuota(prepare, path);
+            requireQuota(prepare, path, file);
         }
         return done(new Prepared(
                 prepare.transaction(),
@@ -113,13 +113,13 @@ final class TransactionRules {
                 prepare.files(),
                 prepare.bytes(),
                 prepare.directories(),
-                adds ? state.tree.nextNumber() : 0));
+                adds || file ? state.tree.nextNumber() : 0));
     }
 
     /** Quotas are checked here and not at the publication, so that a prepared output can be published. */
-    private void requireQuota(NamespaceRequest.Prepare prepare, StorePath path) {
+    private void requireQuota(NamespaceRequest.Prepare prepare, StorePath path, boolean file) {
         List<DirectoryInode> above = Quotas.existingAncestors(state.tree, path);
-        long directories = path.names().size() + 1L - above.size() + prepare.directories();
+        long directories = path.names().size() + (file ? 0L : 1L) - above.size() + prepare.directories();
         SubtreeTotals output = new SubtreeTotals(
                 prepare.files(), directories, prepare.bytes(), prepare.bytes() * state.nodes.replication());
         Inode old = state.tree.inode(path).orElse(null);
@@ -162,6 +162,9 @@ final class TransactionRules {
         }
         outputs().require(transaction.outputs(), transaction.owner()); // after the decision it is too late to refuse
         additions(transaction.id()).forEach(this::requireQuota);
+        transaction.outputs().stream()
+                .filter(output -> output.kind() == OutputKind.FILE)
+                .forEach(output -> state.transactionChanges.requireSingleFile(transaction, output));
         return CommandResult.guarded(
                 List.of(new Published(publish.transaction(), now, state.tree.nextNumber(), RemovedTrees.BATCH_SIZE)),
                 List.of(),

@@ -8,6 +8,7 @@ import io.rondo.base.leader.Guard;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.Kept;
+import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.protocol.Manifest;
 import io.rondo.dfs.protocol.NamespaceReply;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Jobs that add to a directory. The leader is replaced, from its journal and its snapshot, after every request. */
+/** Jobs that add to a directory, or write one file. The leader is replaced, from its journal and its snapshot, after every request. */
 class AdditionTest {
     private static final NamespaceSettings SETTINGS = new NamespaceSettings(3, 60_000);
 
@@ -139,5 +140,61 @@ class AdditionTest {
         ask(new NamespaceRequest.Delete("e", "/out/d=2", true));
         ask(asAnn);
         assertEquals(List.of("_SUCCESS", "d=1/a", "d=2/b"), files("/out"));
+    }
+
+    private static NamespaceRequest reserveFile(String job, String path, boolean overwrite) {
+        return new NamespaceRequest.Reserve(
+                job, List.of(new Target(path, overwrite, Kept.NONE, OutputKind.FILE)), "ann");
+    }
+
+    private void prepareFile(String job, int length, String... names) {
+        ask(reserveFile(job, "/out/a.csv", true));
+        List<ChunkRef> manifest = List.of(new ChunkRef(new ChunkId("t" + job, 1, journal.size(), 1), 1, 1));
+        List<ChunkRef> chunks = List.of(new ChunkRef(new ChunkId("t" + job, 2, journal.size(), 1), length, 1));
+        manifests.put(
+                manifest,
+                new Manifest(Stream.of(names)
+                        .map(name -> new SealedFile(name, length, 0, chunks))
+                        .toList()));
+        ask(new NamespaceRequest.Prepare(job, "/out/a.csv", manifest, names.length, length));
+    }
+
+    private long bytes(String path) {
+        return ((NamespaceReply.Summary) ask(new NamespaceRequest.Summarize(path))).bytes();
+    }
+
+    @Test
+    void aSingleFileTakesOneNameAndSnapshotsAndTrashKeepTheOneThatItReplaces() {
+        ask(new NamespaceRequest.MakeDirectories("m", "/out", "ann"));
+        ask(new NamespaceRequest.SetQuota("/out", 2, -1, "q"));
+        prepareFile("a", 3, "part-r-00000.csv");
+        assertEquals(List.of(), files("/out"));
+        ask(publish("a"));
+        ask(new NamespaceRequest.TakeSnapshot("s", "/out", "s"));
+        prepareFile("b", 9, "lost");
+        prepareFile("b", 5, "part-r-00000.csv");
+        assertEquals(3, bytes("/out"));
+        ask(publish("b"));
+        ask(publish("b"));
+        assertEquals(List.of("a.csv"), files("/out"));
+        assertEquals(
+                List.of(5L, 3L, 3L),
+                Stream.of("/out", "/out/.snapshot/s", "/.rondo/trash")
+                        .map(this::bytes)
+                        .toList());
+        assertEquals(0, core.state().unsealing.parts().size());
+
+        assertRefused("output-exists", reserveFile("c", "/out/a.csv", false));
+        assertRefused("output-exists", reserveFile("c", "/out", true));
+        assertRefused(
+                "output-exists", new NamespaceRequest.Reserve("c", List.of(new Target("/out/a.csv", true)), "ann"));
+    }
+
+    @Test
+    void aManifestOfAnythingButOneFileRefusesTheDecision() {
+        for (String[] names : new String[][] {{}, {"a", "b"}, {"d/a"}, {"a", "a"}}) {
+            prepareFile("a", 1, names);
+            assertRefused("output-unusable", publish("a"));
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.rondo.base.leader.Guard;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.Kept;
+import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.protocol.Manifest;
@@ -452,16 +453,18 @@ final class GarbageWorld {
         String output = directory() + "/out" + simulation.below(2);
         Kept kept = simulation.onceIn(2) ? Kept.NONE : simulation.onceIn(2) ? Kept.ALL : Kept.OTHER_PARTITIONS;
         boolean overwrite = !kept.any() && simulation.onceIn(2);
+        OutputKind kind = !kept.any() && simulation.onceIn(3) ? OutputKind.FILE : OutputKind.DIRECTORY;
+        String path = kind == OutputKind.FILE ? output + ".csv" : output;
         step(
                 () -> ask(new NamespaceRequest.Reserve(
-                        id, List.of(new NamespaceRequest.Target(output, overwrite, kept)))),
-                () -> commit(id, output, kept));
+                        id, List.of(new NamespaceRequest.Target(path, overwrite, kept, kind)))),
+                () -> commit(id, path, kept, kind));
         simulation.between(3_000, 9_000, () -> quietly(new NamespaceRequest.Finish(id)));
     }
 
-    private void commit(String id, String output, Kept kept) {
+    private void commit(String id, String output, Kept kept, OutputKind kind) {
         List<SealedFile> files = new ArrayList<>();
-        for (int i = simulation.below(3); i >= 0; i--) {
+        for (int i = kind == OutputKind.FILE ? 0 : simulation.below(3); i >= 0; i--) {
             ChunkRef chunk = put("t" + id, i);
             files.add(new SealedFile(kept.any() ? (i == 0 ? "" : "p" + i + "/") + id : "f" + i, 1, 1, List.of(chunk)));
             // an attempt that was not chosen, perhaps after the job's end

@@ -76,15 +76,18 @@ public final class BucketReservation {
     private Optional<String> firstCopy(List<Entry> objects, boolean withOwn) throws IOException {
         for (Entry object : objects) {
             String uri = object.uri();
-            boolean counts = uri.startsWith(hiddenOfAll + job + "/")
-                    ? withOwn && uri.equals(ownCopy)
-                    : uri.startsWith(hiddenOfAll) && uri.endsWith(COPY);
+            boolean counts = uri.startsWith(hiddenOfAll + job + "/") ? withOwn && uri.equals(ownCopy) : isCopy(object);
             Optional<String> named = counts ? read(uri) : Optional.empty();
             if (named.isPresent()) {
                 return named;
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether the object is any job's copy. */
+    public boolean isCopy(Entry object) {
+        return object.uri().startsWith(hiddenOfAll) && object.uri().endsWith(COPY);
     }
 
     public boolean hasCopy() throws IOException {

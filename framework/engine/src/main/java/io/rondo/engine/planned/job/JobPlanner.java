@@ -12,9 +12,7 @@ import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.BucketLayout;
-import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.JobStorages;
-import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.Participant;
@@ -503,10 +501,7 @@ public final class JobPlanner {
 
     private static void requireFilePossible(PlannedOutput file, Storage storage) {
         String problem;
-        if (storage instanceof BucketStorage || !(storage instanceof OutputStorage)) {
-            problem = "is to be one file, and only a directory can be committed in " + storage.scheme()
-                    + ":. Leave out asFile(), or write to a disk or to HDFS.";
-        } else if (file.adds()) {
+        if (file.adds()) {
             problem = "is one file, to which nothing can be added. Give it SaveMode.OVERWRITE, or leave out asFile().";
         } else if (file.place().endsWith("/")) {
             problem = "is to be one file, but names a directory. Give it the name of a file.";
