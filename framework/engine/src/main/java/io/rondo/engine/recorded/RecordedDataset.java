@@ -18,7 +18,6 @@ import io.rondo.api.SortOrder;
 import io.rondo.api.WithRejects;
 import io.rondo.api.io.Destination;
 import io.rondo.engine.data.codec.DataType;
-import io.rondo.engine.data.codec.ResultTypes;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Action.Code;
 import io.rondo.engine.recorded.graph.ColumnDirectories;
@@ -28,24 +27,18 @@ import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.engine.recorded.pipe.PipeMapper;
 import io.rondo.engine.recorded.pipe.TaskCommand;
 import io.rondo.engine.recorded.reject.TooManyRejects;
-import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A dataset that adds the program's steps to its plan. Immutable. */
 @SuppressWarnings("unchecked") // the plan holds records as objects; the API's signatures have checked their types
 final class RecordedDataset<K, V> implements Dataset<K, V> {
-    /** Each takes a thread. */
-    private static final int MAX_CALLS = 1000;
-
     private final Flow flow;
     private final LastShuffle last;
 
@@ -78,19 +71,9 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
         throw new IllegalPlan(verb + " needs two datasets of one plan. Read both with the plan that define is given.");
     }
 
-    private StepTypes resultsOf(String verb, Serializable function) {
-        return flow.types().withValues(() -> ResultTypes.of(function, verb));
-    }
-
     @Override
     public <R> Dataset<K, R> map(Function1<? super V, R> function) {
-        return new RecordedDataset<>(use("map", function)
-                .mapValues(
-                        "map",
-                        resultsOf("map", function),
-                        function,
-                        new Form.MapValue((Function1<Object, Object>) function),
-                        (key, value, out) -> out.emit(key, function.apply((V) value))));
+        return new RecordedDataset<>(MapSteps.map(use("map", function), (Function1<Object, Object>) function));
     }
 
     @Override
@@ -103,96 +86,42 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
                 .ofMap(
                         use(verb, function),
                         (Function1<Object, Object>) function,
-                        resultsOf(verb, function),
+                        MapSteps.resultsOf(flow, verb, function),
                         limit,
                         List.of(exceptions));
     }
 
     @Override
     public <R> Dataset<K, R> mapConcurrent(int calls, Function1<? super V, R> function) {
-        String verb = "mapConcurrent";
-        if (calls < 1 || calls > MAX_CALLS) {
-            throw new IllegalPlan(
-                    verb + "(" + calls + ", …): a task makes from 1 to " + MAX_CALLS + " calls at a time.");
-        }
-        return new RecordedDataset<>(use(verb, function)
-                .mapValues(
-                        verb,
-                        resultsOf(verb, function),
-                        function,
-                        new Form.MapConcurrently((Function1<Object, Object>) function, calls),
-                        (key, value, out) -> out.emit(key, function.apply((V) value))));
+        return new RecordedDataset<>(
+                MapSteps.concurrent(use("mapConcurrent", function), calls, (Function1<Object, Object>) function));
     }
 
     @Override
     public <R> Dataset<K, R> mapWithKey(Function2<? super K, ? super V, R> function) {
-        String verb = "mapWithKey";
-        return new RecordedDataset<>(use(verb, function)
-                .mapValues(
-                        verb,
-                        resultsOf(verb, function),
-                        function,
-                        new Form.MapWithKey((Function2<Object, Object, Object>) function),
-                        (key, value, out) -> out.emit(key, function.apply((K) key, (V) value))));
+        return new RecordedDataset<>(
+                MapSteps.withKey(use("mapWithKey", function), (Function2<Object, Object, Object>) function));
     }
 
     @Override
     public <R> Dataset<K, R> flatMap(Function1<? super V, R[]> function) {
-        StepTypes types = flow.types().withValues(() -> {
-            DataType arrays = ResultTypes.of(function, "flatMap");
-            return arrays.type().isArray() ? DataType.of(arrays.type().getComponentType()) : arrays;
-        });
-        return flatMapped("flatMap", types, function, (key, value, out) -> {
-            for (Object element :
-                    Objects.requireNonNull(function.apply((V) value), "flatMap was given null for an array")) {
-                out.emit(key, element);
-            }
-        });
+        return new RecordedDataset<>(MapSteps.ofArrays(use("flatMap", function), ofObjects(function)));
     }
 
     @Override
     public <R> Dataset<K, R> flatMap(Function1<? super V, ? extends Iterable<? extends R>> function, Class<R> type) {
-        return flatMapped("flatMap", elements("flatMap", type), function, (key, value, out) -> {
-            for (Object element :
-                    Objects.requireNonNull(function.apply((V) value), "flatMap was given null for an iterable")) {
-                out.emit(key, element);
-            }
-        });
+        return new RecordedDataset<>(MapSteps.ofIterables(use("flatMap", function), ofObjects(function), type));
     }
 
     @Override
     public <R> Dataset<K, R> flatMapStream(
             Function1<? super V, ? extends Stream<? extends R>> function, Class<R> type) {
-        return flatMapped("flatMapStream", elements("flatMapStream", type), function, (key, value, out) -> {
-            try (Stream<?> elements =
-                    Objects.requireNonNull(function.apply((V) value), "flatMapStream was given null for a stream")) {
-                elements.sequential().forEachOrdered(element -> out.emit(key, element));
-            }
-        });
-    }
-
-    private StepTypes elements(String verb, Class<?> type) {
-        Refusals.requireArgument(type, verb);
-        return flow.types().withValues(() -> DataType.of(type));
-    }
-
-    private <R> Dataset<K, R> flatMapped(
-            String verb, StepTypes types, Function1<?, ?> function, Mapper<Object, Object, Object, Object> mapper) {
-        Form form = new Form.FlatMap((Function1<Object, Object>) function);
-        return new RecordedDataset<>(use(verb, function)
-                .mapValues(verb, types, function, form, mapper)
-                .repeatingKeys());
+        return new RecordedDataset<>(MapSteps.ofStreams(use("flatMapStream", function), ofObjects(function), type));
     }
 
     @Override
     public Dataset<K, V> filter(Function1<? super V, Boolean> test) {
-        Form form = new Form.Filter((Function1<Object, Object>) (Function1<?, ?>) test);
-        return new RecordedDataset<>(use("filter", test)
-                .mapValues("filter", flow.types(), test, form, (key, value, out) -> {
-                    if (test.apply((V) value)) {
-                        out.emit(key, value);
-                    }
-                }));
+        return new RecordedDataset<>(MapSteps.filter(use("filter", test), ofObjects(test)));
     }
 
     @Override
@@ -201,16 +130,11 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     }
 
     private Flow keyed(String verb, Function1<? super V, ?> function) {
-        StepTypes types =
-                new StepTypes(() -> ResultTypes.of(function, verb), flow.types().values(), false);
-        Form form = new Form.KeyBy((Function1<Object, Object>) function);
-        return use(verb, function)
-                .mapKeys(
-                        verb,
-                        types,
-                        function,
-                        form,
-                        (before, value, out) -> out.emit(function.apply((V) value), value));
+        return MapSteps.keyed(verb, use(verb, function), ofObjects(function));
+    }
+
+    private static Function1<Object, Object> ofObjects(Function1<?, ?> function) {
+        return (Function1<Object, Object>) function;
     }
 
     @Override
@@ -256,29 +180,8 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
 
     @Override
     public Dataset<K, V> union(Dataset<K, V> other) {
-        Flow that = other("union", other).use();
-        StepTypes types = new StepTypes(
-                common("union", "keys", flow.types().keys(), that.types().keys()),
-                common("union", "values", flow.types().values(), that.types().values()),
-                flow.types().positions() || that.types().positions());
-        return new RecordedDataset<>(both("union", that, new Action.Union(), types, null));
-    }
-
-    private static Supplier<DataType> common(
-            String verb, String what, Supplier<DataType> one, Supplier<DataType> other) {
-        Optional<DataType> first = StepTypes.known(one);
-        Optional<DataType> second = StepTypes.known(other);
-        if (first.isPresent() && second.isPresent() && !first.equals(second)) {
-            throw new IllegalPlan(verb + " needs " + what + " of one type, not " + first.get() + " and " + second.get()
-                    + ". Map them to the same type first.");
-        }
-        return first.isPresent() ? one : other;
-    }
-
-    private Flow both(String verb, Flow that, Action action, StepTypes types, Object function) {
-        List<Integer> inputs = List.of(use().step().id(), that.step().id());
-        return new Flow(
-                flow.plan(), flow.plan().add(verb, List.of(), inputs, action, types, function), Flow.Keys.SCATTERED);
+        return new RecordedDataset<>(
+                JoinSteps.union(use(), other("union", other).use()));
     }
 
     @Override
@@ -473,7 +376,7 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
     private static <K, R> Dataset<K, R> asof(
             String verb, boolean outer, AsofSteps.Side left, AsofSteps.Side right, Function2<?, ?, R> result) {
         Refusals.requireArgument(result, verb);
-        common(
+        JoinSteps.common(
                 verb,
                 "keys",
                 left.records().types().keys(),
@@ -495,36 +398,11 @@ final class RecordedDataset<K, V> implements Dataset<K, V> {
 
     private Flow joined(String verb, JoinType type, Dataset<?, ?> other, Function2<?, ?, ?> result) {
         Refusals.requireArgument(result, verb);
-        Flow that = other(verb, other).use();
-        return both(verb, that, action(verb, type, that, result), resultsOf(verb, result), result);
+        return JoinSteps.joined(verb, type, use(), other(verb, other).use(), result);
     }
 
-    /** A join that chooses among these records. Of the others, only the keys travel. */
     private Flow filtered(String verb, JoinType type, Dataset<?, ?> other) {
-        Flow that = other(verb, other).use();
-        Flow keys = that.mapValues(
-                verb,
-                that.types().withValues(() -> DataType.of(Void.class)),
-                null,
-                new Form.MapValue(value -> null),
-                (key, value, out) -> out.emit(key, null));
-        return both(verb, keys, action(verb, type, keys, (left, right) -> left), flow.types(), null);
-    }
-
-    private Action action(String verb, JoinType type, Flow that, Function2<?, ?, ?> result) {
-        common(verb, "keys", flow.types().keys(), that.types().keys());
-        if (!flow.keyType().equals(that.keyType())) { // their bytes would differ
-            throw new IllegalPlan(verb + " needs keys of one type, not " + flow.keyType() + " and " + that.keyType()
-                    + ". Make both with lambdas, or both with methods that declare the full type.");
-        }
-        return new Action.Join(
-                type,
-                flow.hashed(verb),
-                that.hashed(verb),
-                flow.valueType(),
-                that.valueType(),
-                (Function2<Object, Object, Object>) result,
-                false);
+        return JoinSteps.filtered(verb, type, use(), other(verb, other).use());
     }
 
     @Override
