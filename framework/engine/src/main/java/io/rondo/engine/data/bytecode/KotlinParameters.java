@@ -3,9 +3,11 @@ package io.rondo.engine.data.bytecode;
 import java.lang.reflect.Constructor;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -54,11 +56,29 @@ public record KotlinParameters(BitSet nonNull, BitSet optional, Constructor<?> w
         for (int i = 0; i < primary.getParameterCount(); i++) {
             boolean annotated = method != null
                     && method.invisibleParameterAnnotations != null
-                    && method.invisibleParameterAnnotations[i] != null
-                    && method.invisibleParameterAnnotations[i].stream().anyMatch(each -> each.desc.equals(NOT_NULL));
-            nonNull.set(i, annotated || primary.getParameterTypes()[i].isPrimitive());
+                    && saysNotNull(method.invisibleParameterAnnotations[i]);
+            nonNull.set(
+                    i,
+                    annotated
+                            || returnsNoNull(primary.getDeclaringClass(), i + 1)
+                            || primary.getParameterTypes()[i].isPrimitive());
         }
         return nonNull;
+    }
+
+    /** A constructor that takes a value class is private and has no annotations, but the components have theirs. */
+    private static boolean returnsNoNull(Class<?> type, int component) {
+        return Arrays.stream(type.getDeclaredMethods())
+                .filter(method -> method.getName().matches("component" + component + "([$-].*)?"))
+                .flatMap(method ->
+                        ClassFile.of(type)
+                                .map(file -> file.method(method.getName(), Type.getMethodDescriptor(method)))
+                                .stream())
+                .anyMatch(code -> saysNotNull(code.invisibleAnnotations));
+    }
+
+    private static boolean saysNotNull(List<AnnotationNode> annotations) {
+        return annotations != null && annotations.stream().anyMatch(each -> each.desc.equals(NOT_NULL));
     }
 
     private static Constructor<?> withDefaults(Constructor<?> primary) {
