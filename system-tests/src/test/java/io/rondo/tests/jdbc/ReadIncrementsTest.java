@@ -405,6 +405,10 @@ class ReadIncrementsTest extends ReadDatabases {
         assertEquals("b; passed=1; seen=", SourceTexts.brief(runs.runs.position.orElseThrow()));
         assertEquals("2024-01-02", SourceTexts.brief("up to text:2024-01-02; passed=1; seen=1bb32095d76e7176"));
         assertEquals("offset:7; part=2", SourceTexts.brief("offset:7; part=2"));
+        assertEquals(
+                "sales stays at b, and the rows that now have this value count as read.",
+                SourceTexts.change(
+                        "sales", Optional.of("up to text:b; passed=1; seen=1b"), "up to text:b; passed=1; seen=1b2c"));
     }
 
     /** The texts are those that release 0.3.0 has stored for these rows. */

@@ -12,6 +12,12 @@ public final class SourceTexts {
 
     /** A sentence on a source whose text is replaced. */
     public static String change(String owner, Optional<String> from, String to) {
+        if (from.map(SourceTexts::brief).equals(Optional.of(brief(to)))) {
+            return owner + " stays at " + brief(to)
+                    + (OF_TABLE.matcher(to).lookingAt()
+                            ? ", and the rows that now have this value count as read."
+                            : ".");
+        }
         return owner + " goes from " + from.map(SourceTexts::brief).orElse(PositionCommands.START) + " to " + brief(to)
                 + ".";
     }
