@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -446,6 +447,33 @@ class CsvDialectsTest {
                     .getMessage();
             assertTrue(message.contains("in column name"), message);
         }
+    }
+
+    @Test
+    void aPreviewShowsWordsInTheLatinSetsThatFit() throws IOException {
+        for (String sample : List.of(
+                "windows-1250 Dvořák Benešov",
+                "windows-1250 Šťastný Plzeň",
+                "ISO-8859-2 Dvořák Benešov",
+                "windows-1254 Yılmaz Eskişehir")) {
+            String[] words = sample.split(" ", -1);
+            var file = saved("id,name\n1," + words[1] + "\n2," + words[2] + "\n", Charset.forName(words[0]));
+            String notes = preview(file, "").warnings().toString();
+            List<String> readable = Pattern.compile("(\\S+) gives \"(.*?)\"")
+                    .matcher(notes)
+                    .results()
+                    .filter(offer ->
+                            List.of(words).containsAll(List.of(offer.group(2).split(" ", -1))))
+                    .map(offer -> offer.group(1))
+                    .toList();
+            assertEquals(List.of(words[0]), readable, notes);
+            assertEquals(
+                    List.of(List.of("1", words[1]), List.of("2", words[2])),
+                    preview(file, "charset=" + words[0]).rows());
+        }
+        String german =
+                preview(saved("id,name\n1,Köln\n", WINDOWS), "").warnings().toString();
+        assertTrue(german.contains("read as Windows-1252") && !german.contains(" gives "), german);
     }
 
     @Test

@@ -147,6 +147,11 @@ final class CsvHead {
                 : OtherCharset.ofSample(Arrays.copyOf(text.bytes(), end)).flatMap(OtherCharset::name);
     }
 
+    /** A sentence on other Latin character sets that the text may be in, unless its set is known. */
+    Optional<String> latinCharsets() {
+        return charset.isKnown() ? Optional.empty() : LatinCharsets.advice(text.bytes(), text.end());
+    }
+
     String charsetName() {
         return charset.name(text.bytes(), 0, text.end());
     }

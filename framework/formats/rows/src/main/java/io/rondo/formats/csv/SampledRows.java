@@ -210,13 +210,14 @@ final class SampledRows {
         bad.stream().limit(1).forEach(row -> notes.accept(lineOf(row) + " " + problemOf(row)));
         Optional<Row> undecodable = all.stream().filter(head::isUndecodable).findFirst();
         if (undecodable.isPresent()) {
-            notes.accept(lineOf(undecodable.get())
-                    + " is damaged or in another character set, so a job cannot read it. " + NAME_CHARSET);
+            notes.accept(
+                    lineOf(undecodable.get()) + " is damaged or in another character set, so a job cannot read it. "
+                            + head.latinCharsets().orElse(NAME_CHARSET));
         } else if (!dialect.options().gives(CsvOption.CHARSET)
                 && head.charsetName().equals("Windows-1252")) {
             notes.accept(
                     "the text is not UTF-8, and is read as Windows-1252. If letters look wrong, it is in another character set. "
-                            + NAME_CHARSET);
+                            + head.latinCharsets().orElse(NAME_CHARSET));
         }
     }
 
