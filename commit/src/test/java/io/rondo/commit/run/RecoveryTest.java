@@ -9,10 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.SaveMode;
 import io.rondo.base.config.Settings;
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Clock;
 import io.rondo.commit.output.ForeignOutput;
 import io.rondo.commit.output.StepSupervisor;
+import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -59,6 +61,9 @@ class RecoveryTest {
 
     /** A directory, a file, its content and a rename. */
     private static final int CHANGES_OF_DECISION = 4;
+
+    private static final AttemptId STEP = new AttemptId("j1-1", StageKind.OUTPUT.stage(), 0, 0);
+    private static final Report DONE = new Report.OutputDone(STEP, "");
 
     private final World world = new World();
 
@@ -478,6 +483,20 @@ class RecoveryTest {
         assertTrue(world.files.containsKey("mem:/x/.a.rondo-x/data"));
     }
 
+    /** An earlier release refuses any version but 1, and would else publish the file as a directory. */
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 2"})
+    void onlyTheRecordOfASingleFileHasTheSecondVersion(boolean singleFile, byte version) throws IOException {
+        MemoryFiles files = new MemoryFiles(world.files, Set.of(), Set.of(), () -> {});
+        String uri = "mem:/x/.a.rondo-run-" + new UUID(0, 0);
+        List<OutputTarget> outputs = List.of(new OutputTarget("", "mem:/x/a", false, Kept.NONE, singleFile));
+        DirectoryPlace place = new DirectoryPlace(files, uri, world);
+        new RunLog(place)
+                .begin(new RunRecord(uri, "j1-1", new UUID(0, 1).toString(), "", "", outputs, Map.of(), null, false));
+        assertEquals(version, place.read("record").orElseThrow()[Integer.BYTES]);
+        assertEquals(outputs, new RunLog(place).record().orElseThrow().outputs());
+    }
+
     @Test
     void aPlaceIsPrivateAndALinkIsNone(@TempDir Path directory) throws IOException {
         LocalStorage storage = new LocalStorage();
@@ -650,11 +669,37 @@ class RecoveryTest {
     void aReservedSinkThatTheMasterGivesUpKeepsTheLog() throws IOException {
         World.Runner runner = world.process();
         MasteredRun run = runner.planned("ledger", false, start -> new MasteredRun(start.run(runner.submission())));
-        AttemptId attempt = new AttemptId("j1-1", StageKind.OUTPUT.stage(), 0, 0);
-        run.take(new RunOutput(attempt, 0, OutputAction.RESERVE, Optional.empty()), new StepSupervisor.Steps() {
+        take(run, OutputAction.RESERVE, DONE);
+        run.end();
+        assertTrue(hasRecord(world));
+        world.process().run("ledger", false);
+        assertOnce(world, "ledger", "");
+    }
+
+    @Test
+    void aMasterRepeatsAFailedPublicationOnlyUntilARecoveryHasEndedTheRun() throws IOException {
+        World.Runner runner = world.process();
+        Run begun = runner.planned("ledger", false, start -> start.run(runner.submission()));
+        MasteredRun run = new MasteredRun(begun);
+        Report failed =
+                new Report.Failed(STEP, ErrorKind.RETRYABLE, "io-failed", "a later call has taken over", "", "");
+        take(run, OutputAction.RESERVE, DONE);
+        take(run, OutputAction.PREPARE, DONE);
+        assertEquals(failed, take(run, OutputAction.PUBLISH, failed));
+        assertEquals(Optional.empty(), run.overruling());
+
+        begun.log().remove(); // the last step of a recovery
+        assertEquals(DONE, take(run, OutputAction.PUBLISH, failed));
+        assertEquals("outcome-unknown", run.overruling().orElseThrow().code());
+        run.end();
+    }
+
+    /** Orders a step of the first output, which has this outcome if it is taken. */
+    private static Report take(MasteredRun run, OutputAction action, Report outcome) throws IOException {
+        return run.take(new RunOutput(STEP, 0, action, Optional.empty()), new StepSupervisor.Steps() {
             @Override
             public Report take(RunOutput step) {
-                return new Report.OutputDone(attempt, "");
+                return outcome;
             }
 
             @Override
@@ -662,9 +707,5 @@ class RecoveryTest {
                 return Map.of();
             }
         });
-        run.end();
-        assertTrue(hasRecord(world));
-        world.process().run("ledger", false);
-        assertOnce(world, "ledger", "");
     }
 }

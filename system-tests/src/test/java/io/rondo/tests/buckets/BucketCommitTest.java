@@ -308,7 +308,9 @@ class BucketCommitTest {
     @ValueSource(booleans = {false, true})
     void aPublicationThatComesAfterTheNextJobLeavesItsOutput(boolean asFile) throws IOException {
         singleFile = asFile;
-        for (String request : asFile ? List.of("complete", "putIfMatch") : List.of("putIfAbsent", "complete", "putIfMatch", "delete")) {
+        for (String request : asFile
+                ? List.of("complete", "putIfMatch")
+                : List.of("putIfAbsent", "complete", "putIfMatch", "delete")) {
             Commit first = new Commit("old").take(0, 2);
             AtomicBoolean stalled = new AtomicBoolean();
             try {
@@ -478,7 +480,8 @@ class BucketCommitTest {
     @Test
     void wholeJobsWriteReadAndReplaceOneFile() throws Exception {
         singleFile = true;
-        String path = output = "s3://" + bucket + "/all sales ü.csv";
+        output = "s3://" + bucket + "/all sales ü.csv";
+        String path = output;
         try (Rondo rondo = Rondo.embedded(Map.of())) {
             PortableProgram sales = plan -> plan.read(Range.of(3, 3))
                     .mapWithKey((day, nothing) -> new Sale(day, "a"))

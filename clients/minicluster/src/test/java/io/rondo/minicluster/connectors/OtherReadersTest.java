@@ -9,6 +9,7 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
 import io.rondo.api.SaveMode;
+import io.rondo.formats.Avro;
 import io.rondo.formats.Csv;
 import io.rondo.formats.Json;
 import io.rondo.formats.Parquet;
@@ -47,6 +48,8 @@ for path in sorted(glob.glob('*')):
             pandas.read_csv(part) if format == 'csv' else pandas.read_json(part, lines=True) for part in parts)).to_dict('records'),
         'Polars': lambda: getattr(polars, 'scan_' + format.replace('json', 'ndjson'))(path).collect().to_dicts(),
         'DuckDB': lambda: duckdb.sql(f"from read_{format}('{pattern}')").pl().to_dicts()}
+    if format == 'avro':  # the other two need a further package for it
+        readers = {'Polars': lambda: polars.concat(polars.read_avro(part) for part in parts).to_dicts()}
     for name, read in readers.items():
         try:
             rows = sorted((row['id'], cell(row['town']), cell(row['share'])) for row in read())
@@ -80,6 +83,8 @@ print(len(glob.glob('*')), 'outputs')
                 }
             }
             if (args.size() == 1) {
+                sales.write(Avro.rows(in + "plain.avro"))
+                        .write(Avro.rows(in + "one.avro").asFile());
                 sales.write(Csv.rows(in + "sheet.csv", CsvOptions.DEFAULT.forSpreadsheets()));
                 sales.map(sale -> new Sale(sale.id(), sale.town(), sale.share() == null ? Double.NaN : sale.share()))
                         .write(Parquet.rows(in + "nan.parquet"))
@@ -123,6 +128,6 @@ print(len(glob.glob('*')), 'outputs')
         assertEquals(
                 JobState.SUCCEEDED,
                 cluster.run(Outputs.class, 1, directory.toString(), "again").state());
-        assertEquals("18 outputs\n", python(READERS));
+        assertEquals("20 outputs\n", python(READERS));
     }
 }
