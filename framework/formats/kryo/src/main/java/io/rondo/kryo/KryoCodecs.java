@@ -108,6 +108,7 @@ public final class KryoCodecs implements FallbackCodecs {
         private final Class<T> type;
         private final Kryo kryo;
         private final Output output = new Output(256, -1);
+        private final Input input = new Input();
 
         KryoCodec(Class<T> type) {
             this.type = type;
@@ -133,7 +134,7 @@ public final class KryoCodecs implements FallbackCodecs {
 
         @Override
         public T read(ByteInput in) {
-            Input input = new Input(in.bytes, in.position, in.remaining());
+            input.setBuffer(in.bytes, in.position, in.remaining());
             boolean ofSubclass = in.remaining() > 0 && in.bytes[in.position] == SUBCLASS;
             input.skip(ofSubclass ? 1 : 0);
             T value = ofSubclass ? type.cast(kryo.readClassAndObject(input)) : kryo.readObject(input, type);
