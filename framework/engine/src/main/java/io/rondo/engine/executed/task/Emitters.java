@@ -56,12 +56,22 @@ public final class Emitters {
     /** Empty for a type that needs none. */
     static Optional<UnaryOperator<Object>> copies(Supplier<DataType> type) {
         try {
-            if (type.get().isOpen() || type.get().type() == Map.Entry.class) {
-                return Optional.of(UntypedCopies::of); // its elements may have no codec, and an entry keeps its class
+            if (type.get().isOpen()) {
+                return Optional.of(UntypedCopies::of); // its elements may have no codec
+            } else if (type.get().type() == Map.Entry.class) { // its codec would change its class
+                UnaryOperator<Object> keys = copiesOfArgument(type.get(), 0);
+                UnaryOperator<Object> values = copiesOfArgument(type.get(), 1);
+                return Optional.of(pair -> UntypedCopies.ofPair((Map.Entry<?, ?>) pair, keys, values));
             }
             return Optional.of(type.get()).filter(Copies::needed).map(Copies::of);
         } catch (IllegalPlan | NoCodecException e) {
             return Optional.of(UntypedCopies::of); // within a stage, records need no codec
         }
+    }
+
+    private static UnaryOperator<Object> copiesOfArgument(DataType type, int index) {
+        return type.arguments().isEmpty()
+                ? UntypedCopies::of
+                : copies(() -> type.arguments().get(index)).orElse(UnaryOperator.identity());
     }
 }

@@ -4,6 +4,8 @@ import static java.util.Map.entry;
 
 import io.rondo.engine.data.codec.Copies;
 import java.lang.reflect.Array;
+import java.util.AbstractMap.SimpleEntry;
+import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,8 +27,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.UnaryOperator;
 
 /**
- * Copies values that have no codec, such as the list that a lambda returns. It knows arrays, views and the JDK's usual
- * mutable collections, within each other too. Any other object, the elements of sets and queues, and a map's keys stay shared.
+ * Copies values that have no codec, such as the list that a lambda returns. It knows arrays, views, pairs and the JDK's
+ * usual mutable collections, within each other too. Any other object, the elements of sets and queues, and a map's keys stay shared.
  */
 final class UntypedCopies {
     /** A clone keeps the comparator or the order of its original. */
@@ -47,6 +49,8 @@ final class UntypedCopies {
             entry(IdentityHashMap.class, map -> ((IdentityHashMap<?, ?>) map).clone()),
             entry(ConcurrentSkipListMap.class, map -> ((ConcurrentSkipListMap<?, ?>) map).clone()));
 
+    private static final Class<?> PAIR_WITHOUT_NULLS = entry("", "").getClass();
+
     private UntypedCopies() {}
 
     @SuppressWarnings("unchecked") // each element is replaced by one of its own class
@@ -55,6 +59,8 @@ final class UntypedCopies {
             return null;
         } else if (value instanceof EnumSet<?> constants) {
             return constants.clone();
+        } else if (value instanceof Map.Entry<?, ?> pair) {
+            return ofPair(pair, UntypedCopies::of, UntypedCopies::of);
         }
         UnaryOperator<Object> shallow = SHALLOW.get(value.getClass());
         if (shallow == null) {
@@ -67,6 +73,20 @@ final class UntypedCopies {
             ((Map<?, Object>) map).replaceAll((key, element) -> of(element));
         }
         return copy;
+    }
+
+    /** A copy of the same class. The entry of a map, or one of the program's own class, stays shared. */
+    static Object ofPair(Map.Entry<?, ?> pair, UnaryOperator<Object> keys, UnaryOperator<Object> values) {
+        Class<?> type = pair == null ? null : pair.getClass();
+        if (type != SimpleEntry.class && type != SimpleImmutableEntry.class && type != PAIR_WITHOUT_NULLS) {
+            return pair;
+        }
+        Object key = keys.apply(pair.getKey());
+        Object value = values.apply(pair.getValue());
+        if (type == SimpleEntry.class) {
+            return new SimpleEntry<>(key, value);
+        }
+        return type == PAIR_WITHOUT_NULLS ? entry(key, value) : new SimpleImmutableEntry<>(key, value);
     }
 
     private static Object ofArray(Object array) {
