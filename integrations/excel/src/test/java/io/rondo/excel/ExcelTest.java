@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.api.local.LocalJobRunner;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.formats.Excel;
+import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.preview.Preview;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
@@ -156,8 +160,53 @@ class ExcelTest {
         assertRefused(
                 workbook("", "name='A'", table + row(9, text("Total"))),
                 Excel.rows("in", Town.class),
-                "line 9",
+                "at row 9 of the sheet \"A\"",
                 "Total");
+    }
+
+    @Test
+    void aJobWarnsOnceOfFormulasWithoutResults() throws Exception {
+        String formula = "<c><f>A2+1</f></c>";
+        Path file = workbook(
+                "",
+                "name='A'",
+                row(1, text("id"), text("name")) + row(2, number("1", 0), formula) + row(3, number("2", 0), formula));
+        try (Warnings.Watch warnings = Warnings.watch(false)) {
+            assertEquals(2, rows(file, Excel.rows("in", Town.class)).size());
+            assertEquals(1, warnings.given().size());
+            String warning = warnings.given().get(0);
+            assertTrue(warning.startsWith(file.toUri() + ": formulas such as that in B2"), warning);
+        }
+    }
+
+    @Test
+    void aCommaNeverChangesANumber() throws Exception {
+        record Price(long id, double amount) {}
+        String table = row(1, text("id"), text("amount")) + row(2, number("1", 0), number("1.234", 0));
+        Path file = workbook("", "name='A'", table);
+        assertEquals(List.of(new Price(1, 1.234)), rows(file, Excel.rows("in", Price.class)));
+        CsvOptions comma = CsvOptions.DEFAULT.withDecimalMark(',');
+        String refusal = assertThrows(IllegalPlan.class, () -> Excel.rows("in", Price.class, "", comma))
+                .getMessage();
+        assertTrue(refusal.contains("Leave out decimal="), refusal);
+        assertRefused(
+                workbook("", "name='A'", table + row(3, number("2", 0), text("1,5"))),
+                Excel.rows("in", Price.class),
+                "row 3 of the sheet",
+                "1,5");
+    }
+
+    @Test
+    void aFunctionThatThrowsNamesSheetAndRow() throws Exception {
+        String file = workbook("", "name='North'", towns("Kiel") + row(5, number("0", 0), text("Graz")))
+                .toUri()
+                .toString();
+        Throwable failure = assertThrows(
+                ArithmeticException.class,
+                () -> LocalJobRunner.collect(
+                        plan -> plan.read(Excel.rows(file, Town.class)).map(town -> 1 / town.id())));
+        String where = failure.getSuppressed()[0].getMessage();
+        assertTrue(where.endsWith("/book, row 5 of the sheet \"North\": 0\tGraz"), where);
     }
 
     @Test

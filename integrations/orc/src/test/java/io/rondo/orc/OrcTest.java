@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.api.local.LocalJobRunner;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.formats.Orc;
 import io.rondo.formats.preview.Preview;
 import io.rondo.formats.row.Column;
 import io.rondo.plan.compress.UnreadableInput;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -34,6 +36,7 @@ import org.apache.hadoop.fs.RawLocalFileSystem;
 import org.apache.hadoop.hive.common.type.HiveDecimal;
 import org.apache.hadoop.hive.ql.exec.vector.BytesColumnVector;
 import org.apache.hadoop.hive.ql.exec.vector.ColumnVector;
+import org.apache.hadoop.hive.ql.exec.vector.DateColumnVector;
 import org.apache.hadoop.hive.ql.exec.vector.DecimalColumnVector;
 import org.apache.hadoop.hive.ql.exec.vector.ListColumnVector;
 import org.apache.hadoop.hive.ql.exec.vector.LongColumnVector;
@@ -43,6 +46,7 @@ import org.apache.hadoop.hive.ql.exec.vector.TimestampColumnVector;
 import org.apache.hadoop.hive.ql.exec.vector.VectorizedRowBatch;
 import org.apache.orc.CompressionKind;
 import org.apache.orc.OrcFile;
+import org.apache.orc.OrcProto;
 import org.apache.orc.TypeDescription;
 import org.apache.orc.Writer;
 import org.junit.jupiter.api.Test;
@@ -166,6 +170,71 @@ class OrcTest {
         times.nanos[1] = -750_000_000;
         assertEquals(Instant.parse("1969-12-31T23:59:58.250Z"), VectorReaders.instant(times, 0));
         assertEquals(Instant.parse("1969-12-31T23:59:58.250Z"), VectorReaders.instant(times, 1));
+    }
+
+    @Test
+    void aFunctionThatThrowsNamesTheRow() throws Exception {
+        record Id(long id) {}
+        String file = sales(CompressionKind.NONE).toString();
+        Throwable failure = assertThrows(
+                ArithmeticException.class,
+                () -> LocalJobRunner.collect(
+                        plan -> plan.read(Orc.rows(file, Id.class)).map(row -> 1 / (row.id() - 2000))));
+        String where = failure.getSuppressed()[0].getMessage();
+        assertTrue(where.endsWith("/000000_0, row 2001: Id[id=2000]"), where);
+    }
+
+    /** The library in C++ names no calendar and counts Gregorian days; old Hive names none and counts Julian ones. */
+    @Test
+    void aDayBefore1582IsReadInItsWritersCalendar() throws Exception {
+        record Event(LocalDate day) {}
+        LocalDate day = LocalDate.of(1500, 1, 1);
+        Path file = directory.resolve("days");
+        var type = TypeDescription.fromString("struct<day:date>");
+        var settings = new Configuration();
+        try (var disk = new RawLocalFileSystem()) {
+            disk.initialize(URI.create("file:///"), settings);
+            try (Writer writer = OrcFile.createWriter(
+                    new org.apache.hadoop.fs.Path(file.toUri()),
+                    OrcFile.writerOptions(settings)
+                            .fileSystem(disk)
+                            .setSchema(type)
+                            .compress(CompressionKind.NONE)
+                            .setProlepticGregorian(true))) {
+                VectorizedRowBatch batch = type.createRowBatch();
+                ((DateColumnVector) batch.cols[0]).setUsingProlepticCalendar(true);
+                set(batch.cols[0], batch.size++, day);
+                writer.addRowBatch(batch);
+            }
+        }
+        var events = Orc.rows("in", Event.class);
+        assertEquals(List.of(new Event(day)), rows(file, events));
+        assertEquals(
+                List.of(new Event(day)), rows(withoutCalendar(file, OrcFile.WriterImplementation.ORC_CPP), events));
+        assertEquals(
+                List.of(new Event(day.minusDays(9))),
+                rows(withoutCalendar(file, OrcFile.WriterImplementation.ORC_JAVA), events));
+    }
+
+    /** Writes the footer of an uncompressed file anew. */
+    private static Path withoutCalendar(Path file, OrcFile.WriterImplementation writer) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        int scriptStart = bytes.length - 1 - bytes[bytes.length - 1];
+        var script = OrcProto.PostScript.parseFrom(Arrays.copyOfRange(bytes, scriptStart, bytes.length - 1));
+        int footerStart = scriptStart - (int) script.getFooterLength();
+        byte[] footer = OrcProto.Footer.parseFrom(Arrays.copyOfRange(bytes, footerStart, scriptStart)).toBuilder()
+                .clearCalendar()
+                .setWriter(writer.getId())
+                .build()
+                .toByteArray();
+        byte[] newScript =
+                script.toBuilder().setFooterLength(footer.length).build().toByteArray();
+        var out = new ByteArrayOutputStream();
+        out.write(bytes, 0, footerStart);
+        out.write(footer);
+        out.write(newScript);
+        out.write(newScript.length);
+        return Files.write(file, out.toByteArray());
     }
 
     @Test

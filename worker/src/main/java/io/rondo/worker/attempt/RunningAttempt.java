@@ -1,6 +1,7 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;

@@ -45,9 +45,7 @@ final class SplitInput implements TaskInput {
             return new TimedInputFile(file, attempt.timer());
         });
         reader.skipOutside(FilterRanges.of(plan, split.input()));
-        if (input.source().isPresent()) {
-            attempt.position().ofSource(reader::readsFiles);
-        }
+        attempt.position().reading(input, reader);
     }
 
     /** The submitter has listed the file, so a worker that lacks it is not at fault. */

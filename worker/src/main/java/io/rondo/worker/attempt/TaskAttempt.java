@@ -10,8 +10,7 @@ import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.data.shuffle.ShuffleShape;
-import io.rondo.engine.executed.io.RowSearch;
-import io.rondo.engine.executed.io.SplitReader;
+import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.resources.DataSettings;
@@ -143,18 +142,13 @@ final class TaskAttempt implements TaskHost {
                         && (join.type() == JoinType.LEFT || join.type() == JoinType.FULL))) {
             position.joinsOuter();
         }
-        if (input instanceof SplitInput && position.failedRow().isPresent()) {
-            InputPosition.Row row = position.failedRow().get();
+        if (input instanceof SplitInput) {
             InputSplit split = split(id.task());
-            SplitReader.Opener opener =
-                    slice -> services.storages().of(slice.uri()).open(slice);
-            graph.plan()
-                    .inputs()
-                    .get(split.input())
-                    .files()
-                    .flatMap(files -> new RowSearch(files.format(), opener, attempt::checkCancelled)
-                            .describe(split.slices(), row.uri(), row.offset(), row.position()))
-                    .ifPresent(position::found);
+            position.findRow(
+                    graph.plan().inputs().get(split.input()),
+                    split,
+                    slice -> services.storages().of(slice.uri()).open(slice),
+                    attempt::checkCancelled);
         }
     }
 

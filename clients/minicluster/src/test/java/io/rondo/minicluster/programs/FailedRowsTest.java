@@ -1,6 +1,7 @@
 package io.rondo.minicluster.programs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Args;
@@ -81,14 +82,15 @@ class FailedRowsTest {
     }
 
     private Failure failure(MiniCluster cluster, String kind, Path in) throws Exception {
-        return cluster.outcome(TestJob.of(
-                                Fails.class,
-                                kind,
-                                in.toUri(),
-                                directory.resolve("out").toUri())
-                        .setting("rondo.split-size", "8k")
-                        .setting("rondo.max-attempts", 1))
-                .failure();
+        TestJob job = TestJob.of(
+                        Fails.class, kind, in.toUri(), directory.resolve("out").toUri())
+                .setting("rondo.split-size", "8k")
+                .setting("rondo.max-attempts", 1);
+        Failure failure = cluster.outcome(job).failure();
+        Throwable[] notes = assertThrows(RuntimeException.class, () -> LocalJobRunner.run(job))
+                .getSuppressed();
+        assertEquals(failure.where(), notes[0].getMessage(), "in the local runner");
+        return failure;
     }
 
     @ParameterizedTest
@@ -112,7 +114,7 @@ class FailedRowsTest {
 
         String where = failure(cluster, "parquet", file).where();
 
-        assertTrue(where.endsWith(", row 2500: Row[id=2500, text=t2500]"), where);
+        assertTrue(where.endsWith("a.parquet, row 2500: Row[id=2500, text=t2500]"), where);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Dataset;
+import io.rondo.api.Function1;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.SortOrder;
 import io.rondo.api.Text;
@@ -13,9 +14,11 @@ import io.rondo.api.codec.ValueCodec;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.formats.Csv;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -58,6 +61,44 @@ public class KeysTest {
         @Override
         public Currency decode(String stored) {
             return Currency.getInstance(stored);
+        }
+    }
+
+    static class Money {
+        final BigDecimal amount;
+
+        Money(BigDecimal amount) {
+            this.amount = amount;
+        }
+    }
+
+    static final class Debt extends Money {
+        Debt(BigDecimal amount) {
+            super(amount);
+        }
+    }
+
+    static final class Gift extends Money {
+        Gift() {
+            super(BigDecimal.ONE);
+        }
+    }
+
+    static class Account {
+        Debt debt;
+        Gift gift;
+    }
+
+    /** Named in the resources. It forgets that a gift is one. */
+    public static final class MoneyCodec implements ValueCodec<Money, BigDecimal> {
+        @Override
+        public BigDecimal encode(Money value) {
+            return value.amount;
+        }
+
+        @Override
+        public Money decode(BigDecimal stored) {
+            return stored.signum() < 0 ? new Debt(stored) : new Money(stored);
         }
     }
 
@@ -235,5 +276,86 @@ public class KeysTest {
                         .text("main")
                         .lines()
                         .toList());
+    }
+
+    @Test
+    void decimalsInAStoredFormAreEqualByValueAndKeepTheirScale() throws Exception {
+        assertEquals(
+                List.of("-1.00", "10.00", "9.00"),
+                sorted(rows -> rows.map(row -> new Money(new BigDecimal(row.day + ".00")))
+                        .distinct()
+                        .map(money -> money.amount)));
+        assertEquals(
+                1,
+                sorted(rows -> rows.map(row -> new Money(BigDecimal.TEN.setScale(row.shop.length())))
+                                .distinct()
+                                .map(money -> money.amount))
+                        .size());
+    }
+
+    private List<String> shuffledAccounts(boolean withGift) throws Exception {
+        return sorted(rows -> rows.filter(row -> row.day < 0)
+                .map(row -> {
+                    Account account = new Account();
+                    account.debt = new Debt(BigDecimal.valueOf(row.day));
+                    account.gift = withGift ? new Gift() : null;
+                    return account;
+                })
+                .sortedBy(account -> 0)
+                .map(account -> account.debt.amount));
+    }
+
+    @Test
+    void aSubclassInABeanComesBackFromTheCodecOrFails() throws Exception {
+        assertEquals(List.of("-1"), shuffledAccounts(false));
+        String failure =
+                assertThrows(Exception.class, () -> shuffledAccounts(true)).getMessage();
+        assertTrue(failure.contains("Gift does not come back from the codec of"), failure);
+    }
+
+    private static Map.Entry<String, Integer> entry(Row row) {
+        return new AbstractMap.SimpleEntry<>(row.shop, row.day);
+    }
+
+    @Test
+    void eachBranchMayChangeItsCopyOfAnEntry() throws Exception {
+        assertEquals(List.of("-1", "-1", "-1"), sorted(rows -> {
+            var entries = rows.filter(row -> row.day < 0).map(KeysTest::entry);
+            return entries.map(entry -> entry.setValue(1))
+                    .union(entries.map(entry -> entry.setValue(2)))
+                    .union(entries.sortedBy(entry -> 0).map(entry -> entry.setValue(3)));
+        }));
+    }
+
+    private static Map.Entry<String, Wallet> owned(Row row) {
+        return Map.entry(row.shop, new Wallet());
+    }
+
+    @Test
+    void theCopyOfAnEntryKeepsItsClassAndHasItsOwnBean() throws Exception {
+        Function1<Map.Entry<String, Wallet>, String> fill = entry -> {
+            String seen = entry.getClass().getName() + " " + entry.getValue().others;
+            entry.getValue().others = List.of();
+            return seen;
+        };
+        assertEquals(Collections.nCopies(2, Map.entry(0, 0).getClass().getName() + " null"), sorted(rows -> {
+            var entries = rows.filter(row -> row.day < 0).map(KeysTest::owned);
+            return entries.map(fill).union(entries.map(fill));
+        }));
+    }
+
+    @Test
+    void aFailedCheckShowsTheFieldsOfABean() {
+        String failure = assertThrows(
+                        Exception.class,
+                        () -> sorted(rows -> rows.map(row -> {
+                                    Account account = new Account();
+                                    account.debt = new Debt(BigDecimal.valueOf(-1));
+                                    return account;
+                                })
+                                .check("there is no debt", account -> account.debt == null)
+                                .map(account -> 0)))
+                .getMessage();
+        assertTrue(failure.contains("has failed for Account[debt=Debt[amount=-1], gift=null]."), failure);
     }
 }

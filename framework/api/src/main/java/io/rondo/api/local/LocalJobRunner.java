@@ -49,8 +49,8 @@ public final class LocalJobRunner {
      * Runs a job to its end.
      *
      * @throws io.rondo.api.IllegalPlan if the program describes a job that cannot run
-     * @throws Exception unchanged from the program's mappers and reducers; or if the job is refused, for example
-     *     because an input is missing or an output exists
+     * @throws Exception unchanged from the program's mappers and reducers, with a suppressed exception that names the
+     *     row or the key; or if the job is refused, for example because an input is missing or an output exists
      */
     public static Result run(TestJob job) throws Exception {
         LocalEngine engine = engine();

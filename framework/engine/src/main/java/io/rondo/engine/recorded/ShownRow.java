@@ -5,10 +5,9 @@ import io.rondo.base.text.Excerpt;
 import io.rondo.engine.data.bytecode.Beans;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.Properties;
-import java.lang.reflect.Field;
+import io.rondo.engine.recorded.reject.RowText;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,7 +36,8 @@ record ShownRow(List<Cell> cells) {
         Optional<Properties> properties = value == null ? Optional.empty() : Properties.of(value.getClass());
         properties.ifPresent(found -> found.all().forEach(part -> cells.add(Cell.of(part.name(), part.of(value)))));
         if (properties.isEmpty() && value != null && isShownByFields(value.getClass())) {
-            Beans.fields(value.getClass()).forEach(field -> cells.add(Cell.of(field.getName(), read(field, value))));
+            Beans.fields(value.getClass())
+                    .forEach(field -> cells.add(Cell.of(field.getName(), Beans.shown(field, value))));
         }
         if (cells.isEmpty()) {
             cells.add(Cell.of("value", value));
@@ -53,21 +53,7 @@ record ShownRow(List<Cell> cells) {
 
     /** Plain beans are, and other classes of the program that have no text of their own. */
     private static boolean isShownByFields(Class<?> type) {
-        try {
-            return Beans.mayBeOne(type)
-                    && (PlainRecords.isPlainRow(type)
-                            || type.getMethod("toString").getDeclaringClass() == Object.class);
-        } catch (NoSuchMethodException e) {
-            throw new AssertionError(e);
-        }
-    }
-
-    private static Object read(Field field, Object bean) {
-        try {
-            return field.trySetAccessible() ? field.get(bean) : "?";
-        } catch (IllegalAccessException e) {
-            throw new AssertionError(e);
-        }
+        return Beans.lacksText(type) || (Beans.mayBeOne(type) && PlainRecords.isPlainRow(type));
     }
 
     private static String textOf(Object value) {
@@ -76,8 +62,7 @@ record ShownRow(List<Cell> cells) {
         } else if (value instanceof BigDecimal decimal && Math.abs((long) decimal.scale()) < TABLE_CHARS) {
             return decimal.toPlainString();
         }
-        String inBrackets = Arrays.deepToString(new Object[] {value}); // which takes arrays of any type
-        return inBrackets.substring(1, inBrackets.length() - 1);
+        return RowText.of(value);
     }
 
     /** The names of the columns, a rule and the rows, each with a line feed. Rows of several classes share columns by name. */

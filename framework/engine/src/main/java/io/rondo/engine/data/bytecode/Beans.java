@@ -89,6 +89,24 @@ public final class Beans {
                 .toList();
     }
 
+    /** The value of one of the {@link #fields} for people to read; "?" if it is not accessible. */
+    public static Object shown(Field field, Object bean) {
+        try {
+            return field.trySetAccessible() ? field.get(bean) : "?";
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Whether a class may be a bean, and has no {@code toString} that tells anything. */
+    public static boolean lacksText(Class<?> type) {
+        try {
+            return mayBeOne(type) && type.getMethod("toString").getDeclaringClass() == Object.class;
+        } catch (NoSuchMethodException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     private static boolean isOfJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
     }

@@ -17,6 +17,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
 
 /**
  * Finds the row at which a function has failed by reading its file again, so that a task that does not fail need not
@@ -34,7 +35,7 @@ public record RowSearch(InputFormat<?, ?> format, SplitReader.Opener files, Runn
      * @param line from 1 in its slice, or the number of a row in a binary file
      * @param text null if it has none that tells anything
      */
-    private record Found(long line, boolean isBinary, String text) {}
+    private record Found(long line, LongFunction<String> naming, boolean isBinary, String text) {}
 
     /**
      * Such as {@code line 7: x,100}. Empty if the format is the user's, or if the search fails or takes too long.
@@ -52,8 +53,9 @@ public record RowSearch(InputFormat<?, ?> format, SplitReader.Opener files, Runn
                 FileSlice slice = slices.get(i);
                 Found row = slice.uri().equals(uri) && slice.start() <= offset ? find(slice, position, deadline) : null;
                 if (row != null) {
-                    String place =
-                            row.isBinary ? "row " + row.line : "line " + (linesBefore(slice, deadline) + row.line);
+                    String place = row.isBinary
+                            ? "row " + row.line
+                            : row.naming.apply(linesBefore(slice, deadline) + row.line);
                     return Optional.of(row.text == null ? place : place + ": " + RowText.excerpt(row.text));
                 }
             }
@@ -70,7 +72,7 @@ public record RowSearch(InputFormat<?, ?> format, SplitReader.Opener files, Runn
                 if ((Long) reader.key() == position) {
                     return reader instanceof RejectingReader rows
                             ? found(rows, position, reader.value())
-                            : new Found(count, false, String.valueOf(reader.value()));
+                            : new Found(count, line -> "line " + line, false, String.valueOf(reader.value()));
                 }
                 check(count, deadline);
             }
@@ -78,11 +80,13 @@ public record RowSearch(InputFormat<?, ?> format, SplitReader.Opener files, Runn
         }
     }
 
-    private static Found found(RejectingReader rows, long position, Object value) throws NoSuchMethodException {
+    private static Found found(RejectingReader rows, long position, Object value) {
         String text = rows.textOf(position);
-        boolean printable =
-                value != null && value.getClass().getMethod("toString").getDeclaringClass() != Object.class;
-        return new Found(rows.lineOf(position), text == null, text == null && printable ? value.toString() : text);
+        return new Found(
+                rows.lineOf(position),
+                rows::nameOfLine,
+                text == null,
+                text == null && value != null ? RowText.of(value) : text);
     }
 
     private long linesBefore(FileSlice slice, long deadline) throws Exception {

@@ -4,6 +4,7 @@ import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.io.TaskOutputs;
 import io.rondo.engine.executed.operator.TaskThread;
 import io.rondo.engine.executed.task.ClientContext;
@@ -15,14 +16,15 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /** The context that user code gets in a local run. */
-final class LocalContext extends ClientContext implements Cursor.Origins {
+final class LocalContext extends ClientContext {
     private final String attempt;
     private final int task;
     private final TaskOutputs outputs;
     private final KeptCounters counters;
     private final TaskThread thread = new TaskThread();
     private final Map<String, StrictEmitter<Object, Object>> named = new TreeMap<>();
-    private final Cursor cursor = new Cursor(this);
+    private final InputPosition position = new InputPosition();
+    private final Cursor cursor = position.cursor();
 
     LocalContext(
             String attempt,
@@ -39,18 +41,14 @@ final class LocalContext extends ClientContext implements Cursor.Origins {
         this.counters = counters;
     }
 
-    Cursor cursor() {
-        return cursor;
+    InputPosition position() {
+        return position;
     }
 
     @Override
-    public Object place(int row) {
-        return super.input();
-    }
-
-    @Override
-    public long offset(int row) {
-        return super.inputOffset();
+    public void at(String uri, long inputOffset) {
+        super.at(uri, inputOffset);
+        position.record(uri, inputOffset);
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.rondo.engine.executed.local;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
 import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
@@ -12,6 +14,7 @@ import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.executed.io.DirectCommit;
+import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.io.SplitReader;
 import io.rondo.engine.executed.io.TaskOutputs;
 import io.rondo.engine.executed.operator.BatchHost;
@@ -30,6 +33,7 @@ import io.rondo.engine.planned.stage.TaskNames;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.spi.LocalEngine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,7 +72,7 @@ final class LocalRun {
         this.results = new LocalOutputs("local-" + UUID.randomUUID(), planned, new TreeMap<>());
     }
 
-    /** @throws Exception unchanged from the user's code */
+    /** @throws Exception from the user's code, unchanged but for a {@link FailedAt} */
     LocalEngine.Outcome run() throws Exception {
         JobStorages.Use files = JobStorages.use(storages);
         try (files;
@@ -97,12 +101,21 @@ final class LocalRun {
         return shuffles.computeIfAbsent(shuffle.id(), id -> new LocalShuffle<>(shuffle.receiving()));
     }
 
+    private InputFile open(FileSlice slice) throws IOException {
+        return storages.apply(slice.uri()).open(slice);
+    }
+
+    private interface Work {
+        void run() throws Exception;
+    }
+
     private final class LocalTask implements TaskHost {
         private final StageGraph graph;
         private final Stage stage;
         private final int task;
         private final TaskOutputs outputs;
         private final LocalContext context;
+        private final InputPosition position;
         private final List<StrictEmitter<Object, Object>> emitters = new ArrayList<>();
 
         LocalTask(StageGraph graph, int stageIndex, int task) {
@@ -113,6 +126,7 @@ final class LocalRun {
             String attempt = TaskNames.attempt(TaskNames.stage(graph, stage), task, 0);
             this.context =
                     new LocalContext(attempt, task, job.files(), planned.settings(), outputs, counters, storages);
+            this.position = context.position();
         }
 
         void run() throws Exception {
@@ -124,7 +138,8 @@ final class LocalRun {
                 } else {
                     read(planned.splits().get(graph.split(stage, task)), pipeline);
                 }
-                pipeline.cleanup();
+                position.clear();
+                callSteps(pipeline::cleanup);
                 if (stage.kind() == Stage.Kind.PLAN) {
                     byte[] choice = pipeline.choice(JobLimits.MAX_CHOICE_BYTES);
                     choices.put(stage.index(), choice);
@@ -137,8 +152,8 @@ final class LocalRun {
         }
 
         private void read(InputSplit split, Pipeline pipeline) throws Exception {
-            try (SplitReader reader = SplitReader.of(
-                    graph.plan(), split, slice -> storages.apply(slice.uri()).open(slice))) {
+            try (SplitReader reader = SplitReader.of(graph.plan(), split, LocalRun.this::open)) {
+                position.reading(graph.plan().inputs().get(split.input()), reader);
                 if (pipeline.source().isPresent()) {
                     readBatches(reader, pipeline);
                 }
@@ -146,7 +161,8 @@ final class LocalRun {
                     context.at(reader.input(), reader.offset());
                     BorrowedView<?> key = BorrowedView.of(reader.key());
                     BorrowedView<?> value = BorrowedView.of(reader.value());
-                    pipeline.accept(key.value(), value.value());
+                    position.read(reader.key());
+                    callSteps(() -> pipeline.accept(key.value(), value.value()));
                     key.end();
                     value.end();
                 }
@@ -160,7 +176,8 @@ final class LocalRun {
                 source.begin(slice, reader.input());
                 for (int count; (count = slice.nextBatch(rows)) >= 0; ) {
                     context.at(reader.input(), reader.offset());
-                    source.accept(rows, count);
+                    int listed = count;
+                    callSteps(() -> source.accept(rows, listed));
                     if (pipeline.hasEnough()) {
                         return;
                     }
@@ -170,7 +187,32 @@ final class LocalRun {
 
         private void receive(Shuffle shuffle, Pipeline pipeline) throws Exception {
             records(shuffle)
-                    .reduce(task, shuffle.receiving(), (key, values, none) -> pipeline.reduce(key, values), null);
+                    .reduce(
+                            task,
+                            shuffle.receiving(),
+                            (key, values, none) -> {
+                                position.group(shuffle.inChunks() ? null : key);
+                                callSteps(() -> pipeline.reduce(key, values));
+                            },
+                            null);
+        }
+
+        private void callSteps(Work steps) throws Exception {
+            try {
+                steps.run();
+            } catch (UnreadableInput namesItsRow) {
+                throw namesItsRow;
+            } catch (Exception | Error e) {
+                position.keepCursor();
+                if (!(graph.head(stage, task).operation() instanceof Operation.Receive)) {
+                    InputSplit split = planned.splits().get(graph.split(stage, task));
+                    position.findRow(graph.plan().inputs().get(split.input()), split, LocalRun.this::open, () -> {});
+                }
+                if (!position.toString().isEmpty()) {
+                    e.addSuppressed(new FailedAt(position.toString()));
+                }
+                throw e;
+            }
         }
 
         private Emitter<Object, Object> strict(Emitter<Object, Object> out) {
@@ -208,7 +250,7 @@ final class LocalRun {
 
         @Override
         public Optional<BatchHost> batchHost() {
-            return Optional.of(new LocalBatches(context.cursor(), scratch(), LocalRun.this::records));
+            return Optional.of(new LocalBatches(position, scratch(), LocalRun.this::records));
         }
 
         @Override
@@ -232,6 +274,11 @@ final class LocalRun {
         @Override
         public void count(String counter, long amount) {
             counters.add(counter, amount);
+        }
+
+        @Override
+        public void failedAt(Object key) {
+            position.failedAt(key);
         }
 
         @Override

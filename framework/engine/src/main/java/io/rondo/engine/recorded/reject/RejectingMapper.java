@@ -93,7 +93,7 @@ public final class RejectingMapper implements Mapper<Object, Object, Object, Obj
     }
 
     private void reject(Object key, Object value, String reason) {
-        String text = value instanceof byte[] bytes ? Utf8.decode(bytes, 0, bytes.length) : String.valueOf(value);
+        String text = value instanceof byte[] bytes ? Utf8.decode(bytes, 0, bytes.length) : RowText.of(value);
         if (input.filter(TappedInput::isReading).isPresent()) {
             input.get().reject(tap, key, text, reason);
         } else {

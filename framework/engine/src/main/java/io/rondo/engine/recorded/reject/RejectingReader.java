@@ -23,6 +23,9 @@ public interface RejectingReader {
     /** The line of the current record, or of a row of the current batch. */
     long lineOf(long key);
 
+    /** What messages call a line of the file, such as "line 7". It may be asked after the reader is closed. */
+    String nameOfLine(long line);
+
     /** Its text in the file; null in a binary format. */
     String textOf(long key);
 

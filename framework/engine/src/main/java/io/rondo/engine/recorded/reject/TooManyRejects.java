@@ -43,7 +43,7 @@ public final class TooManyRejects {
     public static RondoException byCheck(String claim, Object value) {
         return RondoException.user(
                 "input-rejected",
-                "The check \"" + claim + "\" has failed for " + RowText.excerpt(String.valueOf(value))
+                "The check \"" + claim + "\" has failed for " + RowText.excerpt(RowText.of(value))
                         + ".\n  Nothing was written, and no position has moved.");
     }
 

@@ -236,7 +236,12 @@ final class CsvBatches implements SliceBatches {
 
     @Override
     public String place(int row) {
-        return slice.start() == 0 ? "line " + scanner.line(row) : "byte " + offset(row);
+        return slice.start() == 0 ? nameOfLine(scanner.line(row)) : "byte " + offset(row);
+    }
+
+    @Override
+    public String nameOfLine(long line) {
+        return source.nameOfLine(line);
     }
 
     @Override

@@ -161,6 +161,12 @@ final class CsvSource implements Closeable {
         return whole ? Math.min(offset, slice.length()) : offset;
     }
 
+    String nameOfLine(long line) {
+        return sheet == null
+                ? "line " + line
+                : "row " + line + " of the sheet " + CsvSetting.literal(sheet.name(), '"');
+    }
+
     CsvCharset charset() {
         return charset;
     }

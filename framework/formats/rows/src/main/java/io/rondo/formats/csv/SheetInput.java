@@ -18,12 +18,14 @@ public final class SheetInput<R> extends RowInput<R> implements Configurable<Lon
     private final Workbook.Opener library = Workbook.library();
     private final String sheet;
     private final CsvOptions options;
+    private final CsvOptions syntax;
 
     /** @param sheet empty for the only one */
     public SheetInput(Class<R> rows, String sheet, CsvOptions options) {
         super("Excel", rows);
         this.sheet = sheet;
         this.options = options;
+        this.syntax = SheetText.syntax(options);
         type.scalars("Excel");
     }
 
@@ -51,7 +53,7 @@ public final class SheetInput<R> extends RowInput<R> implements Configurable<Lon
     private CsvBatches open(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
         var source = new CsvSource(
                 SheetText.open(library, file, sheet, note -> Connectors.warn(slice.uri() + ": " + note + ".")), slice);
-        return new CsvBatches(source, file, slice, columns, SheetText.syntax(options));
+        return new CsvBatches(source, file, slice, columns, syntax);
     }
 
     @Override
@@ -62,5 +64,10 @@ public final class SheetInput<R> extends RowInput<R> implements Configurable<Lon
     @Override
     public String name() {
         return super.name() + " " + sheet + " " + options;
+    }
+
+    @Override
+    public boolean hasRowsAtOffsets() {
+        return false;
     }
 }

@@ -23,6 +23,7 @@ final class SheetText extends InputStream {
     private static final int MEASURED_ROWS = 1000;
 
     private final Workbook workbook;
+    private final String name;
     private final Iterator<Row> rows;
     private final Deque<Row> ahead = new ArrayDeque<>();
     private final int width;
@@ -30,7 +31,8 @@ final class SheetText extends InputStream {
     private byte[] text = {};
     private int next;
 
-    private SheetText(Workbook workbook, Iterator<Row> rows) {
+    private SheetText(Workbook workbook, String name, Iterator<Row> rows) {
+        this.name = name;
         this.workbook = workbook;
         this.rows = rows;
         while (ahead.size() < MEASURED_ROWS && rows.hasNext()) {
@@ -46,7 +48,9 @@ final class SheetText extends InputStream {
         try {
             Optional<String> name = sheet.isEmpty() ? onlySheet(workbook) : Optional.of(sheet);
             return new SheetText(
-                    workbook, name.isEmpty() ? Collections.emptyIterator() : workbook.rows(name.get(), notes));
+                    workbook,
+                    name.orElse(""),
+                    name.isEmpty() ? Collections.emptyIterator() : workbook.rows(name.get(), notes));
         } catch (IOException | RuntimeException e) {
             try (workbook) {
                 throw e;
@@ -63,6 +67,10 @@ final class SheetText extends InputStream {
                     + CsvSetting.literal(all.get(0), '"') + ")");
         }
         return visible.stream().findFirst();
+    }
+
+    String name() {
+        return name;
     }
 
     /** The options for this text, with those of the user on its table. */

@@ -27,7 +27,7 @@ record BadRowReport(WatchedFile file, FileSlice slice, Function<FileSlice, Batch
         String text = bad.extent() == BadRow.Extent.UNKNOWN ? null : batches.text(bad.row());
         OptionalLong before = text == null ? OptionalLong.empty() : linesBefore();
         String place = before.isPresent()
-                ? "line " + (before.getAsLong() + batches.line(bad.row()))
+                ? batches.nameOfLine(before.getAsLong() + batches.line(bad.row()))
                 : batches.place(bad.row());
         UnreadableInput failure = file.unreadable(bad.getCause(), place);
         String more = RowText.line(text) + (advise && bad.extent() == BadRow.Extent.ROW ? ADVICE : "");

@@ -329,6 +329,11 @@ final class BatchedRows<R>
     }
 
     @Override
+    public String nameOfLine(long line) {
+        return batches.nameOfLine(line);
+    }
+
+    @Override
     public String textOf(long key) {
         return batches.text(rowOf(key));
     }

@@ -94,6 +94,11 @@ public interface SliceBatches extends Closeable {
         return key(row) + 1;
     }
 
+    /** What messages call a line of the file, in a format that has {@link #text}. */
+    default String nameOfLine(long line) {
+        return "line " + line;
+    }
+
     /** After the last batch, the lines that belong to this slice, be they rows or not; 0 if {@link #line} has them. */
     default long lines() {
         return 0;

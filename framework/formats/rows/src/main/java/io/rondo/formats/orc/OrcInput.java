@@ -30,4 +30,9 @@ public final class OrcInput<R> extends RowInput<R> {
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
         return library.batches(file, slice, columns);
     }
+
+    @Override
+    public boolean hasRowsAtOffsets() {
+        return false;
+    }
 }

@@ -55,4 +55,9 @@ public final class ParquetInput<R> extends RowInput<R> {
     public String name() {
         return super.name() + " where " + condition;
     }
+
+    @Override
+    public boolean hasRowsAtOffsets() {
+        return false;
+    }
 }

@@ -1,8 +1,11 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.io;
 
 import io.rondo.base.text.Excerpt;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.recorded.InputSplit;
+import io.rondo.engine.recorded.graph.InputPlan;
+import io.rondo.engine.recorded.reject.RejectingFormat;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -29,34 +32,38 @@ public final class InputPosition implements Cursor.Origins {
     private boolean joinsOuter;
     private long changes;
     private BooleanSupplier inBytes = () -> true;
+    private boolean hasOffsets = true;
 
     private volatile Supplier<String> foreign;
 
     /** Leaves the position to code that reads its input by itself, unless that is null. */
-    void describedBy(Supplier<String> position) {
+    public void describedBy(Supplier<String> position) {
         foreign = position;
     }
 
-    /** Says that offsets are those of a source, which has bytes only if it turns out to read files. */
-    void ofSource(BooleanSupplier readsFiles) {
-        inBytes = readsFiles;
+    /** Says what offsets mean. A source has bytes only if it turns out to read files. */
+    public void reading(InputPlan<?, ?> input, SplitReader reader) {
+        inBytes = reader::readsFiles;
+        hasOffsets = input.files()
+                .filter(files -> files.format() instanceof RejectingFormat rows && !rows.hasRowsAtOffsets())
+                .isEmpty();
     }
 
-    void record(String inputUri, long byteOffset) {
+    public void record(String inputUri, long byteOffset) {
         changes++;
         uri = inputUri;
         offset = byteOffset;
     }
 
-    void read(Object recordKey) {
+    public void read(Object recordKey) {
         readKey = recordKey;
     }
 
     /** A record of a file, by its key. */
-    record Row(String uri, long offset, long position) {}
+    private record Row(String uri, long offset, long position) {}
 
     /** The record at which the attempt has failed, if it is that of a file. */
-    Optional<Row> failedRow() {
+    private Optional<Row> failedRow() {
         boolean atRecord = foreign == null && failedKey == null;
         return Optional.ofNullable(!atRecord ? null : kept != null ? keptRow : row(place(0), offset(0), position(0)));
     }
@@ -67,17 +74,25 @@ public final class InputPosition implements Cursor.Origins {
                 : null;
     }
 
-    /** Adds the line and the text of that record. */
-    void found(String row) {
-        found = ", " + row;
+    /**
+     * Adds the line and the text of that record, for which it reads the file again.
+     *
+     * @param progress throws if the search is to end
+     */
+    public void findRow(InputPlan<?, ?> input, InputSplit split, SplitReader.Opener opener, Runnable progress) {
+        failedRow()
+                .flatMap(row -> input.files()
+                        .flatMap(files -> new RowSearch(files.format(), opener, progress)
+                                .describe(split.slices(), row.uri(), row.offset(), row.position())))
+                .ifPresent(row -> found = ", " + row);
     }
 
     /** Says that a function of the attempt may be given null for the side of a join. */
-    void joinsOuter() {
+    public void joinsOuter() {
         joinsOuter = true;
     }
 
-    boolean isInOuterJoin() {
+    public boolean isInOuterJoin() {
         return joinsOuter && failedKey != null;
     }
 
@@ -86,7 +101,7 @@ public final class InputPosition implements Cursor.Origins {
         return readKey instanceof Long position ? position : Cursor.BY_KEY;
     }
 
-    void group(Object groupKey) {
+    public void group(Object groupKey) {
         changes++;
         key = groupKey;
     }
@@ -94,12 +109,12 @@ public final class InputPosition implements Cursor.Origins {
     /**
      * Names a key in place of the position, from now on. The first call counts, since it comes from the failed step.
      */
-    void failedAt(Object recordKey) {
+    public void failedAt(Object recordKey) {
         failedKey = failedKey == null ? recordKey : failedKey;
     }
 
     /** Stands at a row while steps work on a batch, and at this position otherwise. */
-    Cursor cursor() {
+    public Cursor cursor() {
         return cursor;
     }
 
@@ -114,7 +129,7 @@ public final class InputPosition implements Cursor.Origins {
     }
 
     /** Takes over the position of the cursor after a failure, while its batch can still tell it. */
-    void keepCursor() {
+    public void keepCursor() {
         if (cursor.isInBatch() && kept == null) {
             kept = describe(cursor.place(), cursor.offset());
             keptRow = row(cursor.place(), cursor.offset(), cursor.position());
@@ -122,12 +137,12 @@ public final class InputPosition implements Cursor.Origins {
     }
 
     /** A number that changes with the position. */
-    long changes() {
+    public long changes() {
         return changes * Column.BATCH_ROWS + cursor.row;
     }
 
     /** Clears the position, since the attempt is outside of a record or group. */
-    void clear() {
+    public void clear() {
         uri = null;
         key = null;
     }
@@ -145,7 +160,9 @@ public final class InputPosition implements Cursor.Origins {
     }
 
     private String describe(Object place, long at) {
-        if (at != Cursor.BY_KEY) {
+        if (at != Cursor.BY_KEY && !hasOffsets) {
+            return "input " + place;
+        } else if (at != Cursor.BY_KEY) {
             return "input " + place + (inBytes.getAsBoolean() ? ", record at byte offset " : ", record ") + at;
         }
         return place == null ? "" : "the group of key " + shortened(place);
