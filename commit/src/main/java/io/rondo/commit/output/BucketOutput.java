@@ -92,9 +92,7 @@ public final class BucketOutput implements DirectoryOutput {
     /** Evidence: the ETags of the reservation and of its copy, and then a listing that shows no other job's. */
     @Override
     public void reserve() throws IOException {
-        if (bucket.stat(destination).filter(entry -> !entry.directory()).isPresent()) {
-            throw exists("It is a file: choose another, or remove it.");
-        }
+        requireNoFile(); // some servers take no key below an object's
         hidden.reserve();
         List<Entry> objects = BucketLayout.objects(bucket, destination);
         if (hidden.hasOwnPlan(objects)) {
@@ -106,12 +104,25 @@ public final class BucketOutput implements DirectoryOutput {
         }
         try {
             hidden.requireNoRival(objects);
+            if (BucketFileOutput.isUnderWay(bucket, destination)) {
+                throw RondoException.user(
+                        "output-reserved",
+                        "Another job is writing " + destination + " as a single file. Wait for its end. If it ran"
+                                + " without a cluster and has died, run bin/rondo recover on its output.");
+            }
+            requireNoFile(); // such a job may have ended meanwhile
             replaced(objects);
         } catch (RondoException e) {
             hidden.release();
             throw e;
         }
         hidden.rehearse();
+    }
+
+    private void requireNoFile() throws IOException {
+        if (bucket.stat(destination).filter(entry -> !entry.directory()).isPresent()) {
+            throw exists("It is a file: choose another, or remove it.");
+        }
     }
 
     /** Returns the objects of the old output, or throws if they may not be replaced or added to. */

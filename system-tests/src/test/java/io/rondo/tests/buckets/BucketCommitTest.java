@@ -419,6 +419,17 @@ class BucketCommitTest {
     }
 
     @Test
+    void aDirectoryIsRefusedWhileAFileOfItsNameIsUnderWay() throws IOException {
+        singleFile = true;
+        Commit file = new Commit("file").take(0, 2);
+        singleFile = false;
+        assertRefused("output-reserved", () -> new Commit("directory").take(0, 1));
+        singleFile = true;
+        file.take(2, 4);
+        assertOnly(of("file"), "after the refusal");
+    }
+
+    @Test
     void aLateCleaningLeavesTheUploadOfTheNextJobsFile() throws IOException {
         singleFile = true;
         Commit first = new Commit("old").take(0, 2);
