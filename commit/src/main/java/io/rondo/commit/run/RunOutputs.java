@@ -105,7 +105,7 @@ final class RunOutputs {
 
     private void publishUntilItHolds(int output, Decision decision, RunLog log, BlockedPublication blocked)
             throws IOException {
-        Backoff pauses = null;
+        Backoff.Streak pauses = new Backoff.Streak(sites.clock());
         while (true) {
             try {
                 publish(output, decision);
@@ -114,7 +114,6 @@ final class RunOutputs {
                 if (!mayPass(e) || isOvertaken(log)) {
                     throw e;
                 }
-                pauses = pauses == null ? new Backoff(sites.clock()) : pauses;
                 if (!awaitRetry(blocked, e, pauses.nextMillis())) {
                     throw e;
                 }

@@ -57,7 +57,7 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
     private final Executor effectThreads;
 
     private final ScheduledExecutorService elections;
-    private final Backoff backoff;
+    private final Backoff.Streak backoff;
     private final LeaderMetrics metrics;
     private final CompletableFuture<Void> firstTerm = new CompletableFuture<>();
     private CompletableFuture<Optional<Coordination.LeaderHint>> lookUp =
@@ -82,7 +82,7 @@ public final class LeaderHost<C, R, E> implements AutoCloseable {
         this.threads = Executors.newCachedThreadPool(new DaemonThreads(role.label() + "-effect"));
         this.effectThreads = new BoundedExecutor(threads, MAX_EFFECTS);
         this.elections = Executors.newSingleThreadScheduledExecutor(new DaemonThreads(role.label() + "-candidacy"));
-        this.backoff = new Backoff(spec.clock());
+        this.backoff = new Backoff.Streak(spec.clock());
     }
 
     /** Stands for election. */

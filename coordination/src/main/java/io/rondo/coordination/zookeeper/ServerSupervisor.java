@@ -47,7 +47,7 @@ final class ServerSupervisor implements AutoCloseable {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("zookeeper-supervisor"));
 
-    private final Backoff backoff = new Backoff(Clock.SYSTEM);
+    private final Backoff.Streak backoff = new Backoff.Streak(Clock.SYSTEM);
     /** When a server that has ended may be restarted, by the clock's nanoseconds. */
     private long next = Clock.SYSTEM.nanos();
 

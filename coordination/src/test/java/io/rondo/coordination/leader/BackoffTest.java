@@ -11,19 +11,19 @@ import org.junit.jupiter.api.Test;
 /** Pauses of a process between its candidacies after failures. */
 class BackoffTest {
     private final ManualClock clock = new ManualClock();
-    private final Backoff backoff = new Backoff(clock);
+    private final Backoff.Streak backoff = new Backoff.Streak(clock);
 
     @Test
     void pausesGrowUpToAMaximum() {
-        assertEquals(Backoff.FIRST_MILLIS, backoff.nextMillis());
-        assertEquals(2 * Backoff.FIRST_MILLIS, backoff.nextMillis());
+        assertEquals(100, backoff.nextMillis());
+        assertEquals(200, backoff.nextMillis());
         long pause = 0;
         for (int i = 0; i < 20; i++) {
             long next = backoff.nextMillis();
             assertTrue(next >= pause);
             pause = next;
         }
-        assertEquals(Backoff.MAX_MILLIS, pause);
+        assertEquals(10_000, pause);
     }
 
     @Test
@@ -32,6 +32,6 @@ class BackoffTest {
             backoff.nextMillis();
         }
         clock.advance(Duration.ofMinutes(2));
-        assertEquals(Backoff.FIRST_MILLIS, backoff.nextMillis());
+        assertEquals(100, backoff.nextMillis());
     }
 }

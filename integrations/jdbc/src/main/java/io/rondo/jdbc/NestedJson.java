@@ -1,5 +1,6 @@
 package io.rondo.jdbc;
 
+import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.MapType;
@@ -39,16 +40,6 @@ final class NestedJson {
     }
 
     private static String quoted(Object value) {
-        String text = ExactValues.text(ScalarType.format(value));
-        StringBuilder json = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char each = text.charAt(i);
-            if (each < ' ') {
-                json.append("\\u%04x".formatted((int) each));
-            } else {
-                json.append(each == '"' || each == '\\' ? "\\" : "").append(each);
-            }
-        }
-        return json.append('"').toString();
+        return Connectors.jsonString(ExactValues.text(ScalarType.format(value)));
     }
 }

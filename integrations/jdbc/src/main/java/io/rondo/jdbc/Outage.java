@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
 /** One wait for a database that is full, starting, locked or out of reach. Its time runs from the first failure. */
@@ -32,11 +31,11 @@ final class Outage {
     private static final Pattern REFUSED_LOGIN =
             Pattern.compile("(?i)authentication|no such (database|user)|does not exist|unsupported startup");
 
-    private static final long FIRST_PAUSE_MILLIS = 20;
-    private static final long LONGEST_PAUSE_MILLIS = 2_000;
+    /** The user hears of a wait after this many pauses, which take about a second together. */
+    private static final int QUIET_PAUSES = 6;
 
     private final Database database;
-    private long pauseMillis = FIRST_PAUSE_MILLIS;
+    private int pauses;
     private boolean begun;
     private long beginning;
 
@@ -88,7 +87,7 @@ final class Outage {
                     failure.getSQLState(),
                     failure.getErrorCode());
         }
-        if (pauseMillis < LONGEST_PAUSE_MILLIS && 2 * pauseMillis >= LONGEST_PAUSE_MILLIS) {
+        if (pauses == QUIET_PAUSES) {
             Connectors.warn("Waiting up to " + retryTime.toSeconds() + " s for " + database.url() + ": "
                     + database.url().hiddenIn(failure.getMessage()));
         }
@@ -96,12 +95,7 @@ final class Outage {
     }
 
     /** Pauses grow, and are spread so that many tasks do not come back at once. */
-    void pause() throws Exception {
-        long millis = ThreadLocalRandom.current().nextLong(pauseMillis / 2, pauseMillis + 1);
-        pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 2 * pauseMillis);
-        Connectors.waiting(() -> {
-            Thread.sleep(millis);
-            return null;
-        });
+    void pause() throws InterruptedException {
+        Connectors.pause(++pauses);
     }
 }

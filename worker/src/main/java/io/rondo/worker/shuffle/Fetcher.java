@@ -4,6 +4,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.ThisHost;
+import io.rondo.base.time.Backoff;
 import io.rondo.base.transfer.BulkNetwork;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.CorruptSegment;
@@ -60,7 +61,7 @@ public final class Fetcher implements ShuffleReader {
     private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int MAX_TRIES = 3;
-    private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final Backoff PAUSES = Backoff.doubling(Duration.ofMillis(100), Duration.ofMillis(200));
     private static final int MAX_CONCURRENT = 4;
     private static final long MAX_PAUSE = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long PAUSE_FOR_EACH = TimeUnit.MILLISECONDS.toNanos(1);
@@ -259,7 +260,7 @@ public final class Fetcher implements ShuffleReader {
                         && !silent.containsKey(location.worker())
                         && !Thread.currentThread().isInterrupted();
                 i++) {
-            LockSupport.parkNanos(i * PAUSE);
+            LockSupport.parkNanos(PAUSES.nanos(i));
             SegmentBuffer buffer = new SegmentBuffer(memory, scratch.resolve("fetched-" + UUID.randomUUID()));
             try {
                 return Optional.of(fetchOverNetwork(location, wanted.segment(), buffer));

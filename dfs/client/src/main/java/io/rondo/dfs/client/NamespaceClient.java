@@ -10,6 +10,7 @@ import io.rondo.base.rpc.KnownLeader;
 import io.rondo.base.rpc.LeaderLog;
 import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcNetwork;
+import io.rondo.base.time.Backoff;
 import io.rondo.dfs.protocol.ChangingRequests;
 import io.rondo.dfs.protocol.NamespaceProtocol;
 import io.rondo.dfs.protocol.NamespaceReply;
@@ -34,8 +35,7 @@ public final class NamespaceClient {
     private static final LeaderLog LOG = new LeaderLog("The store's namespace leader");
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_SENT = 256;
-    private static final long MIN_PAUSE = 20_000_000;
-    private static final long MAX_PAUSE = 500_000_000;
+    private static final Backoff PAUSES = Backoff.doubling(Duration.ofMillis(20), Duration.ofMillis(500));
 
     private final Supplier<List<Address>> seeds;
     private final RpcNetwork network;
@@ -104,10 +104,9 @@ public final class NamespaceClient {
 
     private NamespaceReply callLeader(Function<RpcClient, NamespaceReply> call) {
         long end = System.nanoTime() + timeout.toNanos();
-        long pause = MIN_PAUSE;
         RondoException failure = null;
         RondoException unreadable = null;
-        while (true) {
+        for (int tries = 1; ; tries++) {
             CompletableFuture<Void> wakeUp = news.get();
             for (Address candidate : candidates()) {
                 try {
@@ -136,8 +135,7 @@ public final class NamespaceClient {
                         "No namespace leader of the store answers at " + seeds.get() + ": " + failure.getMessage(),
                         failure);
             }
-            pause(pause, wakeUp);
-            pause = Math.min(MAX_PAUSE, 2 * pause);
+            pause(PAUSES.nanos(tries), wakeUp);
         }
     }
 

@@ -1,8 +1,9 @@
 package io.rondo.base.leader;
 
+import io.rondo.base.time.Backoff;
 import io.rondo.base.time.Clock;
+import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,10 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Compaction {
     private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
-    /** After a snapshot that failed; twice as long after each further one, up to a limit. */
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Backoff PAUSES = Backoff.doubling(Duration.ofSeconds(1), Duration.ofSeconds(10));
 
     private final String name;
     private final Journal journal;
@@ -32,8 +30,8 @@ final class Compaction {
     private boolean running;
     private int dueAt;
     private long failedAt;
-    /** How long to wait after the last failure; 0 if the last snapshot was stored. */
-    private long pause;
+    /** Since the last snapshot that was stored. */
+    private int failures;
 
     /**
      * @param background runs slow work asynchronously
@@ -60,7 +58,7 @@ final class Compaction {
         if (running) {
             return false;
         }
-        return full() ? clock.nanos() - failedAt >= pause : journal.tailLength() >= dueAt;
+        return full() ? clock.nanos() - failedAt >= PAUSES.nanos(failures) : journal.tailLength() >= dueAt;
     }
 
     /** Returns true if nothing may be appended before a snapshot has succeeded. */
@@ -86,14 +84,14 @@ final class Compaction {
 
     private void succeeded() {
         running = false;
-        pause = 0;
+        failures = 0;
         dueAt = limits.snapshotAfter();
     }
 
     /** Also called if the core failed to make a snapshot. */
     void failed(Throwable cause) {
         running = false;
-        pause = Math.max(PAUSE_NANOS, Math.min(LONGEST_PAUSE_NANOS, 2 * pause));
+        failures++;
         failedAt = clock.nanos();
         dueAt = journal.tailLength() + Math.max(1, limits.snapshotAfter() / 4);
         LOG.warn(

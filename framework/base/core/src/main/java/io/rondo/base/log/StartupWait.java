@@ -2,6 +2,7 @@ package io.rondo.base.log;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.time.Backoff;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -10,7 +11,8 @@ import org.slf4j.Logger;
 
 /** The wait of a starting daemon for something that may start later. It is logged at once, and then each minute. */
 public final class StartupWait {
-    private static final long PAUSE_NANOS = 100_000_000;
+    private static final Backoff PAUSES =
+            Backoff.linear(Duration.ofMillis(100), Duration.ofMillis(10), Duration.ofSeconds(1));
     private static final long REMINDER_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final Logger log;
@@ -40,7 +42,7 @@ public final class StartupWait {
 
     /** Repeats an attempt while it throws RETRYABLE errors, unless the thread is interrupted. */
     public <T> T retrying(Supplier<T> attempt) {
-        for (long pause = PAUSE_NANOS; ; pause = Math.min(pause + PAUSE_NANOS / 10, 10 * PAUSE_NANOS)) {
+        for (int tries = 1; ; tries++) {
             try {
                 T result = attempt.get();
                 if (told) {
@@ -52,7 +54,7 @@ public final class StartupWait {
                     throw e;
                 }
                 continues(e.getMessage());
-                LockSupport.parkNanos(pause);
+                LockSupport.parkNanos(PAUSES.nanos(tries));
             }
         }
     }

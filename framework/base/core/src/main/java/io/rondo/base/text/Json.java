@@ -43,29 +43,40 @@ public final class Json {
 
     /** Returns a string in quotes, with characters that every encoding of JSON has. Returns {@code null} for null. */
     public static String quote(String value) {
+        return quote(value, true);
+    }
+
+    /** The same with surrogates as they are, for a caller that encodes the text in UTF-8 and deals with lone ones. */
+    public static String quoteForUtf8(String value) {
+        return quote(value, false);
+    }
+
+    private static String quote(String value, boolean escapesSurrogates) {
         if (value == null) {
             return "null";
         }
         StringBuilder text = new StringBuilder(value.length() + 2).append('"');
         int copied = 0;
-        for (int at; (at = nextToEscape(value, copied)) < value.length(); copied = at + 1) {
+        for (int at = 0; at < value.length(); at++) {
             char c = value.charAt(at);
-            text.append(value, copied, at)
-                    .append(
-                            c == '"' || c == '\\'
-                                    ? "\\" + c
-                                    : "\\u" + HexFormat.of().toHexDigits(c));
+            if (needsEscape(c) || (escapesSurrogates && Character.isSurrogate(c))) {
+                text.append(value, copied, at).append(escape(c));
+                copied = at + 1;
+            }
         }
         return text.append(value.substring(copied)).append('"').toString();
     }
 
-    private static int nextToEscape(String value, int from) {
-        for (int at = from; at < value.length(); at++) {
-            char c = value.charAt(at);
-            if (c == '"' || c == '\\' || c < ' ' || Character.isSurrogate(c)) {
-                return at;
-            }
-        }
-        return value.length();
+    /** Whether a string cannot hold this character as it is. Only characters of ASCII need an escape. */
+    public static boolean needsEscape(char c) {
+        return c == '"' || c == '\\' || c < ' ';
+    }
+
+    public static String escape(char c) {
+        return switch (c) {
+            case '"' -> "\\\"";
+            case '\\' -> "\\\\";
+            default -> "\\u" + HexFormat.of().toHexDigits(c);
+        };
     }
 }

@@ -2,10 +2,16 @@ package io.rondo.engine.executed.connector;
 
 import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.base.log.Warnings;
+import io.rondo.base.text.Json;
+import io.rondo.base.time.Backoff;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** The engine's timeout and log, for integrations that are built without the daemons' libraries. */
+/** The engine's timeout, pauses, log and JSON, for integrations that are built without the daemons' libraries. */
 public final class Connectors {
+    private static final Backoff PAUSES =
+            Backoff.doubling(Duration.ofMillis(20), Duration.ofSeconds(2)).withJitter(0.5);
+
     private Connectors() {}
 
     /** Waits for another system under the caller's own time limit, so that the task does not count as hung. */
@@ -14,6 +20,19 @@ public final class Connectors {
         try (wait) {
             return call.call();
         }
+    }
+
+    /** Waits after this many failures in a row: for up to 20 ms at first, and for up to two seconds from the eighth on. */
+    public static void pause(int failures) throws InterruptedException {
+        BoundedWait wait = new BoundedWait();
+        try (wait) {
+            Thread.sleep(PAUSES.millis(failures));
+        }
+    }
+
+    /** As {@link Json#quoteForUtf8}. */
+    public static String jsonString(String text) {
+        return Json.quoteForUtf8(text);
     }
 
     /** Tells the user of something that fails the job only under {@code --fail-on-warning}. */

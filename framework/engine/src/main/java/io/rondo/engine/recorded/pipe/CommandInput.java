@@ -1,8 +1,9 @@
 package io.rondo.engine.recorded.pipe;
 
+import io.rondo.base.time.Backoff;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -17,8 +18,7 @@ final class CommandInput {
     /** A pipe takes this many bytes whole or not at all. */
     private static final int ATOMIC_BYTES = 4096;
 
-    private static final long FIRST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
-    private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final Backoff PAUSES = Backoff.doubling(Duration.ofNanos(50_000), Duration.ofMillis(10));
 
     private final CommandPipes pipes;
     private final BooleanSupplier commandIsGone;
@@ -72,7 +72,7 @@ final class CommandInput {
 
     /** Nothing signals that a pipe has been read. */
     private void awaitUnread(int atMost) throws IOException, InterruptedException {
-        for (long pause = FIRST_PAUSE_NANOS; !refused; pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS)) {
+        for (int tries = 1; !refused; tries++) {
             boolean gone = commandIsGone.getAsBoolean();
             if (pipes.unread() <= atMost) {
                 return;
@@ -81,7 +81,7 @@ final class CommandInput {
             } else if (Thread.interrupted()) {
                 throw new InterruptedException();
             } else {
-                LockSupport.parkNanos(pause);
+                LockSupport.parkNanos(PAUSES.nanos(tries));
             }
         }
         judge();

@@ -4,10 +4,10 @@ import io.rondo.api.Reject;
 import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordWriter;
+import io.rondo.base.text.Json;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 
 /** Writes rejects as JSON, one object a line. That keeps any text of a row, and no spreadsheet evaluates it. */
 public final class RejectLines implements OutputFormat<Object, Reject> {
@@ -63,14 +63,10 @@ public final class RejectLines implements OutputFormat<Object, Reject> {
             byte[] bytes = utf8(value);
             int copied = 0;
             for (int at = 0; at < bytes.length; at++) {
-                byte each = bytes[at];
-                if (each == '"' || each == '\\') {
+                char each = (char) bytes[at];
+                if (Json.needsEscape(each)) {
                     out.write(bytes, copied, at - copied);
-                    out.writeByte('\\');
-                    copied = at;
-                } else if (each < ' ' && each >= 0) {
-                    out.write(bytes, copied, at - copied);
-                    add(utf8("\\u00" + HexFormat.of().toHexDigits(each)));
+                    add(utf8(Json.escape(each)));
                     copied = at + 1;
                 }
             }

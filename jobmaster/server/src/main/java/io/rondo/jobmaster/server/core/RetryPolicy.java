@@ -2,7 +2,9 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.time.Backoff;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
@@ -19,8 +21,7 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
     /** If user code fails so often with the same message, the failure counts as deterministic. */
     private static final int DETERMINISTIC_FAILURES = 2;
 
-    private static final long FIRST_PAUSE_MILLIS = 500;
-    private static final int MAX_DOUBLINGS = 6;
+    private static final Backoff PAUSES = Backoff.doubling(Duration.ofMillis(500), Duration.ofSeconds(32));
 
     /** Codes of failures that another task or a shutdown has caused. */
     private static final Set<String> UNCOUNTED_CODES = Set.of("task-process-lost", "cancelled");
@@ -98,6 +99,6 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
 
     /** The pause after this many failures: none after the first, then pauses that double up to half a minute. */
     static long pauseMillis(int failures) {
-        return failures < 2 ? 0 : FIRST_PAUSE_MILLIS << Math.min(failures - 2, MAX_DOUBLINGS);
+        return PAUSES.millis(failures - 1);
     }
 }
