@@ -65,6 +65,15 @@ final class RunLog {
         return record;
     }
 
+    /** Also empty if the run has just ended, or is another user's. */
+    Optional<RunRecord> recordIfReadable() {
+        try {
+            return record();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
     /**
      * Returns the decision that stands, which is the first one; empty if somebody has ended the run already. Evidence:
      * that of {@link RunPlace#writeOnce}, or else the decision read back with its checksum; and the record after it.

@@ -1,0 +1,88 @@
+package io.rondo.commit.run;
+
+import static io.rondo.commit.run.Recovery.readable;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.base.text.ShellWords;
+import io.rondo.commit.output.DirectoryOutput;
+import io.rondo.commit.output.ForeignOutput;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deals with the reservations that a {@link Recovery} leaves, mostly by telling the user what to remove by hand. */
+final class LeftReservations {
+    private static final Logger LOG = LoggerFactory.getLogger(LeftReservations.class);
+
+    private final RunSites sites;
+
+    LeftReservations(RunSites sites) {
+        this.sites = sites;
+    }
+
+    /**
+     * A run removes its place after its reservations, so one that outlasts its place will never go by itself. If both
+     * are in one bucket, the place cannot just be out of sight: the run has ended, and a late request has reserved.
+     */
+    void requireRecord(String uri, ForeignOutput.Owner holder) {
+        try {
+            Optional<RunPlace> place = sites.namedBy(holder);
+            if (place.isPresent()
+                    && !place.get().exists()
+                    && sites.output(uri).holder().equals(Optional.of(holder))) {
+                if (sites.isInBucket(holder.run()) && place.get().vouchesFor(uri)) {
+                    sites.output(uri, holder).clean();
+                    return;
+                }
+                throw RondoException.user(
+                        "output-reserved",
+                        "The output " + readable(uri) + " is reserved by a run whose record " + readable(holder.run())
+                                + " is not there. Mount that as the run had it. If it is lost and the run is dead,"
+                                + " remove " + hiddenFiles(uri) + "." + warning(uri, holder));
+            }
+        } catch (IOException e) {
+            LOG.debug("the reservation of {} cannot be read: {}", uri, e.toString());
+        }
+    }
+
+    /** Throws if the holder names no place, and is none of the runs that were met. */
+    void requireKnown(String uri, ForeignOutput.Owner holder, List<Recovered> met) throws IOException {
+        if (sites.namedBy(holder).isEmpty()
+                && met.stream()
+                        .noneMatch(recovered -> recovered.run().uniqueName().equals(holder.submission()))) {
+            throw RondoException.user(
+                    "output-reserved",
+                    "The output " + readable(uri) + " is reserved by the job " + holder.job()
+                            + " of a cluster or of an earlier release, which has left no record here. If that job runs"
+                            + " no more, remove " + hiddenFiles(uri) + "." + warning(uri, holder));
+        }
+    }
+
+    /** What the user must know before removing a run's hidden files, as sentences that each follow a space. */
+    String warnings(RunPlace place) {
+        StringBuilder all = new StringBuilder();
+        new RunLog(place)
+                .recordIfReadable()
+                .ifPresent(run -> run.outputs().stream()
+                        .filter(RunRecord::isDirectory)
+                        .forEach(output -> all.append(warning(output.uri(), run.owner()))));
+        return all.toString();
+    }
+
+    private String warning(String uri, ForeignOutput.Owner job) {
+        try {
+            return sites.output(uri) instanceof ForeignOutput files ? files.warningBeforeRemoval(job) : "";
+        } catch (IOException | RondoException e) {
+            return ""; // this machine lacks the storage, which the failure says
+        }
+    }
+
+    private String hiddenFiles(String uri) throws IOException {
+        DirectoryOutput output = sites.output(uri);
+        return output.hiddenInBucket()
+                .map(ShellWords::path)
+                .orElseGet(() -> ShellWords.path(readable(output.hiddenPrefix())) + "*");
+    }
+}

@@ -1,0 +1,213 @@
+package io.rondo.commit.run;
+
+import static io.rondo.commit.run.Recovery.readable;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.base.text.ShellWords;
+import io.rondo.commit.output.DirectoryOutput;
+import io.rondo.commit.output.ForeignOutput;
+import io.rondo.commit.run.RunRecord.SinkGroup;
+import io.rondo.dfs.model.StoreUri;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The runs, dead or alive, that a {@link Recovery} should look at. A search changes nothing.
+ *
+ * <p>A record says what to delete, so that of another user is not even read, unless somebody names its very place. What
+ * becomes of a run depends on whether it is in the way, which its name or a reservation tells, or only nearby:
+ *
+ * <pre>
+ * whose run                   in the way         nearby, and wanted
+ * this user's                 found              found
+ * this user's, with a doubt   refused at once    passed over with a warning
+ * another user's              refused on demand  passed over
+ * </pre>
+ */
+final class RunSearch {
+    private static final Logger LOG = LoggerFactory.getLogger(RunSearch.class);
+
+    private final RunSites sites;
+
+    /** The outputs and places that the user has named. */
+    private final List<String> named;
+
+    /** By their ids, since several URIs may lead to one place. */
+    private final Map<String, RunPlace> found = new LinkedHashMap<>();
+
+    private final Map<String, ForeignOutput.Owner> holders = new LinkedHashMap<>();
+    private final List<RunPlace> foreign = new ArrayList<>();
+
+    private RunSearch(RunSites sites, List<String> named) {
+        this.sites = sites;
+        this.named = named;
+    }
+
+    /**
+     * The runs of a job's directories, and those nearby whose sinks it has. The latter may hold locks in a database,
+     * though the job writes to another directory each day.
+     */
+    static RunSearch forJob(RunSites sites, List<String> directories, List<SinkGroup> sinks) {
+        RunSearch search = new RunSearch(sites, directories);
+        for (String uri : directories) {
+            try {
+                if (!StoreUri.isInStore(uri)) {
+                    search.besideOutput(uri, sinks);
+                }
+            } catch (IOException e) {
+                LOG.debug("{} cannot be searched, which its reservation will report: {}", uri, e.toString());
+            }
+        }
+        try {
+            if (!sinks.isEmpty()) {
+                search.withSinks(sinks);
+            }
+        } catch (IOException e) {
+            LOG.debug("the directory of runs cannot be searched: {}", e.toString());
+        }
+        return search;
+    }
+
+    /** The run whose place this is, or else the runs of this output and those that have their places in it. */
+    static RunSearch at(RunSites sites, String uri) throws IOException {
+        String path = uri.replaceFirst("/$", "");
+        RunSearch search = new RunSearch(sites, List.of(path));
+        Optional<RunPlace> place = sites.at(path);
+        if (place.isPresent() && place.get().exists()) {
+            search.found.put(place.get().id(), place.get());
+            return search;
+        }
+        search.besideOutput(uri, List.of());
+        for (RunPlace inside : sites.in(uri)) {
+            search.addInTheWay(inside);
+        }
+        search.withRecord(run -> HadoopRuns.writes(run, uri));
+        return search;
+    }
+
+    /** Some of this user's runs that write only to sinks. */
+    static RunSearch ofSinks(RunSites sites, Predicate<RunRecord> wanted) throws IOException {
+        RunSearch search = new RunSearch(sites, List.of());
+        search.withRecord(wanted);
+        return search;
+    }
+
+    Collection<RunPlace> found() {
+        return found.values();
+    }
+
+    /** Who had reserved the searched outputs, by their URIs. */
+    Map<String, ForeignOutput.Owner> holders() {
+        return holders;
+    }
+
+    private void besideOutput(String uri, List<SinkGroup> sinks) throws IOException {
+        DirectoryOutput output = sites.output(uri);
+        Optional<ForeignOutput.Owner> holder = output.holder();
+        holder.ifPresent(owner -> holders.put(uri, owner));
+        Optional<RunPlace> reserving = holder.flatMap(sites::namedBy);
+        if (reserving.isPresent()) {
+            addInTheWay(reserving.get());
+        }
+        try { // no reservation names a run that died before its first one, or after its last one
+            for (RunPlace place : sites.in(uri.substring(0, uri.lastIndexOf('/') + 1))) {
+                if (place.isOf(output)) {
+                    addInTheWay(place);
+                } else if (!sinks.isEmpty() && place.isOwn() && writesOnlyTo(sinks, place)) {
+                    addNearby(place);
+                }
+            }
+        } catch (RondoException e) {
+            throw sites.isInBucket(uri) ? BucketPlace.explained(e, uri) : e;
+        }
+    }
+
+    /** Unless users share the directory of runs, another user's run in it may have the same sinks, and so is in the way. */
+    private void withSinks(List<SinkGroup> sinks) throws IOException {
+        boolean shared = sites.sharesRunDirectory();
+        for (RunPlace place : sites.in(sites.runDirectory())) {
+            if (shared && place.isOwn() && writesOnlyTo(sinks, place)) {
+                addNearby(place);
+            } else if (!shared && (!place.isOwn() || writesOnlyTo(sinks, place))) {
+                addInTheWay(place);
+            }
+        }
+    }
+
+    private void withRecord(Predicate<RunRecord> wanted) throws IOException {
+        for (RunPlace place : sites.in(sites.runDirectory())) {
+            if (place.isOwn()
+                    && new RunLog(place).recordIfReadable().filter(wanted).isPresent()) {
+                addNearby(place);
+            }
+        }
+    }
+
+    /** Also true without a record, since such a place has only to be removed. */
+    private static boolean writesOnlyTo(List<SinkGroup> sinks, RunPlace place) {
+        try {
+            Optional<RunRecord> run = new RunLog(place).record();
+            return run.isEmpty()
+                    || (!run.get().sinks().isEmpty()
+                            && sinks.containsAll(run.get().sinks().values())
+                            && place.isAt(run.get().place()));
+        } catch (IOException e) {
+            return false; // as far as one can tell, it is not in the way
+        }
+    }
+
+    private void addInTheWay(RunPlace place) throws IOException {
+        if (place.isOwn()) {
+            Optional<String> doubt = doubtAbout(place);
+            if (doubt.isPresent()) {
+                throw RondoException.user("output-reserved", doubt.get() + ".");
+            }
+            found.putIfAbsent(place.id(), place);
+        } else if (place.exists()) {
+            foreign.add(place);
+        }
+    }
+
+    private void addNearby(RunPlace own) {
+        doubtAbout(own).ifPresentOrElse(doubt -> LOG.warn("{}.", doubt), () -> found.putIfAbsent(own.id(), own));
+    }
+
+    /** Asked before the hold is taken, which would make the run look alive to the command that the refusal names. */
+    private Optional<String> doubtAbout(RunPlace place) {
+        return new RunLog(place).recordIfReadable().flatMap(run -> doubt(place, run));
+    }
+
+    /** Why a record is not followed: whoever wrote it may lack this user's rights to one of its outputs. */
+    Optional<String> doubt(RunPlace place, RunRecord run) {
+        return run.outputs().stream()
+                .filter(RunRecord::isDirectory)
+                .map(OutputTarget::uri)
+                .filter(uri -> !named.contains(uri) && !named.contains(place.uri()) && !place.vouchesFor(uri))
+                .findFirst()
+                .map(uri -> "The run " + readable(place.uri()) + " also writes " + readable(uri) + ", outside its "
+                        + (place instanceof BucketPlace ? "bucket" : "directory, where users cannot be told apart")
+                        + ". If it is alive, wait for its end. If it is dead and you trust it, run bin/rondo recover "
+                        + ShellWords.path(readable(place.uri())) + " on a machine that has that output");
+    }
+
+    /** Throws if a run of another user is in the way. */
+    void refuseForeign() {
+        if (!foreign.isEmpty()) {
+            String place = readable(foreign.get(0).uri());
+            throw RondoException.user(
+                    "output-reserved",
+                    "The run " + place + " belongs to another user. If it is alive, wait for its end. If it is dead and"
+                            + " you trust it, run bin/rondo recover " + ShellWords.path(place)
+                            + " as that user or as root.");
+        }
+    }
+}
