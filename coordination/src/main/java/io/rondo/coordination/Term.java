@@ -2,7 +2,16 @@ package io.rondo.coordination;
 
 import io.rondo.base.leader.Journal;
 
-/** One uninterrupted leadership. Every write of the leader checks the term's epoch. */
+/**
+ * One uninterrupted leadership. Every write of the leader checks the term's epoch. It begins in doubt.
+ *
+ * <pre>
+ * from      to        when
+ * in doubt  deciding  the connection is up, and ZooKeeper has confirmed the epoch: see {@link #mayDecide}
+ * deciding  in doubt  the connection is suspended, or the lease runs out before it is renewed
+ * either    over      the leader resigns, its session or candidacy ends, or the epoch or the feature level changes
+ * </pre>
+ */
 public interface Term {
     Role role();
 

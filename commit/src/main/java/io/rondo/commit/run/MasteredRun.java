@@ -36,7 +36,17 @@ final class MasteredRun {
         RESERVED,
         COMMITTED,
         PUBLISHED,
-        ABORTED
+        ABORTED;
+
+        /** The transitions. Each output's cleaning confirms the last phase. */
+        boolean mayBecome(Phase next) {
+            return switch (this) {
+                case NEW -> next == RESERVED || next == ABORTED;
+                case RESERVED -> next == COMMITTED || next == ABORTED;
+                case COMMITTED -> next == PUBLISHED;
+                case PUBLISHED, ABORTED -> next == this;
+            };
+        }
     }
 
     MasteredRun(Run run) {
@@ -57,11 +67,18 @@ final class MasteredRun {
         };
     }
 
+    private void enter(Phase next) {
+        if (!phase.mayBecome(next)) {
+            throw new IllegalStateException("A run that is " + phase + " cannot become " + next);
+        }
+        phase = next;
+    }
+
     /** Returns false if the step is too late, since cleaning has begun. */
     private synchronized boolean reserveDirectories(RunOutput step) throws IOException {
         if (phase == Phase.NEW && !ended) {
             run.reserve(step.attempt().job());
-            phase = Phase.RESERVED;
+            enter(Phase.RESERVED);
         }
         return phase == Phase.RESERVED;
     }
@@ -84,7 +101,7 @@ final class MasteredRun {
     private synchronized boolean commit(Steps steps) throws IOException {
         if (phase == Phase.RESERVED) {
             takenOver = !run.commit(new Decision(true, receipts, steps.counters()));
-            phase = takenOver ? Phase.ABORTED : Phase.COMMITTED;
+            enter(takenOver ? Phase.ABORTED : Phase.COMMITTED);
         }
         return phase == Phase.COMMITTED;
     }
@@ -119,10 +136,10 @@ final class MasteredRun {
     private synchronized boolean beginCleaning() throws IOException {
         if (phase == Phase.COMMITTED) {
             run.log().markPublished(run.record());
-            phase = Phase.PUBLISHED;
+            enter(Phase.PUBLISHED);
         } else if (phase != Phase.PUBLISHED) {
             takenOver |= !ended && run.isTakenOver();
-            phase = Phase.ABORTED;
+            enter(Phase.ABORTED);
         }
         return phase == Phase.PUBLISHED;
     }

@@ -7,6 +7,17 @@ import java.util.List;
  * What a database knows of a job's commit. Its state becomes {@code published} in the transaction that copies the job's
  * rows, so it tells whether they are there. It also has the number of the latest call, by which late calls are refused.
  * For those it stays a week after the job's end.
+ *
+ * <pre>
+ * from             to         when
+ * none             open       the job reserves
+ * open             published  the prepared transaction commits
+ * open             checked    preparing has rehearsed a transaction that cannot be prepared
+ * checked          open       a later call prepares again
+ * open             repeat     a person wants the rows of a transaction that was rolled back by hand
+ * checked, repeat  published  publishing has copied the rows
+ * any              published  a person does without the rows
+ * </pre>
  */
 abstract class Marker {
     /** The rows are not in the target. */

@@ -113,7 +113,16 @@ public sealed interface NamespaceReply
 
     /**
      * UP: reports regularly. SUSPECT: has not reported for a while. DRAINING: has weight 0. LOST: is ignored until it
-     * reports again.
+     * reports again. The leader derives the state whenever it is asked.
+     *
+     * <pre>
+     * from                    to            when
+     * unknown, SUSPECT, LOST  UP, DRAINING  the node reports; its weight decides
+     * UP                      DRAINING      its weight becomes 0, and back when it rises
+     * UP, DRAINING            SUSPECT       it has been silent for 3.5 seconds
+     * any                     LOST          it has been silent for rondo.dead-after, or another node has its address
+     * LOST                    unknown       it is forgotten, as is a SUSPECT one that has been drained
+     * </pre>
      */
     enum NodeState {
         UP,

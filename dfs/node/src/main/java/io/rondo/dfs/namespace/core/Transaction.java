@@ -10,6 +10,14 @@ import java.util.Optional;
 /**
  * A job's outputs in the store, from the reservation until all leftovers are deleted.
  *
+ * <pre>
+ * from                        to         by the request
+ * unknown                     reserved   Reserve, unless a Finish has come first
+ * reserved                    ready      Prepare of the last output without a vote
+ * ready                       published  Publish, if its guard makes the job's decision
+ * reserved, ready, published  finished   Finish
+ * </pre>
+ *
  * @param held whether the record of its publication was skipped; its chunks then stay until a person has looked at that
  */
 record Transaction(

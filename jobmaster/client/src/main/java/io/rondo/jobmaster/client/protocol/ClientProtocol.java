@@ -126,7 +126,18 @@ public final class ClientProtocol {
             boolean isolating,
             WorkerHealth health) {}
 
-    /** Which work a worker gets. */
+    /**
+     * Which work a worker gets. The master derives it whenever it is asked.
+     *
+     * <pre>
+     * from               to                 when
+     * ACTIVE             SUSPECT            far more has failed there than on other workers
+     * SUSPECT            ACTIVE             those failures have aged, or others are worse
+     * ACTIVE, SUSPECT    DRAINING, DRAINED  a drain is ordered
+     * DRAINING           DRAINED            nothing runs there, and no job needs its outputs
+     * DRAINING, DRAINED  ACTIVE, SUSPECT    the drain is called off
+     * </pre>
+     */
     public enum WorkerState {
         /** All work. */
         ACTIVE,
@@ -148,6 +159,21 @@ public final class ClientProtocol {
         ABORTING,
         FAILED,
         KILLED;
+
+        /**
+         * The transitions. COMMITTING and ABORTING can follow each other, since the decision is made in the write-once
+         * cell: a master that wants to abort may find the job committed, and the other way round.
+         */
+        public boolean mayBecome(JobState next) {
+            return switch (this) {
+                case RESERVING -> next == RUNNING || next == ABORTING;
+                case RUNNING -> next == PREPARING || next == ABORTING;
+                case PREPARING -> next == COMMITTING || next == ABORTING;
+                case COMMITTING -> next == SUCCEEDED || next == ABORTING || next == FAILED;
+                case ABORTING -> next == FAILED || next == KILLED || next == COMMITTING;
+                case SUCCEEDED, FAILED, KILLED -> false;
+            };
+        }
 
         public boolean isFinal() {
             return this == SUCCEEDED || this == FAILED || this == KILLED;

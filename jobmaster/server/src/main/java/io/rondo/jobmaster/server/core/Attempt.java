@@ -40,6 +40,15 @@ record Attempt(
         /** It had succeeded, but its output is lost. */
         OUTPUT_LOST;
 
+        /** The transitions. */
+        boolean mayBecome(State next) {
+            return switch (this) {
+                case RUNNING -> next == SUCCEEDED || next == FAILED || next == LOST || next == CANCELLED;
+                case SUCCEEDED -> next == OUTPUT_LOST;
+                case FAILED, LOST, CANCELLED, OUTPUT_LOST -> false;
+            };
+        }
+
         static State after(AttemptEnd end) {
             return switch (end) {
                 case FAILED -> FAILED;
@@ -66,15 +75,22 @@ record Attempt(
     }
 
     Attempt succeeded(long time) {
-        return new Attempt(id, worker, sequence, started, State.SUCCEEDED, time, "", null, null);
+        return new Attempt(id, worker, sequence, started, checked(State.SUCCEEDED), time, "", null, null);
     }
 
     Attempt ended(AttemptEnd end, String why, ErrorKind failure, long time) {
-        return new Attempt(id, worker, sequence, started, State.after(end), time, why, failure, null);
+        return new Attempt(id, worker, sequence, started, checked(State.after(end)), time, why, failure, null);
     }
 
     Attempt outputLost(String why) {
-        return new Attempt(id, worker, sequence, started, State.OUTPUT_LOST, ended, why, kind, origin);
+        return new Attempt(id, worker, sequence, started, checked(State.OUTPUT_LOST), ended, why, kind, origin);
+    }
+
+    private State checked(State next) {
+        if (!state.mayBecome(next)) {
+            throw new IllegalArgumentException(id + " is " + state + ", and cannot become " + next);
+        }
+        return next;
     }
 
     /** Another worker holds the output from now on. */

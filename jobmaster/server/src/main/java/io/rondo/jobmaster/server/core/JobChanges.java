@@ -57,14 +57,12 @@ final class JobChanges {
 
     private static Job change(Job job, JobRecord record) {
         if (record instanceof StateChanged changed) {
-            require(
-                    JobTransitions.mayFollow(job.state(), changed.state()),
-                    changed.state() + " cannot follow " + job.state());
+            require(job.state().mayBecome(changed.state()), changed.state() + " cannot follow " + job.state());
             return job.at(job.current().next(changed.state(), changed.failure(), changed.time()));
         }
         if (record instanceof Decided decided) {
             Outcome outcome = Outcome.of(decided.commit());
-            require(job.undecided() || job.commitment().outcome() == outcome, "it was decided otherwise");
+            require(job.commitment().outcome().mayBecome(outcome), "it was decided otherwise");
             return job.with(job.commitment().decided(outcome));
         }
         if (record instanceof StoreStepDone done) {

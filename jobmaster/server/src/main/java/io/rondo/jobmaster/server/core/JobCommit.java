@@ -23,6 +23,14 @@ record JobCommit(Outcome outcome, OutputStep store, List<OutputStep> outputs, Ma
         COMMITTED,
         ABORTED;
 
+        /** The transitions. A decision may be recorded again. */
+        boolean mayBecome(Outcome next) {
+            return switch (this) {
+                case OPEN -> next == COMMITTED || next == ABORTED;
+                case COMMITTED, ABORTED -> next == this;
+            };
+        }
+
         static Outcome of(boolean commit) {
             return commit ? COMMITTED : ABORTED;
         }

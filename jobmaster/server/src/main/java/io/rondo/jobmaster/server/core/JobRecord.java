@@ -107,7 +107,18 @@ public sealed interface JobRecord
         }
     }
 
-    /** The steps of an output, in order. */
+    /**
+     * The steps of an output, in order. A late report of an earlier step changes nothing.
+     *
+     * <pre>
+     * from       to         while the job is
+     * NONE       RESERVED   RESERVING
+     * RESERVED   PREPARED   PREPARING
+     * PREPARED   PUBLISHED  COMMITTING, after the decision to commit
+     * PUBLISHED  CLEANED    COMMITTING, when all outputs are published
+     * any        CLEANED    ABORTING, after the decision to abort; or when {@link SinkRemoval} gives a sink up
+     * </pre>
+     */
     enum OutputStep {
         NONE,
         RESERVED,

@@ -10,6 +10,17 @@ import java.util.Map;
  * A task with its attempts. Of the unsuccessful ones only the last {@value #MAX_ENDED} are kept, since a task may be
  * retried for as long as workers are lost or an output is blocked.
  *
+ * <p>Its state follows from those of its attempts:
+ *
+ * <pre>
+ * from     to       when
+ * idle     running  an attempt is assigned
+ * running  running  a speculative attempt is assigned, or one of two attempts ends without success
+ * running  idle     the last running attempt fails, is lost or is cancelled
+ * running  done     an attempt succeeds, and so is chosen; another may run until it is cancelled
+ * done     idle     the chosen attempt's map output is lost; to running instead while another attempt runs
+ * </pre>
+ *
  * @param tried the number of attempts so far, and so the number of the next one
  * @param attempts the running ones, the chosen one and the last unsuccessful ones, in order
  * @param chosen the number of the attempt whose result counts, or {@link #NONE}
