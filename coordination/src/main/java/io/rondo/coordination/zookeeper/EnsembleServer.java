@@ -44,6 +44,9 @@ public final class EnsembleServer implements AutoCloseable {
      */
     static final int SYNC_SECONDS = 2;
 
+    /** A session must be able to last this many times as long, or a slow disk would end it. */
+    private static final int SYNCS_PER_SESSION = 3;
+
     /** Joining may take this many times as long, since the leader sends its data then. */
     private static final int SYNCS_TO_JOIN = 5;
 
@@ -283,6 +286,7 @@ public final class EnsembleServer implements AutoCloseable {
     static QuorumPeerConfig config(Path data, Place place, byte[] secret, Optional<Bundle> tls, int syncSeconds)
             throws IOException, ConfigException {
         Files.writeString(data.resolve("myid"), Integer.toString(place.number()));
+        int longestSession = Math.max(ServerDefaults.MAX_SESSION_MILLIS, SYNCS_PER_SESSION * syncSeconds * 1_000);
         int syncTicks = syncSeconds * 1_000 / ServerDefaults.TICK_MILLIS;
         Properties settings = new Properties();
         settings.setProperty("dataDir", data.toString());
@@ -290,7 +294,7 @@ public final class EnsembleServer implements AutoCloseable {
         settings.setProperty("initLimit", Integer.toString(SYNCS_TO_JOIN * syncTicks));
         settings.setProperty("syncLimit", Integer.toString(syncTicks));
         settings.setProperty("minSessionTimeout", Integer.toString(ServerDefaults.MIN_SESSION_MILLIS));
-        settings.setProperty("maxSessionTimeout", Integer.toString(ServerDefaults.MAX_SESSION_MILLIS));
+        settings.setProperty("maxSessionTimeout", Integer.toString(longestSession));
         settings.setProperty("maxClientCnxns", Integer.toString(ServerDefaults.MAX_CLIENTS));
         settings.setProperty("clientPortAddress", place.clients().host());
         settings.setProperty("clientPort", Integer.toString(place.clients().port()));

@@ -118,5 +118,8 @@ class EnsembleServerTest {
         QuorumPeerConfig config = EnsembleServer.config(directory, place, new byte[0], Optional.empty(), 10);
         assertEquals(10_000, config.getSyncLimit() * config.getTickTime());
         assertEquals(50_000, config.getInitLimit() * config.getTickTime());
+        assertEquals(60_000, config.getMaxSessionTimeout());
+        config = EnsembleServer.config(directory, place, new byte[0], Optional.empty(), 60);
+        assertEquals(180_000, config.getMaxSessionTimeout(), "a session may last three times as long");
     }
 }
