@@ -69,7 +69,11 @@ class TaskLogsTest {
 
     private static String printed(boolean json, String... words) throws InterruptedException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        new LogsAction(cluster.jobs(), List.of(words), json, new PrintStream(out, true, StandardCharsets.UTF_8))
+        new LogsAction(
+                        cluster.protocols().jobs(),
+                        List.of(words),
+                        json,
+                        new PrintStream(out, true, StandardCharsets.UTF_8))
                 .run(false);
         return out.toString(StandardCharsets.UTF_8);
     }
@@ -86,7 +90,7 @@ class TaskLogsTest {
     void eachAttemptHasWhatItPrintedInAnyWay() {
         JobStatus job = run(cluster, "all", 6);
         for (int task = 0; task < 6; task++) {
-            String log = cluster.jobs().log(map(job, task));
+            String log = cluster.protocols().jobs().log(map(job, task));
             assertTrue(log.matches(PrintingJob.allOf(task)), log);
         }
     }
@@ -94,12 +98,13 @@ class TaskLogsTest {
     @Test
     void aPoolThatOutlivesAnAttemptPrintsForTheNext() {
         run(cluster, "pool", 1);
-        assertEquals("pool 0\n", cluster.jobs().log(map(run(cluster, "pool", 1), 0)));
+        assertEquals("pool 0\n", cluster.protocols().jobs().log(map(run(cluster, "pool", 1), 0)));
     }
 
     @Test
     void aFailureLeavesItsWholeStackTrace() {
-        assertTrue(cluster.jobs()
+        assertTrue(cluster.protocols()
+                .jobs()
                 .log(map(run(cluster, "throw", 1), 0))
                 .contains("Caused by: java.lang.IllegalStateException: inner"));
     }
@@ -150,7 +155,7 @@ class TaskLogsTest {
                 cluster.store().list(directory(job)).stream()
                         .map(PathStatus::mode)
                         .toList());
-        assertEquals("line 99999", cluster.jobs().log(map(job, 99_999)));
+        assertEquals("line 99999", cluster.protocols().jobs().log(map(job, 99_999)));
         assertEquals(100_000, printed(false, job.job()).lines().distinct().count());
     }
 
@@ -166,7 +171,7 @@ class TaskLogsTest {
                     .exceptionally(fenced -> null)
                     .join();
         }
-        assertEquals("one two", cluster.jobs().log(map(job, 0)));
+        assertEquals("one two", cluster.protocols().jobs().log(map(job, 0)));
     }
 
     @Test
@@ -177,8 +182,8 @@ class TaskLogsTest {
             logs.append(job, batch(job, 2, 1, "chatter", LogEnd.ENDED)).join();
             logs.append(job, batch(job, 3, 2, "the cause", LogEnd.FAILED)).join();
         }
-        assertTrue(cluster.jobs().log(map(job, 1)).endsWith("are full]\n"));
-        assertTrue(cluster.jobs().log(map(job, 2)).endsWith("are full]\nthe cause"));
+        assertTrue(cluster.protocols().jobs().log(map(job, 1)).endsWith("are full]\n"));
+        assertTrue(cluster.protocols().jobs().log(map(job, 2)).endsWith("are full]\nthe cause"));
     }
 
     @Test
@@ -193,7 +198,7 @@ class TaskLogsTest {
         try (TaskLogs next = new TaskLogs(cluster.store(), 1_000)) {
             next.append(job, batch(job, 2, 1_000, "one more", LogEnd.FAILED)).join();
         }
-        assertTrue(cluster.jobs().log(map(job, 1_000)).endsWith("are full]\n"));
+        assertTrue(cluster.protocols().jobs().log(map(job, 1_000)).endsWith("are full]\n"));
     }
 
     @ParameterizedTest
@@ -207,8 +212,8 @@ class TaskLogsTest {
                     .join();
             logs.append(job, batch(job, 3, 2, "late", LogEnd.ENDED)).join();
         }
-        assertEquals("early", cluster.jobs().log(map(job, 0)));
-        assertEquals(grows, cluster.jobs().log(map(job, 2)).equals("late"));
+        assertEquals("early", cluster.protocols().jobs().log(map(job, 0)));
+        assertEquals(grows, cluster.protocols().jobs().log(map(job, 2)).equals("late"));
     }
 
     @Test
@@ -229,7 +234,7 @@ class TaskLogsTest {
             String job =
                     forgetful.submit(TestJob.of(PrintingJob.class, "count", 1, "rondo:/out", gates.resolve("never")));
             AttemptId running = new AttemptId(job, StageKind.MAP.stage(), 0, 0);
-            OutageLogsTest.await(() -> forgetful.jobs().log(running), "^0\n1\n");
+            OutageLogsTest.await(() -> forgetful.protocols().jobs().log(running), "^0\n1\n");
             JobStatus ended = run(forgetful, "line", 1);
             OutageLogsTest.await(
                     () -> forgetful
@@ -238,7 +243,7 @@ class TaskLogsTest {
                             .map(PathStatus::path)
                             .orElse("gone"),
                     "gone");
-            assertTrue(forgetful.jobs().log(running).startsWith("0\n1\n"));
+            assertTrue(forgetful.protocols().jobs().log(running).startsWith("0\n1\n"));
         }
     }
 }

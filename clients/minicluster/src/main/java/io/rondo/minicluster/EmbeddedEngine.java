@@ -113,9 +113,11 @@ public final class EmbeddedEngine implements Engine {
         }
     }
 
+    /** @deprecated speaks the master's protocol; use {@link io.rondo.client.Rondo#embedded} */
+    @Deprecated
     @Override
     public Optional<JobClient> master() {
-        return Optional.of(cluster().jobs());
+        return Optional.of(cluster().protocols().jobs());
     }
 
     @Override
@@ -157,14 +159,15 @@ public final class EmbeddedEngine implements Engine {
                 .prepare(request.without(SettingKey.QUEUE), start); // it has no named queues
         return new PreparedJob(
                 submission.outputs(),
-                () -> outcomes.begin(
-                        runs.start(start, submission, () -> cluster().jobs().submit(submission, SUBMIT_TIMEOUT))));
+                () -> outcomes.begin(runs.start(
+                        start, submission, () -> cluster().protocols().jobs().submit(submission, SUBMIT_TIMEOUT))));
     }
 
     @Override
     public JobStatus watch(String job, long known, long millis) {
         JobStatus status = outcomes.of(job)
-                .orElseGet(() -> runs.status(job, () -> cluster().jobs().watch(job, known, millis)));
+                .orElseGet(() ->
+                        runs.status(job, () -> cluster().protocols().jobs().watch(job, known, millis)));
         if (status.state().isFinal()) {
             outcomes.end(job, status);
         }
@@ -174,7 +177,7 @@ public final class EmbeddedEngine implements Engine {
     @Override
     public void kill(String job, String reason) {
         if (outcomes.of(job).isEmpty() && !runs.hasEnded(job)) {
-            cluster().jobs().kill(job, reason);
+            cluster().protocols().jobs().kill(job, reason);
         }
     }
 

@@ -168,7 +168,7 @@ public final class MiniCluster implements AutoCloseable {
             storages = new Storages(store);
             awaitBriefly(CompletableFuture.anyOf(
                     masters.stream().map(JobMaster::firstTerm).toArray(CompletableFuture<?>[]::new)));
-            jobs = JobClient.connect(masterAddresses(), networks.rpc(PeerRole.CLIENT));
+            jobs = JobClient.connect(masterAddresses(), networks.calls(PeerRole.CLIENT));
             for (int i = 0; i < shape.workers(); i++) {
                 startWorker(i);
             }
@@ -205,7 +205,7 @@ public final class MiniCluster implements AutoCloseable {
         }
         return parts.add(RondoFileStore.connect(
                 nodeAddresses(),
-                networks.rpc(PeerRole.MASTER),
+                networks.calls(PeerRole.MASTER),
                 networks.bulk(PeerRole.MASTER),
                 storeSettings(shape.settings())));
     }
@@ -218,7 +218,7 @@ public final class MiniCluster implements AutoCloseable {
         List<Address> seeds = nodeAddresses();
         awaitBriefly(CompletableFuture.allOf(
                 nodes.values().stream().map(running -> running.node().joined()).toArray(CompletableFuture<?>[]::new)));
-        StorageReadiness.await(new NamespaceClient(seeds, networks.rpc(PeerRole.MASTER), TIMEOUT), seeds);
+        StorageReadiness.await(new NamespaceClient(seeds, networks.calls(PeerRole.MASTER), TIMEOUT), seeds);
     }
 
     /** Only saves time: clients that ask a daemon too early pause before they ask again. */
@@ -239,7 +239,7 @@ public final class MiniCluster implements AutoCloseable {
         try (Coordination coordination = sessions.get()) {
             new NamespaceImport(
                             coordination,
-                            networks.rpc(PeerRole.STORAGE),
+                            networks.calls(PeerRole.STORAGE),
                             networks.bulk(PeerRole.STORAGE),
                             shape.settings().number(SettingKey.WRITE_QUORUM),
                             TIMEOUT)
@@ -279,7 +279,7 @@ public final class MiniCluster implements AutoCloseable {
                                         .with(data, DiskOperations.SCRATCH)
                                         .remembering(EMBEDDED_REMEMBERED)
                                 : settings),
-                networks.rpc(PeerRole.STORAGE),
+                networks.calls(PeerRole.STORAGE),
                 networks.bulk(PeerRole.STORAGE),
                 coordination,
                 AccessControl.NONE,
@@ -293,35 +293,75 @@ public final class MiniCluster implements AutoCloseable {
         nodes.remove(number).closer().close();
     }
 
-    /** A client of the store's namespace leader, for maintenance. */
-    public NamespaceClient namespace() {
-        return new NamespaceClient(nodeAddresses(), networks.rpc(PeerRole.CLIENT), TIMEOUT);
+    /** For Rondo's own modules and tests. What it leads to may change with any release. */
+    public Protocols protocols() {
+        return new Protocols();
+    }
+
+    /** Clients that speak the daemons' wire protocols. */
+    public final class Protocols {
+        private Protocols() {}
+
+        public JobClient jobs() {
+            return jobs;
+        }
+
+        public NamespaceClient namespace() {
+            return new NamespaceClient(nodeAddresses(), rpc(PeerRole.CLIENT), TIMEOUT);
+        }
+
+        /** Over a wrapped network. It finds the leader through the masters, so it works while storage nodes are stopped. */
+        public NamespaceClient namespace(UnaryOperator<RpcNetwork> through, Duration timeout) {
+            return new NamespaceClient(masterAddresses(), through.apply(rpc(PeerRole.CLIENT)), timeout);
+        }
+
+        public RpcNetwork rpc(PeerRole role) {
+            return networks.calls(role);
+        }
     }
 
     /**
-     * A client of the namespace leader over a wrapped network. It finds the leader through the masters, so it works
-     * while storage nodes are stopped.
-     */
-    public NamespaceClient namespace(UnaryOperator<RpcNetwork> through, Duration timeout) {
-        return new NamespaceClient(masterAddresses(), through.apply(networks.rpc(PeerRole.CLIENT)), timeout);
-    }
-
-    /**
-     * The earlier name of {@link #namespace()}.
+     * A client of the master.
      *
-     * @deprecated use {@link #namespace()}
+     * @deprecated speaks the master's protocol; use {@link #run}, {@link #outcome}, or {@link Rondo#attach} of
+     *     {@link #client} to follow, await or kill a job
      */
+    @Deprecated
+    public JobClient jobs() {
+        return jobs;
+    }
+
+    /**
+     * A client of the store's namespace leader.
+     *
+     * @deprecated speaks the store's protocol; use {@link #store} for files, and {@link #check}, {@link #scrub} and
+     *     {@link #leadingNode} for the state of the store
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // the way on is not the method that it calls
+    public NamespaceClient namespace() {
+        return protocols().namespace();
+    }
+
+    /**
+     * The same over a wrapped network. It works while storage nodes are stopped.
+     *
+     * @deprecated see {@link #namespace()}; for faults, use {@link #stopNode}
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public NamespaceClient namespace(UnaryOperator<RpcNetwork> through, Duration timeout) {
+        return protocols().namespace(through, timeout);
+    }
+
+    /** @deprecated see {@link #namespace()} */
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
     public NamespaceClient keeper() {
         return namespace();
     }
 
-    /**
-     * The earlier name of {@link #namespace(UnaryOperator, Duration)}.
-     *
-     * @deprecated use {@link #namespace(UnaryOperator, Duration)}
-     */
+    /** @deprecated see {@link #namespace(UnaryOperator, Duration)} */
     @Deprecated
     @SuppressWarnings("InlineMeSuggester")
     public NamespaceClient keeper(UnaryOperator<RpcNetwork> through, Duration timeout) {
@@ -331,8 +371,10 @@ public final class MiniCluster implements AutoCloseable {
     /** The number of the storage node that is the namespace leader. Waits until there is one. */
     public int leadingNode() {
         while (true) {
-            namespace().call(new NamespaceRequest.GetTable(Long.MAX_VALUE)); // answered only if there is a leader
-            String leader = networks.rpc(PeerRole.CLIENT)
+            protocols()
+                    .namespace()
+                    .call(new NamespaceRequest.GetTable(Long.MAX_VALUE)); // answered only if there is a leader
+            String leader = networks.calls(PeerRole.CLIENT)
                     .client(masterAddresses().get(0))
                     .call(ClusterProtocol.DESCRIBE, new ClusterProtocol.Describe(), TIMEOUT)
                     .join()
@@ -347,7 +389,7 @@ public final class MiniCluster implements AutoCloseable {
 
     /** Makes all storage nodes verify their chunks. */
     public void scrub() {
-        RpcNetwork rpc = networks.rpc(PeerRole.CLIENT);
+        RpcNetwork rpc = networks.calls(PeerRole.CLIENT);
         nodes.values()
                 .forEach(running -> rpc.client(running.node().address())
                         .call(StorageProtocol.CALL, new StorageRequest.Scrub(), TIMEOUT)
@@ -356,7 +398,7 @@ public final class MiniCluster implements AutoCloseable {
 
     /** Checks whether each chunk below a path has its replicas on the slot's owners. */
     public StoreCheck.Result check(String path) {
-        return StoreCheck.of(namespace(), store, networks.rpc(PeerRole.CLIENT), path);
+        return StoreCheck.of(protocols().namespace(), store, networks.calls(PeerRole.CLIENT), path);
     }
 
     private void startMasters(SnapshotStore snapshots) {
@@ -372,7 +414,7 @@ public final class MiniCluster implements AutoCloseable {
         boolean shortHistory = embedded && !shape.settings().given().containsKey(SettingKey.HISTORY.key());
         masters.add(closer.add(JobMaster.start(
                 shortHistory ? settings.withHistoryJobs(EMBEDDED_HISTORY) : settings,
-                networks.rpc(PeerRole.MASTER),
+                networks.calls(PeerRole.MASTER),
                 coordination,
                 store,
                 snapshots)));
@@ -464,7 +506,7 @@ public final class MiniCluster implements AutoCloseable {
                         .map(secrets -> settings.withOnRequest(TaskProcesses.onOwnMachine(
                                 shape.settings(), masterAddresses(), storeSettings(shape.settings()), secrets)))
                         .orElse(settings),
-                networks.rpc(PeerRole.WORKER),
+                networks.calls(PeerRole.WORKER),
                 networks.bulk(PeerRole.WORKER),
                 masterAddresses(),
                 store,
@@ -501,10 +543,6 @@ public final class MiniCluster implements AutoCloseable {
 
     public Storages storages() {
         return storages;
-    }
-
-    public JobClient jobs() {
-        return jobs;
     }
 
     /** The address of a master, for clients in this process. */

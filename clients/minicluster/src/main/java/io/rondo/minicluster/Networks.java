@@ -52,7 +52,13 @@ public final class Networks implements AutoCloseable {
         return Optional.ofNullable(secrets);
     }
 
+    /** @deprecated speaks the daemons' protocols; use {@link MiniCluster#client} and {@link MiniCluster#store} */
+    @Deprecated
     public RpcNetwork rpc(PeerRole role) {
+        return calls(role);
+    }
+
+    RpcNetwork calls(PeerRole role) {
         return closer.add(rpcs.apply(role));
     }
 

@@ -80,7 +80,7 @@ class BadInputTest {
     }
 
     private NamespaceReply.Ring ring() {
-        return (NamespaceReply.Ring) cluster.namespace().call(new NamespaceRequest.DescribeRing());
+        return (NamespaceReply.Ring) cluster.protocols().namespace().call(new NamespaceRequest.DescribeRing());
     }
 
     private void assertUnchanged() throws IOException {

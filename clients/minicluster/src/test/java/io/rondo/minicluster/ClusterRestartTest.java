@@ -55,7 +55,7 @@ class ClusterRestartTest {
                 out.write(new byte[] {1, 2, 3}, 0, 3);
             }
             RondoFileStore store = (RondoFileStore) cluster.store();
-            new NamespaceExport(cluster.namespace(), store.directoryAdmin(), store.snapshots()).to(export);
+            new NamespaceExport(cluster.protocols().namespace(), store.directoryAdmin(), store.snapshots()).to(export);
         }
         Disk.deleteTree(data.resolve("c/zookeeper"));
         RondoException lost = assertThrows(

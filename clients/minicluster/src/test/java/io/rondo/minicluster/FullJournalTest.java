@@ -52,7 +52,7 @@ class FullJournalTest {
             away.remove((Integer) cluster.leadingNode());
             away.forEach(cluster::stopNode);
             long before = bytes();
-            NamespaceClient impatient = cluster.namespace(rpc -> rpc, Duration.ofMillis(500));
+            NamespaceClient impatient = cluster.protocols().namespace(rpc -> rpc, Duration.ofMillis(500));
             RondoException full = assertThrows(RondoException.class, () -> {
                 for (int i = 0; i < CHANGES; i++) {
                     impatient.call(new NamespaceRequest.MakeDirectories("r" + i, "/d" + i, "me"));

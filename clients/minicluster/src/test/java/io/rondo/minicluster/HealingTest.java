@@ -87,7 +87,7 @@ class HealingTest {
     }
 
     private NamespaceReply.Ring ring() {
-        return (NamespaceReply.Ring) cluster.namespace().call(new NamespaceRequest.DescribeRing());
+        return (NamespaceReply.Ring) cluster.protocols().namespace().call(new NamespaceRequest.DescribeRing());
     }
 
     private RingNode node(String id) {
@@ -188,7 +188,7 @@ class HealingTest {
         assertTrue(node(id(4)).health().chunks() > 0
                 || files(shape.data().resolve("storage-4")).size() > 0);
         String drained = id(random.nextInt(5));
-        cluster.namespace().call(new NamespaceRequest.SetWeight(drained, 0));
+        cluster.protocols().namespace().call(new NamespaceRequest.SetWeight(drained, 0));
         await(
                 "the node is empty",
                 () -> node(drained).health().chunks() == 0 && !ring().table().handingOff());

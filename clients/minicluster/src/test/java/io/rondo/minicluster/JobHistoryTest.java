@@ -88,7 +88,7 @@ class JobHistoryTest {
     private static JobStatus finish(MiniCluster cluster, String input, int number) {
         JobStatus end = cluster.outcome(TestJob.of(Copy.class, "rondo:" + input, "rondo:/out-" + number));
         while (files(cluster.store()).stream().noneMatch(file -> file.path().endsWith("-" + end.job()))) {
-            cluster.jobs().list(1); // the master writes it asynchronously
+            cluster.protocols().jobs().list(1); // the master writes it asynchronously
         }
         return end;
     }
@@ -105,8 +105,8 @@ class JobHistoryTest {
                 JobStatus end = finish(cluster, i == 1 ? "/bad" : "/good", i);
                 assertEquals(i == 1 ? JobState.FAILED : JobState.SUCCEEDED, end.state());
                 jobs.add(0, end.job());
-                shown.add(0, cluster.jobs().show(end.job()));
-                profiles.put(end.job(), cluster.jobs().profile(end.job()));
+                shown.add(0, cluster.protocols().jobs().show(end.job()));
+                profiles.put(end.job(), cluster.protocols().jobs().profile(end.job()));
             }
             for (PathStatus file : files(cluster.store())) {
                 assertEquals(System.getProperty("user.name"), file.owner());
@@ -114,20 +114,21 @@ class JobHistoryTest {
             }
         }
         try (MiniCluster cluster = MiniCluster.start(shape())) {
-            List<JobStatus> list = cluster.jobs().list(JOBS);
+            List<JobStatus> list = cluster.protocols().jobs().list(JOBS);
             assertEquals(jobs, list.stream().map(JobStatus::job).toList());
             assertEquals(
                     jobs.subList(2, 3),
-                    cluster.jobs().jobs(1, jobs.get(1)).jobs().stream()
+                    cluster.protocols().jobs().jobs(1, jobs.get(1)).jobs().stream()
                             .map(JobStatus::job)
                             .toList());
             for (JobDetails before : shown) {
-                JobDetails now = cluster.jobs().show(before.status().job());
+                JobDetails now = cluster.protocols().jobs().show(before.status().job());
                 assertEquals(before.attempts(), now.attempts());
                 assertEquals(before.status().counters(), now.status().counters());
                 assertEquals(before.status().failure(), now.status().failure());
                 assertEquals(before.submission(), now.submission());
-                JobProfile profile = cluster.jobs().profile(now.status().job());
+                JobProfile profile =
+                        cluster.protocols().jobs().profile(now.status().job());
                 assertEquals(profiles.get(now.status().job()).stages(), profile.stages());
                 assertEquals(
                         now.attempts().size(), profile.timeline().attempts().size());
@@ -135,12 +136,13 @@ class JobHistoryTest {
             // A client that was not connected when its job ended gets the end, and a finished job cannot be killed.
             assertEquals(
                     JobState.FAILED,
-                    cluster.jobs().await(jobs.get(2), status -> {}).state());
+                    cluster.protocols().jobs().await(jobs.get(2), status -> {}).state());
             assertEquals(
-                    JobState.FAILED, cluster.jobs().kill(jobs.get(2), "late").state());
+                    JobState.FAILED,
+                    cluster.protocols().jobs().kill(jobs.get(2), "late").state());
             for (String none : List.of("j1-99999", "", "../../x", "j1-99999999999999999999")) {
-                RondoException refusal =
-                        assertThrows(RondoException.class, () -> cluster.jobs().show(none));
+                RondoException refusal = assertThrows(
+                        RondoException.class, () -> cluster.protocols().jobs().show(none));
                 assertEquals("no-such-job", refusal.code());
             }
         }
@@ -160,7 +162,7 @@ class JobHistoryTest {
             String job = finish(cluster, "/good", 1).job();
             finish(cluster, "/good", 2);
             finish(cluster, "/good", 3); // so that the master no longer has the first job in memory
-            JobDetails told = cluster.jobs().show(job);
+            JobDetails told = cluster.protocols().jobs().show(job);
             String path = files(store).stream()
                     .map(PathStatus::path)
                     .filter(file -> file.endsWith("-" + job))
@@ -169,12 +171,12 @@ class JobHistoryTest {
             ByteBuffer file = ByteBuffer.wrap(store.readAll(path));
             assertEquals(FeatureLevels.mark(FeatureLevels.SUPPORTED.newest()), file.getInt());
             write(store, path, file); // without the level
-            assertEquals(told, cluster.jobs().show(job));
+            assertEquals(told, cluster.protocols().jobs().show(job));
             write(store, path, file.putInt(0, FeatureLevels.mark(1_000)).rewind());
-            RondoException refused =
-                    assertThrows(RondoException.class, () -> cluster.jobs().show(job));
+            RondoException refused = assertThrows(
+                    RondoException.class, () -> cluster.protocols().jobs().show(job));
             assertEquals("wrong-version", refused.code());
-            assertEquals(2, cluster.jobs().list(9).size(), "the others are shown");
+            assertEquals(2, cluster.protocols().jobs().list(9).size(), "the others are shown");
         }
     }
 
@@ -186,7 +188,7 @@ class JobHistoryTest {
             write(cluster.store(), HISTORY + "/000000000007/000000000007041-j3-7041", "damaged");
             JobStatus end = cluster.run(Copy.class, 0, "rondo:/good", "rondo:/out");
             assertTrue(end.job().endsWith("-7042"), end.job());
-            assertEquals(end.job(), cluster.jobs().list(1).get(0).job());
+            assertEquals(end.job(), cluster.protocols().jobs().list(1).get(0).job());
         }
     }
 
@@ -204,7 +206,7 @@ class JobHistoryTest {
             finish(cluster, "/good", 3); // then the master has tried to write the second
             while (store.list(HISTORY + "/000000000000").stream()
                     .anyMatch(file -> file.path().contains("unfinished"))) {
-                cluster.jobs().list(1); // the master removes it asynchronously
+                cluster.protocols().jobs().list(1); // the master removes it asynchronously
             }
         }
     }
@@ -227,10 +229,10 @@ class JobHistoryTest {
             }
             cluster.run(Copy.class, 0, "rondo:/good", "rondo:/out");
             while (old.stream().anyMatch(path -> store.status(path).isPresent())) {
-                cluster.jobs().list(1); // the master removes it asynchronously
+                cluster.protocols().jobs().list(1); // the master removes it asynchronously
             }
             used.forEach(path -> assertTrue(store.status(path).isPresent(), path));
-            while (!cluster.jobs().list(1).isEmpty()) {
+            while (!cluster.protocols().jobs().list(1).isEmpty()) {
                 assertTrue(files(store).size() <= 1); // the job may still be in the history
             }
         }

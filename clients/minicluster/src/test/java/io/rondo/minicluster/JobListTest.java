@@ -74,7 +74,7 @@ class JobListTest {
         List<String> listed = new ArrayList<>();
         String next = "";
         do {
-            JobList page = cluster.jobs().jobs(pageSize, next, filter);
+            JobList page = cluster.protocols().jobs().jobs(pageSize, next, filter);
             page.jobs().forEach(job -> listed.add(0, job.job()));
             next = page.next();
             assertTrue(next.isEmpty() || page.jobs().size() == pageSize);

@@ -106,7 +106,7 @@ class LateRequestsTest {
 
     @Test
     void aRemovedQueueDoesNotComeBack() {
-        JobClient jobs = cluster.jobs();
+        JobClient jobs = cluster.protocols().jobs();
         network.stallsNext = ChangeQueues.class;
         jobs.changeQueues(new ChangeQueues(List.of(new QueueRule("team", 2, null, null, "*")), List.of(), false));
         jobs.changeQueues(new ChangeQueues(List.of(), List.of("team"), false));

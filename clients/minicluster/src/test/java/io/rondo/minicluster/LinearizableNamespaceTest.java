@@ -43,8 +43,8 @@ class LinearizableNamespaceTest {
         try (MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small().with(1, NODES, 1))) {
             NamespaceClients clients = new NamespaceClients(
                     SEED,
-                    () -> cluster.namespace(
-                            network -> new LossyNetwork(network, new Random(SEED), 15), IN_PROCESS_TIMEOUT));
+                    () -> cluster.protocols()
+                            .namespace(network -> new LossyNetwork(network, new Random(SEED), 15), IN_PROCESS_TIMEOUT));
             try (clients) {
                 for (int round = 0; round < rounds; round++) {
                     LockSupport.parkNanos(TERM_NANOS);

@@ -78,7 +78,8 @@ class VolumeFailureTest {
     }
 
     private static RingNode node(MiniCluster cluster, String id) {
-        NamespaceReply.Ring ring = (NamespaceReply.Ring) cluster.namespace().call(new NamespaceRequest.DescribeRing());
+        NamespaceReply.Ring ring =
+                (NamespaceReply.Ring) cluster.protocols().namespace().call(new NamespaceRequest.DescribeRing());
         return ring.nodes().stream()
                 .filter(node -> node.node().id().equals(id))
                 .findFirst()
@@ -87,7 +88,8 @@ class VolumeFailureTest {
 
     /** The weight in the slot table, which {@code bin/ring status} shows. */
     private static double weightInTable(MiniCluster cluster, String id) {
-        NamespaceReply.Ring ring = (NamespaceReply.Ring) cluster.namespace().call(new NamespaceRequest.DescribeRing());
+        NamespaceReply.Ring ring =
+                (NamespaceReply.Ring) cluster.protocols().namespace().call(new NamespaceRequest.DescribeRing());
         return ring.table().nodes().stream()
                 .filter(node -> node.id().equals(id))
                 .findFirst()
@@ -139,9 +141,9 @@ class VolumeFailureTest {
                             && chunks(left) >= cluster.check("/").chunks());
             assertContents(cluster);
             assertEquals(0.5, weightInTable(cluster, id));
-            cluster.namespace().call(new NamespaceRequest.SetWeight(id, 4));
+            cluster.protocols().namespace().call(new NamespaceRequest.SetWeight(id, 4));
             assertEquals(2, weightInTable(cluster, id), "a weight given by hand hides no failed volume");
-            cluster.namespace().call(new NamespaceRequest.SetWeight(id, -1));
+            cluster.protocols().namespace().call(new NamespaceRequest.SetWeight(id, -1));
             assertEquals(0.5, weightInTable(cluster, id), "its own again");
         }
     }
@@ -156,7 +158,8 @@ class VolumeFailureTest {
     }
 
     private static List<String> takingChunks(MiniCluster cluster) {
-        NamespaceReply.Ring ring = (NamespaceReply.Ring) cluster.namespace().call(new NamespaceRequest.DescribeRing());
+        NamespaceReply.Ring ring =
+                (NamespaceReply.Ring) cluster.protocols().namespace().call(new NamespaceRequest.DescribeRing());
         return ring.table().nodes().stream()
                 .filter(node -> node.weight() > 0)
                 .map(NodeInfo::id)
@@ -196,7 +199,7 @@ class VolumeFailureTest {
     private static void awaitRepaired(MiniCluster cluster) {
         await("all have compared themselves", () -> {
             NamespaceReply.Ring ring =
-                    (NamespaceReply.Ring) cluster.namespace().call(new NamespaceRequest.DescribeRing());
+                    (NamespaceReply.Ring) cluster.protocols().namespace().call(new NamespaceRequest.DescribeRing());
             return ring.nodes().stream()
                     .allMatch(node -> node.complete() == ring.table().version());
         });
@@ -221,7 +224,7 @@ class VolumeFailureTest {
             await("one takes chunks", () -> takingChunks(cluster).equals(List.of(good)));
             for (int version = 0; version < 3; version++) { // each round must finish its deletions before the next
                 awaitRepaired(cluster);
-                cluster.namespace().call(new NamespaceRequest.SetWeight(good, 2 + version));
+                cluster.protocols().namespace().call(new NamespaceRequest.SetWeight(good, 2 + version));
             }
             awaitRepaired(cluster);
             for (int i = 1; i < 3; i++) {

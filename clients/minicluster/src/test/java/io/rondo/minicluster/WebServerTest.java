@@ -49,7 +49,10 @@ class WebServerTest {
                 new Address("127.0.0.1", 0),
                 "store.example",
                 TOKEN,
-                new ClusterClients(cluster.store(), cluster.jobs(), cluster.namespace()),
+                new ClusterClients(
+                        cluster.store(),
+                        cluster.protocols().jobs(),
+                        cluster.protocols().namespace()),
                 () -> true);
     }
 

@@ -172,13 +172,13 @@ class WorkerLifeTest {
     }
 
     private List<AttemptInfo> attempts(String job, int stage) {
-        return cluster.jobs().show(job).attempts().stream()
+        return cluster.protocols().jobs().show(job).attempts().stream()
                 .filter(attempt -> attempt.attempt().stage() == stage)
                 .toList();
     }
 
     private void assertSucceeds(String job, String output) {
-        JobStatus end = cluster.jobs().await(job, status -> {});
+        JobStatus end = cluster.protocols().jobs().await(job, status -> {});
         assertEquals(JobState.SUCCEEDED, end.state(), () -> String.valueOf(end.failure()));
         String lines = cluster.store().list(output).stream()
                 .filter(file -> file.path().contains("part-"))
@@ -246,7 +246,7 @@ class WorkerLifeTest {
         Remainders.AT_THE_GATE.acquire(2); // reduces take both slots, and one more is waiting
         WorkerInfo drained = worker("worker-0");
         assertTrue(drained.outputs() > 0, drained::toString);
-        cluster.jobs().drain(drained.worker(), true);
+        cluster.protocols().jobs().drain(drained.worker(), true);
         while (worker("worker-0").outputs() > 0) {
             Thread.onSpinWait();
         }
@@ -263,7 +263,7 @@ class WorkerLifeTest {
     }
 
     private WorkerInfo worker(String name) {
-        return cluster.jobs().workers().stream()
+        return cluster.protocols().jobs().workers().stream()
                 .filter(worker -> worker.worker().startsWith(name))
                 .findFirst()
                 .orElseThrow();

@@ -71,7 +71,7 @@ final class KilledCluster {
             System.out.println("point " + point);
         }
         if (point == FaultPoint.SINK_PREPARED && doomed != null) {
-            cluster.jobs().kill(doomed.join(), "its user has changed their mind");
+            cluster.protocols().jobs().kill(doomed.join(), "its user has changed their mind");
         }
     }
 
@@ -98,7 +98,7 @@ final class KilledCluster {
                     new JobOutput.InDirectory(localOutput(directory, round)),
                     tables);
             OutputWatch watch = new OutputWatch(outputs, OutputWatch.table(EXPECTED, 2), 100);
-            JobStatus end = cluster.jobs().await(job, status -> {});
+            JobStatus end = cluster.protocols().jobs().await(job, status -> {});
             List<String> wrong = new ArrayList<>(watch.end(end.state() == JobState.SUCCEEDED));
             for (JobOutput output : outputs) {
                 wrong.addAll(output.leftovers());

@@ -126,7 +126,8 @@ final class LogTrials {
     }
 
     private static int kibibytes(MiniCluster cluster, String job, int task) {
-        return cluster.jobs()
+        return cluster.protocols()
+                        .jobs()
                         .log(new AttemptId(job, StageKind.MAP.stage(), task, 0))
                         .length()
                 >> 10;

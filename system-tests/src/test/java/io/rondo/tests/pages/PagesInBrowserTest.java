@@ -19,7 +19,6 @@ import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
-import io.rondo.minicluster.Networks;
 import io.rondo.web.WebServer;
 import io.rondo.web.pages.ClusterClients;
 import java.io.IOException;
@@ -72,7 +71,8 @@ class PagesInBrowserTest {
     }
 
     private static String serve(MiniCluster shown, Closer closer) {
-        ClusterClients clients = new ClusterClients(shown.store(), shown.jobs(), shown.namespace());
+        ClusterClients clients = new ClusterClients(
+                shown.store(), shown.protocols().jobs(), shown.protocols().namespace());
         return "http://rondo:token@"
                 + closer.add(WebServer.start(new Address("127.0.0.1", 0), "localhost", "token", clients, () -> true))
                         .address();
@@ -169,15 +169,16 @@ class PagesInBrowserTest {
     @Test
     @Order(2)
     void aLargeGraphFitsEachWindow() throws IOException {
-        cluster.jobs()
+        cluster.protocols()
+                .jobs()
                 .changeQueues(new QueueProtocol.ChangeQueues(
                         List.of(QueueRule.parse(List.of("held", "limit=0"))), List.of(), false));
         String job = cluster.submit(
                 TestJob.of(ShownJobs.Branching.class, "rondo:/branches").setting("rondo.queue", "held"));
         browser.open(site + "/jobs/" + job);
-        assertGraphFits(cluster.jobs().status(job).stages().size());
+        assertGraphFits(cluster.protocols().jobs().status(job).stages().size());
         inspect("branches");
-        cluster.jobs().kill(job, "Its graph was seen.");
+        cluster.protocols().jobs().kill(job, "Its graph was seen.");
     }
 
     private static String lines(int count, IntFunction<String> line) {
@@ -220,19 +221,19 @@ class PagesInBrowserTest {
     @Order(3)
     void thePageOfAHugeJobStaysSmallAndReachesEachAttempt() throws IOException {
         try (Closer closer = new Closer()) {
-            Networks networks = Networks.inProcess();
-            MiniCluster large = closer.add(MiniCluster.start(
-                    MiniClusterSettings.small()
-                            .with(1, 1, 0)
-                            .with(Settings.of(Map.of("rondo.keep-jobs", "2", "rondo.worker-timeout", "1h"))),
-                    networks));
+            MiniCluster large = closer.add(MiniCluster.start(MiniClusterSettings.small()
+                    .with(1, 1, 0)
+                    .with(Settings.of(Map.of("rondo.keep-jobs", "2", "rondo.worker-timeout", "1h")))));
             String job = large.submit(TestJob.of(ShownJobs.Wide.class, "rondo:/sweep", TASKS));
             String page = serve(large, closer) + "/jobs/" + job;
             InstantWorkers.finishMaps(
-                    new JobMasterClient(List.of(large.master().orElseThrow()), networks.rpc(PeerRole.WORKER)), TASKS);
+                    new JobMasterClient(
+                            List.of(large.master().orElseThrow()),
+                            large.protocols().rpc(PeerRole.WORKER)),
+                    TASKS);
             visitHugeJob(page);
             inspect("huge");
-            large.jobs().kill(job, "Its maps have left no outputs.");
+            large.protocols().jobs().kill(job, "Its maps have left no outputs.");
             browser.await("h1 .killed");
             visitHugeJob(page);
             findLastAttempt();
@@ -268,13 +269,14 @@ class PagesInBrowserTest {
         browser.await("#timeline rect.speculative");
         browser.await("#timeline rect.failed");
         browser.await("#timeline rect.cancelled");
-        List<AttemptRun> attempts = cluster.jobs().profile(job).timeline().attempts();
+        List<AttemptRun> attempts =
+                cluster.protocols().jobs().profile(job).timeline().attempts();
         String rescuer = attempts.stream()
                 .filter(AttemptRun::speculative)
                 .findFirst()
                 .orElseThrow()
                 .worker();
-        String holder = cluster.jobs().workers().stream()
+        String holder = cluster.protocols().jobs().workers().stream()
                 .filter(worker -> !worker.worker().equals(rescuer))
                 .max(Comparator.comparingInt(WorkerInfo::outputs))
                 .orElseThrow()
@@ -292,7 +294,8 @@ class PagesInBrowserTest {
     @Test
     @Order(5)
     void aJobOfAClosedQueueSaysWhatItWaitsFor() throws IOException {
-        cluster.jobs()
+        cluster.protocols()
+                .jobs()
                 .changeQueues(new QueueProtocol.ChangeQueues(
                         List.of(QueueRule.parse(List.of("nightly", "limit=0"))), List.of(), false));
         cluster.submit(TestJob.of(ShownJobs.Wide.class, "rondo:/later", 40).setting("rondo.queue", "nightly"));

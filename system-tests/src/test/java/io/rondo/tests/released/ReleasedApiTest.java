@@ -25,7 +25,7 @@ class ReleasedApiTest {
     /** Seams between Rondo's own modules. */
     private static final Pattern INTERNAL =
             Pattern.compile("io\\.rondo\\.(plan|engine|client\\.engine|command|cli|minicluster\\.command)\\..*"
-                    + "|io\\.rondo\\.minicluster\\.LogDirectory");
+                    + "|io\\.rondo\\.minicluster\\.(LogDirectory|MiniCluster\\$Protocols)");
 
     /** Public interfaces that users only call. */
     @SuppressWarnings("deprecation")

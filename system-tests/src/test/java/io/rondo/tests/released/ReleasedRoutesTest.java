@@ -71,8 +71,10 @@ class ReleasedRoutesTest {
         }
         job = cluster.run(TestJob.of(WordCount.class, "rondo:/in", "rondo:/out"))
                 .job();
-        attempt = cluster.jobs().show(job).attempts().get(0).attempt().name();
-        ClusterClients clients = new ClusterClients(cluster.store(), cluster.jobs(), cluster.namespace());
+        attempt =
+                cluster.protocols().jobs().show(job).attempts().get(0).attempt().name();
+        ClusterClients clients = new ClusterClients(
+                cluster.store(), cluster.protocols().jobs(), cluster.protocols().namespace());
         web = "http://"
                 + closer.add(WebServer.start(new Address("127.0.0.1", 0), "localhost", TOKEN, clients, () -> true))
                         .address();

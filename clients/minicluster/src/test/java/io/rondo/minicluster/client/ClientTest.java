@@ -192,7 +192,7 @@ class ClientTest {
         assertEquals(
                 InterruptedException.class,
                 assertThrows(ExecutionException.class, run::get).getCause().getClass());
-        assertEquals(JobState.KILLED, cluster.jobs().list(1).get(0).state());
+        assertEquals(JobState.KILLED, cluster.protocols().jobs().list(1).get(0).state());
     }
 
     @Test

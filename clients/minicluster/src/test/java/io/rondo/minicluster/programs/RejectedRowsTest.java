@@ -123,7 +123,8 @@ class RejectedRowsTest {
     }
 
     private static String page(MiniCluster cluster, String job) throws IOException {
-        ClusterClients clients = new ClusterClients(cluster.store(), cluster.jobs(), cluster.namespace());
+        ClusterClients clients = new ClusterClients(
+                cluster.store(), cluster.protocols().jobs(), cluster.protocols().namespace());
         try (WebServer server = WebServer.start(new Address("127.0.0.1", 0), "localhost", TOKEN, clients, () -> true)) {
             URLConnection request = URI.create("http://" + server.address() + "/jobs/" + job)
                     .toURL()

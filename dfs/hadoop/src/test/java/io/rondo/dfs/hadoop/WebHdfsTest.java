@@ -43,7 +43,10 @@ class WebHdfsTest {
                 new Address("127.0.0.1", 0),
                 "localhost",
                 "",
-                new ClusterClients(cluster.store(), cluster.jobs(), cluster.namespace()),
+                new ClusterClients(
+                        cluster.store(),
+                        cluster.protocols().jobs(),
+                        cluster.protocols().namespace()),
                 () -> true);
         web = FileSystem.newInstance(URI.create("webhdfs://" + server.address()), new Configuration());
     }

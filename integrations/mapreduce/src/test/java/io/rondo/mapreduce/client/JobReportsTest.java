@@ -69,7 +69,7 @@ class JobReportsTest {
     }
 
     private static JobReports reports(MiniCluster cluster) {
-        return new JobReports(cluster.jobs());
+        return new JobReports(cluster.protocols().jobs());
     }
 
     @Test
@@ -131,8 +131,10 @@ class JobReportsTest {
 
     @Test
     void workersAndQueuesAreReported(MiniCluster cluster) throws IOException {
-        ClusterReports reports = new ClusterReports(cluster.jobs(), reports(cluster));
-        assertEquals(cluster.jobs().workers().get(0).slots(), reports.metrics().getMapSlotCapacity());
+        ClusterReports reports = new ClusterReports(cluster.protocols().jobs(), reports(cluster));
+        assertEquals(
+                cluster.protocols().jobs().workers().get(0).slots(),
+                reports.metrics().getMapSlotCapacity());
         assertEquals(1, reports.activeTrackers().length);
         assertEquals("user.ann", reports.queue("default", "ann").getQueueName());
         assertNull(reports.queue("absent", "ann"));

@@ -51,9 +51,11 @@ class SubmissionTest {
     @BeforeAll
     static void start() throws Exception {
         cluster = MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()));
-        Conditions.until("the worker registers", () -> !cluster.jobs().workers().isEmpty());
-        worker = cluster.jobs().workers().get(0);
-        cluster.jobs().drain(worker.worker(), true);
+        Conditions.until(
+                "the worker registers",
+                () -> !cluster.protocols().jobs().workers().isEmpty());
+        worker = cluster.protocols().jobs().workers().get(0);
+        cluster.protocols().jobs().drain(worker.worker(), true);
         conf = SameAsHadoop.conf("rondo", directory);
         conf.set("rondo.cluster", cluster.master().orElseThrow().toString());
         conf.set(FileSystem.FS_DEFAULT_NAME_KEY, "rondo://" + conf.get("rondo.cluster"));
@@ -68,7 +70,7 @@ class SubmissionTest {
     @AfterAll
     static void stop() throws Exception {
         try {
-            cluster.jobs().drain(worker.worker(), false);
+            cluster.protocols().jobs().drain(worker.worker(), false);
             for (FollowedJob job : session.unfinished()) {
                 job.kill("the test is over");
             }
@@ -92,7 +94,8 @@ class SubmissionTest {
 
     private static JobSubmission submit(Job job) throws Exception {
         job.submit();
-        return cluster.jobs()
+        return cluster.protocols()
+                .jobs()
                 .show(session.job(job.getJobID()).orElseThrow().rondoId())
                 .submission();
     }

@@ -68,7 +68,7 @@ final class WholeCluster implements AutoCloseable {
 
     /** Waits for a job and deletes its output. */
     private void end(Running job) {
-        JobStatus end = cluster.jobs().await(job.id(), status -> {});
+        JobStatus end = cluster.protocols().jobs().await(job.id(), status -> {});
         assertEquals(JobState.SUCCEEDED, end.state(), () -> String.valueOf(end.failure()));
         cluster.store().delete(job.output(), true);
     }
@@ -88,7 +88,7 @@ final class WholeCluster implements AutoCloseable {
         long begun = System.nanoTime();
         cluster = MiniCluster.start(shape);
         cluster.store().list("/");
-        cluster.jobs().list(1);
+        cluster.protocols().jobs().list(1);
         return new LeaderSize(after, heap, snapshots, System.nanoTime() - begun);
     }
 
