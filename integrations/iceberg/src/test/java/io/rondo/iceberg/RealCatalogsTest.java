@@ -7,6 +7,8 @@ import static io.rondo.iceberg.TableReadingTest.refused;
 import static io.rondo.iceberg.TableReadingTest.rows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Args;
 import io.rondo.api.Plan;
@@ -15,6 +17,7 @@ import io.rondo.api.Range;
 import io.rondo.api.Text;
 import io.rondo.api.local.TestJob;
 import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.iceberg.TableReadingTest.Item;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.minicluster.MiniCluster;
@@ -141,7 +144,9 @@ class RealCatalogsTest {
                     .commit();
         }
         Lake.Job<Item> denied = new Lake.Job<>(written.append(Item.class), items(0, 1));
-        refused("metadata/below", () -> denied.step(Lake.Job.RESERVE));
+        String denial = assertThrows(ConnectorRefusal.class, () -> denied.step(Lake.Job.RESERVE))
+                .getMessage();
+        assertTrue(denial.contains("metadata/below"), denial);
         denied.abort();
     }
 

@@ -11,10 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.OutputStorage;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.iceberg.Lake.Job;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -95,7 +95,7 @@ class TableCommitTest {
     }
 
     private static void assertRefused(String words, Executable action) {
-        String message = assertThrows(IllegalPlan.class, action).getMessage();
+        String message = assertThrows(ConnectorRefusal.class, action).getMessage();
         assertTrue(message.contains(words), message);
     }
 
@@ -211,7 +211,7 @@ class TableCommitTest {
                                 }
                             },
                             () -> job.step(step));
-                } catch (IllegalPlan | IOException e) {
+                } catch (ConnectorRefusal | IOException e) {
                     assertTrue(left.get() < 0, e.toString()); // nobody waits for a late call's report
                 }
                 if (left.get() >= 0) {
@@ -358,9 +358,10 @@ class TableCommitTest {
         Job<Sale> running = partitions("NL").take(RESERVE, WRITE);
         lake.load("t").updateSpec().addField("id").commit();
         running.take(WRITE, PREPARE);
-        assertRefused("more than one partitioning", () -> running.step(PREPARE));
+        TableReadingTest.refused("more than one partitioning", () -> running.step(PREPARE));
         running.abort();
-        assertRefused("more than one partitioning", () -> partitions("NL").step(RESERVE));
+        TableReadingTest.refused(
+                "more than one partitioning", () -> partitions("NL").step(RESERVE));
         overwrite("NL", "DE").run();
         partitions("NL").run();
         assertTable(2, 3, "afterwards");
@@ -395,7 +396,7 @@ class TableCommitTest {
         assertRefused("no such table", () -> decided.step(PUBLISH));
         early.abort();
         append("DE").run();
-        assertThrows(IllegalPlan.class, () -> early.step(PREPARE));
+        assertThrows(ConnectorRefusal.class, () -> early.step(PREPARE));
         assertRefused("replaced by another", () -> decided.step(PUBLISH));
         assertEquals(1, lake.rows("t"));
     }

@@ -2,6 +2,7 @@ package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -98,7 +99,7 @@ record Database(JdbcUrl url, Callable<String> password, Optional<String> snapsho
     private SQLException withoutUrl(SQLException e) {
         SQLException hidden = new SQLException(url.hiddenIn(e.getMessage()), e.getSQLState(), e.getErrorCode());
         if (Outage.isRefusedLogin(hidden)) {
-            throw new IllegalPlan(hidden.getMessage(), hidden);
+            throw new ConnectorRefusal(hidden.getMessage(), hidden);
         }
         return Session.unlessLasting(hidden);
     }

@@ -1,6 +1,6 @@
 package io.rondo.jdbc;
 
-import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -92,7 +92,7 @@ final class InsertBatch implements Batch {
                 added += insert.executeUpdate();
                 for (SQLWarning each = insert.getWarnings(); each != null; each = each.getNextWarning()) {
                     if (CHANGED_VALUE.contains(each.getErrorCode())) {
-                        throw new IllegalPlan("A row cannot be written as it is: " + each.getMessage() + ".");
+                        throw new ConnectorRefusal("A row cannot be written as it is: " + each.getMessage() + ".");
                     }
                 }
             }

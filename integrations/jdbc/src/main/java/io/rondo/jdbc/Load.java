@@ -1,6 +1,7 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,7 @@ final class Load {
             Map<String, SqlType> present = server.columns(table());
             types.forEach((column, type) -> {
                 if (present.containsKey(column) && !type.holdsAs(present.get(column))) {
-                    throw new IllegalPlan("The column " + column + " of " + table() + " has changed from " + type
+                    throw new ConnectorRefusal("The column " + column + " of " + table() + " has changed from " + type
                             + " to " + present.get(column) + " while the job ran. Run it again.");
                 }
             });
@@ -182,7 +183,7 @@ final class Load {
     void requireAllRows() throws SQLException {
         long found = server.number("SELECT count(*) FROM " + allRows());
         if (found != staged) {
-            throw new IllegalPlan("The staging table " + staging.name() + " has " + found + " of the " + staged
+            throw new ConnectorRefusal("The staging table " + staging.name() + " has " + found + " of the " + staged
                     + " rows that tasks wrote. It was changed, or the database has lost data.");
         }
     }
@@ -245,9 +246,10 @@ final class Load {
         }
     }
 
-    private IllegalPlan skipped(String what) {
-        return new IllegalPlan("The table " + table() + " has " + what + ". Look at its triggers, rules, policies and"
-                + " conflict clauses. If that is intended, write with WriteMode.allowingSkippedRows().");
+    private ConnectorRefusal skipped(String what) {
+        return new ConnectorRefusal(
+                "The table " + table() + " has " + what + ". Look at its triggers, rules, policies and"
+                        + " conflict clauses. If that is intended, write with WriteMode.allowingSkippedRows().");
     }
 
     /** How many of the new rows have an old one with which they meet a condition. */

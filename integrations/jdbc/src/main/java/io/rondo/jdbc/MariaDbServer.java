@@ -1,6 +1,7 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.ColumnType;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -111,13 +112,13 @@ final class MariaDbServer extends Server {
         Matcher engine =
                 ENGINE.matcher(rows("SHOW CREATE TABLE " + table).get(0).get(1));
         if (!engine.find()) {
-            throw new IllegalPlan(table + " is a view, or its engine is hidden, so it may not have transactions."
+            throw new ConnectorRefusal(table + " is a view, or its engine is hidden, so it may not have transactions."
                     + " Write to a table of InnoDB.");
         }
         if (!session.texts("SELECT transactions FROM information_schema.engines WHERE engine = ?", engine.group(1))
                 .contains("YES")) {
-            throw new IllegalPlan("The table " + table + " has the engine " + engine.group(1) + ", which cannot undo"
-                    + " half a load. Run ALTER TABLE " + table + " ENGINE = InnoDB.");
+            throw new ConnectorRefusal("The table " + table + " has the engine " + engine.group(1)
+                    + ", which cannot undo" + " half a load. Run ALTER TABLE " + table + " ENGINE = InnoDB.");
         }
     }
 

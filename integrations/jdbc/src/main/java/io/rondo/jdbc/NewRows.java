@@ -6,6 +6,7 @@ import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Split;
 import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.position.PositionCommands;
 import java.sql.SQLException;
 import java.time.DateTimeException;
@@ -76,6 +77,10 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
 
     @Override
     public Increment<Split> splitsAfter(Optional<String> position, long length) throws Exception {
+        return ConnectorRefusal.atSubmission(() -> findIncrement(position, length));
+    }
+
+    private Increment<Split> findIncrement(Optional<String> position, long length) throws Exception {
         Increment<Split> nothing = new Increment<>(List.of(), position.orElse(Watermark.NONE));
         all.requireReachable();
         Optional<Watermark> last = watermark(position.filter(text -> !text.equals(Watermark.NONE)));

@@ -1,6 +1,6 @@
 package io.rondo.jdbc;
 
-import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.ColumnType;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -82,7 +82,7 @@ final class PostgresServer extends Server {
 
     /** The SQL state of a failure, also of one that has become a refusal. */
     static String stateOf(Exception e) {
-        Throwable cause = e instanceof IllegalPlan ? e.getCause() : e;
+        Throwable cause = e instanceof ConnectorRefusal ? e.getCause() : e;
         return cause instanceof SQLException failure ? String.valueOf(failure.getSQLState()) : "";
     }
 
@@ -134,7 +134,7 @@ final class PostgresServer extends Server {
         boolean published = isPublished(table);
         run("ROLLBACK TO trial");
         if (published) {
-            throw new IllegalPlan(
+            throw new ConnectorRefusal(
                     "A publication would include the new table " + table + ", and subscribers that lack it"
                             + " would stop. Run this on each subscriber and then here: CREATE TABLE " + table + " ("
                             + definition
@@ -154,8 +154,9 @@ final class PostgresServer extends Server {
     void addColumn(String table, String column, String type) throws SQLException {
         String addition = addition(table, column, type);
         if (isPublished(table)) {
-            throw new IllegalPlan("A publication includes " + table + ", and subscribers that lack the new column would"
-                    + " stop. Run this on each subscriber and then here: " + addition + ".");
+            throw new ConnectorRefusal(
+                    "A publication includes " + table + ", and subscribers that lack the new column would"
+                            + " stop. Run this on each subscriber and then here: " + addition + ".");
         }
         String usual = rows("SHOW lock_timeout").get(0).get(0);
         try {
@@ -420,7 +421,7 @@ final class PostgresServer extends Server {
         try {
             run("PREPARE TRANSACTION '" + gid(branch) + "'");
             return true;
-        } catch (SQLException | IllegalPlan e) {
+        } catch (SQLException | ConnectorRefusal e) {
             if (UNPREPARABLE_STATES.contains(stateOf(e))) {
                 quietly("ROLLBACK");
                 return false;
@@ -445,7 +446,7 @@ final class PostgresServer extends Server {
     private void finish(String verb, Branch branch) throws SQLException {
         try {
             run(verb + " PREPARED '" + gid(branch) + "'");
-        } catch (IllegalPlan e) {
+        } catch (ConnectorRefusal e) {
             if (isPrepared(branch)) {
                 throw new SQLException(e.getMessage(), e);
             }

@@ -1,6 +1,6 @@
 package io.rondo.jdbc;
 
-import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
@@ -45,12 +45,12 @@ final class PostgresUpsert {
                 Written written = assignments.isEmpty() ? insertKeys() : updateAndInsert();
                 server.run("RELEASE upsert");
                 return written;
-            } catch (SQLException | IllegalPlan e) {
+            } catch (SQLException | ConnectorRefusal e) {
                 String state = PostgresServer.stateOf(e);
                 if (!RACE_STATES.contains(state) || tries == TRIES || violation.equals(e.getMessage())) {
                     throw e;
                 }
-                violation = e instanceof IllegalPlan && !namesKey(e.getMessage()) ? e.getMessage() : "";
+                violation = e instanceof ConnectorRefusal && !namesKey(e.getMessage()) ? e.getMessage() : "";
                 server.run("ROLLBACK TO upsert; RELEASE upsert");
             }
         }
@@ -85,7 +85,7 @@ final class PostgresUpsert {
         boolean plain = load.change().version().isEmpty() && !server.mayDivert(load.table());
         boolean locks = !plain && canLock();
         if (locks && mayHideRows() && hidesRows() && hidesRows()) { // the first look may have met a deletion
-            throw new IllegalPlan("Row-level security keeps this user from updating some rows of " + load.table()
+            throw new ConnectorRefusal("Row-level security keeps this user from updating some rows of " + load.table()
                     + " that have the job's keys. Change the policy, or filter those keys out.");
         }
         long before = server.rowsChanged();
@@ -156,7 +156,7 @@ final class PostgresUpsert {
         try {
             server.run("EXPLAIN " + locked("1"));
             return true;
-        } catch (IllegalPlan refused) {
+        } catch (ConnectorRefusal refused) {
             return false;
         } finally {
             server.quietly("ROLLBACK TO trial; RELEASE trial");

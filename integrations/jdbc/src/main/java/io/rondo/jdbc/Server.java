@@ -1,6 +1,6 @@
 package io.rondo.jdbc;
 
-import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.ColumnType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -74,7 +74,7 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     /** As {@link Session#unlessLasting}, also for the errors of writing whose state does not tell. */
     SQLException unlessLasting(SQLException e) {
         if (isRefusal(e)) {
-            throw new IllegalPlan(e.getMessage(), e);
+            throw new ConnectorRefusal(e.getMessage(), e);
         }
         return Session.unlessLasting(e);
     }
@@ -143,7 +143,7 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     void addColumn(String table, String column, String type) throws SQLException {
         try {
             run(addition(table, column, type));
-        } catch (IllegalPlan e) {
+        } catch (ConnectorRefusal e) {
             if (!columns(table).containsKey(column)) {
                 throw e;
             }

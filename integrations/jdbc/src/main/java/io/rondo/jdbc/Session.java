@@ -1,6 +1,6 @@
 package io.rondo.jdbc;
 
-import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.BatchUpdateException;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 
-/** Runs statements on a connection. Errors that no retry can mend are thrown as an {@link IllegalPlan}. */
+/** Runs statements on a connection. Errors that no retry can mend are thrown as a {@link ConnectorRefusal}. */
 record Session(Connection connection, Dialect dialect) implements Closeable {
     /**
      * The classes of SQL states for unsupported features, bad data, constraints, logins, unknown names, syntax, rights
@@ -32,7 +32,7 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
         SQLException first =
                 e instanceof BatchUpdateException && e.getNextException() != null ? e.getNextException() : e;
         if (LASTING.matcher(String.valueOf(first.getSQLState())).matches() && !Outage.passes(first)) {
-            throw new IllegalPlan(first.getMessage(), first);
+            throw new ConnectorRefusal(first.getMessage(), first);
         }
         return first;
     }

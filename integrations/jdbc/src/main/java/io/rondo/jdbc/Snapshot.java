@@ -1,8 +1,8 @@
 package io.rondo.jdbc;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.executed.connector.HeldResources;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -62,7 +62,7 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
             String id = session.texts("SELECT pg_export_snapshot()").get(0);
             usable = isUsable(database, id, session.isPooled());
             return usable ? Optional.of(new Snapshot(database.url(), slot.get(), id)) : Optional.empty();
-        } catch (IllegalPlan unsupported) {
+        } catch (ConnectorRefusal unsupported) {
             warnOfNone(database, unsupported.getMessage());
             return Optional.empty();
         } finally {

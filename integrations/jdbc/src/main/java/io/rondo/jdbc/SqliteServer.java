@@ -1,6 +1,7 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import java.io.IOException;
@@ -64,7 +65,7 @@ final class SqliteServer extends Server {
     @Override
     void checkDeferred() throws SQLException {
         if (brokenReferences >= 0 && countBrokenReferences() > brokenReferences) {
-            throw new IllegalPlan("The job's rows break a deferred foreign key.");
+            throw new ConnectorRefusal("The job's rows break a deferred foreign key.");
         }
     }
 
@@ -87,7 +88,7 @@ final class SqliteServer extends Server {
         try {
             run("SELECT 1 FROM " + table + " WHERE 0");
             return true;
-        } catch (IllegalPlan e) {
+        } catch (ConnectorRefusal e) {
             if (e.getMessage().contains("no such table")) {
                 return false;
             }
@@ -116,8 +117,9 @@ final class SqliteServer extends Server {
     String staging(String name) throws SQLException {
         if (!attached) {
             if (!Files.exists(stagingFile)) {
-                throw new IllegalPlan("The staging file " + stagingFile + " is missing. The job has ended, or its tasks"
-                        + " do not all see one database: give an absolute path, on a disk that all workers share.");
+                throw new ConnectorRefusal(
+                        "The staging file " + stagingFile + " is missing. The job has ended, or its tasks"
+                                + " do not all see one database: give an absolute path, on a disk that all workers share.");
             }
             // The mode keeps a late call from making the file anew.
             session.execute("ATTACH ? AS " + STAGING, stagingFile.toUri() + "?mode=rw");
@@ -276,7 +278,7 @@ final class SqliteServer extends Server {
             long previous = 0;
             while (pairs.next()) {
                 if (pairs.getLong(1) == previous) {
-                    throw new IllegalPlan("The table " + load.table() + " has several rows with one key, so it is"
+                    throw new ConnectorRefusal("The table " + load.table() + " has several rows with one key, so it is"
                             + " unclear which to add to. Remove the duplicates.");
                 }
                 previous = pairs.getLong(1);

@@ -2,6 +2,7 @@ package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Committer;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -223,7 +224,7 @@ final class TableCommitter implements Committer {
     private void commit(Server server, Marker marker, Vote given) throws SQLException {
         try {
             server.commit(new Branch(marker.id, given.call()));
-        } catch (SQLException | IllegalPlan e) {
+        } catch (SQLException | ConnectorRefusal e) {
             if (!marker.is(Marker.PUBLISHED)) {
                 throw e;
             }
@@ -231,7 +232,7 @@ final class TableCommitter implements Committer {
         if (marker.is(Marker.REPEAT)) {
             copyNow(server, marker, given, Marker.REPEAT);
         } else if (!marker.is(Marker.PUBLISHED)) {
-            throw new IllegalPlan(
+            throw new ConnectorRefusal(
                     "The job's prepared transaction was rolled back by hand, so its rows are missing. To have them"
                             + " copied again, run " + marker.statementFor(Marker.REPEAT)
                             + ". To do without them, set the state to '" + Marker.PUBLISHED + "'.");
@@ -248,16 +249,17 @@ final class TableCommitter implements Committer {
                     enter(server, loads);
                     copy(marker, loads);
                 } else if (!marker.is(Marker.PUBLISHED)) {
-                    throw new IllegalPlan("The database has no record of the checked rows. It has lost data, or the"
-                            + " job published them more than a week ago.");
+                    throw new ConnectorRefusal(
+                            "The database has no record of the checked rows. It has lost data, or the"
+                                    + " job published them more than a week ago.");
                 }
             });
-        } catch (SQLException | IllegalPlan e) {
+        } catch (SQLException | IllegalPlan | ConnectorRefusal e) {
             if (e instanceof SQLException failure && Outage.passes(failure)) {
                 throw failure;
             }
             marker.requireNoLaterCall(call);
-            throw new IllegalPlan(
+            throw new ConnectorRefusal(
                     "The job has committed, but its rows are not published yet: " + e.getMessage()
                             + "\nRemove the cause, and the next try publishes them. To do without them, run "
                             + marker.statementFor(Marker.PUBLISHED) + ".",
@@ -271,7 +273,7 @@ final class TableCommitter implements Committer {
                 .map(Change::parse)
                 .toList();
         if (!digest(changes).equals(given.digest())) {
-            throw new IllegalPlan("The job's marker has been altered.");
+            throw new ConnectorRefusal("The job's marker has been altered.");
         }
         List<Load> loads = new ArrayList<>();
         for (int i = 0; i < tables.size(); i++) {
@@ -306,7 +308,7 @@ final class TableCommitter implements Committer {
             }
             try {
                 server.takeOver(marker, call);
-            } catch (IllegalPlan refused) {
+            } catch (IllegalPlan | ConnectorRefusal refused) {
                 if (marker.get(Marker.Field.STATE) == null) {
                     return; // no call can have made anything
                 }
@@ -331,8 +333,8 @@ final class TableCommitter implements Committer {
         }
     }
 
-    private static IllegalPlan committedByHand() {
-        return new IllegalPlan("The job's prepared transaction was committed by hand,"
+    private static ConnectorRefusal committedByHand() {
+        return new ConnectorRefusal("The job's prepared transaction was committed by hand,"
                 + " so its rows are there although the job has not committed.");
     }
 }

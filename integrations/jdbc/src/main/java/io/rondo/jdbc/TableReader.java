@@ -2,6 +2,7 @@ package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.RecordReader;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
@@ -74,8 +75,9 @@ final class TableReader<R> implements RecordReader<Long, R> {
         Clause query = query(relation);
         // TRUNCATE and some forms of ALTER TABLE leave older snapshots an empty table.
         if (inSnapshot && range.rows() > 0 && relation.isTable() && !relation.has(Clause.ALWAYS)) {
-            throw new IllegalPlan("The table was truncated or rewritten after the job's snapshot was taken, which has"
-                    + " lost its rows. Run the job again.");
+            throw new ConnectorRefusal(
+                    "The table was truncated or rewritten after the job's snapshot was taken, which has"
+                            + " lost its rows. Run the job again.");
         }
         return new RowStream.Query(query, List.copyOf(fetched));
     }
@@ -171,7 +173,8 @@ final class TableReader<R> implements RecordReader<Long, R> {
         try {
             return raw instanceof Long number ? number : new BigDecimal(String.valueOf(raw)).longValueExact();
         } catch (NumberFormatException | ArithmeticException e) {
-            throw new IllegalPlan(rowName() + " has come since the job began, when all keys were whole numbers.", e);
+            throw new ConnectorRefusal(
+                    rowName() + " has come since the job began, when all keys were whole numbers.", e);
         }
     }
 

@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.RowType;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -46,6 +47,10 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
 
     @Override
     public List<Split> splits(long length) throws Exception {
+        return ConnectorRefusal.atSubmission(() -> findSplits(length));
+    }
+
+    private List<Split> findSplits(long length) throws Exception {
         requireReachable();
         String snapshot = Snapshot.forJob(database, false);
         try (Link link = new Link(database)) {

@@ -3,11 +3,11 @@ package io.rondo.tests.faults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.Committer;
 import io.rondo.api.io.JointSink;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jdbc.WriteMode;
 import io.rondo.tests.jdbc.WrittenDatabases;
@@ -149,7 +149,7 @@ final class StruckCommit {
             }
             try {
                 call(each);
-            } catch (Death | SQLException | IllegalPlan e) {
+            } catch (Death | SQLException | ConnectorRefusal e) {
                 if (first && successor != null) {
                     break;
                 }
@@ -166,7 +166,7 @@ final class StruckCommit {
 
     /** Only unlogged rows may be lost, and only before the decision, which is then to abort. */
     private void recover(Step failed, Throwable failure) throws Exception {
-        if (failure instanceof IllegalPlan refusal) {
+        if (failure instanceof ConnectorRefusal refusal) {
             boolean unlogged = schema.kind() == Kind.POSTGRES_PUBLISHED && fault == Fault.SERVER_KILLED;
             if (!unlogged || failed != Step.PREPARE || !refusal.getMessage().contains("has lost data")) {
                 throw refusal;

@@ -18,6 +18,7 @@ import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.api.local.TestJob;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.Csv;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -162,7 +163,8 @@ class JdbcTest {
             cluster.run(copy("first"));
             JobStatus again = cluster.outcome(copy("second"));
             assertSays("duplicate key", again.failure().message());
-            JobSubmission submission = cluster.jobs().show(again.job()).submission();
+            JobSubmission submission =
+                    cluster.protocols().jobs().show(again.job()).submission();
             assertSays(
                     "password=***",
                     again + " " + submission.outputs() + submission.code().shownArguments());
@@ -426,7 +428,7 @@ class JdbcTest {
         clean(10, prepared);
         assertLateCallsAreRefused(chosen);
         publish(6, prepared);
-        assertThrows(IllegalPlan.class, () -> write(3));
+        assertThrows(ConnectorRefusal.class, () -> write(3));
         assertEquals(List.of("2"), sql("SELECT id FROM sales"));
     }
 
@@ -460,7 +462,7 @@ class JdbcTest {
         String prepared = prepare(2, write(2));
         byHand("ROLLBACK");
         String message =
-                assertThrows(IllegalPlan.class, () -> publish(3, prepared)).getMessage();
+                assertThrows(ConnectorRefusal.class, () -> publish(3, prepared)).getMessage();
         assertSays("rolled back by hand", message);
         assertEquals(0, count("sales"));
         sql(message.substring(message.indexOf("UPDATE"), message.indexOf(". To do without")));
@@ -491,7 +493,7 @@ class JdbcTest {
         byHand("COMMIT");
         assertSays(
                 "committed by hand",
-                assertThrows(IllegalPlan.class, () -> clean(3, null)).getMessage());
+                assertThrows(ConnectorRefusal.class, () -> clean(3, null)).getMessage());
     }
 
     @Test
@@ -501,7 +503,7 @@ class JdbcTest {
         sql("TRUNCATE " + Postgres.leftovers(url).get(0));
         assertSays(
                 "0 of the 1 rows",
-                assertThrows(IllegalPlan.class, () -> prepare(2, chosen)).getMessage());
+                assertThrows(ConnectorRefusal.class, () -> prepare(2, chosen)).getMessage());
         clean(3, null);
     }
 

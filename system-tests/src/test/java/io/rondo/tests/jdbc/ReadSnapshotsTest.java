@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Args;
-import io.rondo.api.IllegalPlan;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
 import io.rondo.client.Job;
 import io.rondo.client.Rondo;
 import io.rondo.engine.executed.connector.HeldResources;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;
@@ -124,7 +124,7 @@ class ReadSnapshotsTest extends ReadDatabases {
         try (HeldResources held = new HeldResources()) {
             Planned<?> planned = Planned.of(jdbc(Kind.POSTGRES).rows("emptied", Row.class), held);
             sql(Kind.POSTGRES, "TRUNCATE emptied; INSERT INTO emptied VALUES (1)");
-            assertSays("truncated", assertThrows(IllegalPlan.class, planned::rows));
+            assertSays("truncated", assertThrows(ConnectorRefusal.class, planned::rows));
         }
     }
 
@@ -192,9 +192,9 @@ class ReadSnapshotsTest extends ReadDatabases {
             }
             awaitNo("query LIKE '%pg_export_snapshot%'");
             Clients.sql(gate, "SELECT pg_advisory_unlock(1)");
-            JobStatus status = cluster.jobs().watch(job, -1, 0);
+            JobStatus status = cluster.protocols().jobs().watch(job, -1, 0);
             while (!status.state().isFinal()) {
-                status = cluster.jobs().watch(job, status.version(), 1000);
+                status = cluster.protocols().jobs().watch(job, status.version(), 1000);
             }
         }
         assertEquals(upTo(ROWS), written(directory.resolve("out")));

@@ -11,6 +11,8 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.api.local.LocalJobRunner;
+import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.Column;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jdbc.WriteMode;
@@ -104,14 +106,21 @@ class WritingTest {
     }
 
     private static String assertRefused(String pattern, Executable call) {
-        String message = assertThrows(IllegalPlan.class, call).getMessage();
+        return assertRefused(IllegalPlan.class, pattern, call);
+    }
+
+    /** @param type RuntimeException where it depends on the database whether it refuses, or Rondo does */
+    private static String assertRefused(Class<? extends RuntimeException> type, String pattern, Executable call) {
+        RuntimeException refusal = assertThrows(type, call);
+        assertTrue(new ConnectorFailure("", refusal).isRefusal(), refusal::toString);
+        String message = refusal.getMessage();
         assertTrue(message.matches("(?is).*(" + pattern + ").*") && !message.contains(Postgres.PASSWORD), message);
         return message;
     }
 
     private void assertRefusedBeforeTheDecision(String pattern, WriteMode mode, Sale... rows) {
         try (Job<Sale> job = job(mode)) {
-            assertRefused(pattern, () -> job.prepare(List.of(rows)));
+            assertRefused(RuntimeException.class, pattern, () -> job.prepare(List.of(rows)));
         }
     }
 
@@ -161,7 +170,9 @@ class WritingTest {
     void noColumnIsAddedToATableThatSubscribersFollow() throws Exception {
         use(Kind.POSTGRES_PUBLISHED);
         assertRefused(
-                "each subscriber.*ADD COLUMN", () -> write("sales", Couponed.class, APPEND.addingColumns(), List.of()));
+                ConnectorRefusal.class,
+                "each subscriber.*ADD COLUMN",
+                () -> write("sales", Couponed.class, APPEND.addingColumns(), List.of()));
     }
 
     record Event(long id, String country, Integer amount, Boolean gone) {}
@@ -251,7 +262,7 @@ class WritingTest {
             job.prepare(List.of(sale(3, "NL", 3)));
             schema.sql("CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE disk_full; END';"
                     + " CREATE TRIGGER fails BEFORE INSERT ON sales EXECUTE FUNCTION fail()");
-            assertRefused("not published yet.*disk_full.*UPDATE rondo_commits", job::publish);
+            assertRefused(ConnectorRefusal.class, "not published yet.*disk_full.*UPDATE rondo_commits", job::publish);
             schema.sql("DROP TRIGGER fails ON sales");
             job.publish();
         }
@@ -292,6 +303,7 @@ class WritingTest {
                 schema.sql("SELECT amount FROM " + table + " WHERE orders = 3").get(0);
         assertEquals(new BigDecimal("12345678901234567.3"), new BigDecimal(total).stripTrailingZeros());
         assertRefused(
+                RuntimeException.class,
                 "range|64 bits",
                 () -> write(table, Total.class, totals, List.of(new Total("nl", Long.MAX_VALUE, null))));
     }
@@ -334,10 +346,11 @@ class WritingTest {
         try (Job<Sale> mended = job(APPEND).prepare(List.of(sale(3, "NL", 3)));
                 Job<Sale> givenUp = job(APPEND).prepare(List.of(sale(3, "BE", 3)))) {
             write(APPEND, sale(3, "DE", 3));
-            assertRefused("has committed.*(duplicate|unique)", mended::publish);
+            assertRefused(ConnectorRefusal.class, "has committed.*(duplicate|unique)", mended::publish);
             schema.sql("DELETE FROM sales WHERE id = 3");
             mended.publish();
-            String message = assertRefused("has committed.*(duplicate|unique)", givenUp::publish);
+            String message =
+                    assertRefused(ConnectorRefusal.class, "has committed.*(duplicate|unique)", givenUp::publish);
             schema.sql(message.substring(message.lastIndexOf(", run ") + ", run ".length(), message.length() - 1));
             givenUp.publish();
         }
@@ -359,7 +372,7 @@ class WritingTest {
         use(Kind.SQLITE);
         try (Job<Sale> job = job(WriteMode.replaceWhere("country = 'NL'")).prepare(List.of())) {
             schema.sql("UPDATE rondo_commits SET receipts = replace(receipts, 'NL', 'BE')");
-            assertRefused("altered", job::publish);
+            assertRefused(ConnectorRefusal.class, "altered", job::publish);
         }
     }
 
@@ -608,7 +621,7 @@ class WritingTest {
         try (Job<Sale> job = job(APPEND).prepare(List.of(sale(3, "NL", 3)))) {
             schema.sql(
                     "CREATE RULE skips AS ON UPDATE TO rondo_commits WHERE NEW.state = 'published' DO INSTEAD NOTHING");
-            assertRefused("marker .* is not 'published'", job::publish);
+            assertRefused(ConnectorRefusal.class, "marker .* is not 'published'", job::publish);
             assertSales("1 NL 10 old", "2 BE 20 old");
         }
     }
@@ -721,7 +734,10 @@ class WritingTest {
                 Job<Sale> undecided = job(WriteMode.replaceAll())) {
             String receipt = undecided.stage(List.of(sale(4, "NL", 4)));
             databases.crash(schema.kind());
-            assertRefused("0 of the 1 rows", () -> undecided.committer().prepare(List.of(receipt)));
+            assertRefused(
+                    ConnectorRefusal.class,
+                    "0 of the 1 rows",
+                    () -> undecided.committer().prepare(List.of(receipt)));
             decided.publish();
             databases.crash(schema.kind());
             decided.publish();
@@ -749,7 +765,10 @@ class WritingTest {
                         + "' PUBLICATION everything WITH (create_slot = false, copy_data = false)");
         write(APPEND, sale(1, "NL", 1), sale(2, "BE", 2));
         write(WriteMode.upsert("id").adding("amount"), sale(1, "NL", 10));
-        assertRefused("CREATE TABLE fresh", () -> write("fresh", Sale.class, APPEND.creatingTable(), List.of()));
+        assertRefused(
+                ConnectorRefusal.class,
+                "CREATE TABLE fresh",
+                () -> write("fresh", Sale.class, APPEND.creatingTable(), List.of()));
         write(WriteMode.replaceWhere("country = 'BE'"), sale(3, "BE", 3));
         long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
         while (!Postgres.sql(replica, "SELECT amount FROM sales ORDER BY id").equals(List.of("11", "3"))) {
@@ -910,9 +929,10 @@ class WritingTest {
         for (WrittenValues.Unfit unfit : WrittenValues.unfit(kind)) {
             String table = "t" + tables++;
             schema.sql("CREATE TABLE " + table + " (v " + unfit.column() + ")");
-            String message = assertThrows(IllegalPlan.class, () -> writeOne(table, unfit.row()), unfit::toString)
-                    .getMessage();
-            assertTrue(message.matches("(?s).*column.{1,40}v\\b.*"), message);
+            RuntimeException refusal =
+                    assertThrows(RuntimeException.class, () -> writeOne(table, unfit.row()), unfit::toString);
+            assertTrue(new ConnectorFailure("", refusal).isRefusal(), refusal::toString);
+            assertTrue(refusal.getMessage().matches("(?s).*column.{1,40}v\\b.*"), refusal::toString);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.rondo.iceberg.catalog;
 
-import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.util.List;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.StaticTableOperations;
@@ -15,7 +15,7 @@ record MetadataFile(String location, StorageIo files) implements Catalog {
     @Override
     public Table loadTable(TableIdentifier ignored) {
         if (!files.newInputFile(location).exists()) {
-            throw new IllegalPlan(
+            throw new ConnectorRefusal(
                     "There is no such file. A table may remove its earlier metadata, so name the latest.");
         }
         return new BaseTable(new StaticTableOperations(TableMetadataParser.read(files, location), files), location);

@@ -5,6 +5,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -89,7 +90,7 @@ public final class OpenCatalog implements Closeable {
         }
         connections = new JobConnections(address.uri(), properties);
         if (!writing && !connections.holdsCatalogs()) {
-            throw new IllegalPlan("The database holds no Iceberg catalog, and so no table. Check its URL.");
+            throw new ConnectorRefusal("The database holds no Iceberg catalog, and so no table. Check its URL.");
         }
         properties.compute("warehouse", (key, path) -> Locations.absolute(path));
         StorageIo files = new StorageIo(JobStorages.current());
@@ -159,13 +160,13 @@ public final class OpenCatalog implements Closeable {
         return (SupportsNamespaces) catalog;
     }
 
-    /** Loads the table as it is now. Throws {@link IllegalPlan} if there is none, and otherwise as {@link #worded}. */
+    /** Loads the table as it is now. Throws {@link ConnectorRefusal} if there is none, and otherwise as {@link #worded}. */
     public Table load(TableAddress table) throws Exception {
         try {
             try {
                 return catalog.loadTable(table.identifier());
             } catch (NoSuchTableException | NoSuchNamespaceException e) {
-                throw new IllegalPlan(whyMissing(table));
+                throw new ConnectorRefusal(whyMissing(table));
             }
         } catch (RuntimeException | SQLException e) {
             throw worded(e);
@@ -188,32 +189,36 @@ public final class OpenCatalog implements Closeable {
     }
 
     /**
-     * What to throw for a failure of the catalog or of a table's files: an {@link IllegalPlan} if trying again cannot
-     * help, and otherwise an {@link IOException}. Neither has secrets, nor a cause, which might.
+     * What to throw for a failure of the catalog or of a table's files: a {@link ConnectorRefusal} if trying again cannot
+     * help, and otherwise an {@link IOException}. Neither has secrets, nor a cause, which might. An {@link IllegalPlan}
+     * stays one.
      */
     public Exception worded(Exception failure) {
         List<Throwable> causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
                 .toList();
         for (Throwable cause : causes) {
-            if (cause instanceof IllegalPlan refusal) {
-                return refusal;
+            if (cause instanceof IllegalPlan || cause instanceof ConnectorRefusal) {
+                return (RuntimeException) cause;
             } else if (cause instanceof RondoException e) {
-                return e.kind() == ErrorKind.USER ? new IllegalPlan(e.getMessage()) : new IOException(e.getMessage());
+                return e.kind() == ErrorKind.USER
+                        ? new ConnectorRefusal(e.getMessage())
+                        : new IOException(e.getMessage());
             } else if (cause instanceof NotAuthorizedException || cause instanceof ForbiddenException) {
-                return new IllegalPlan("The catalog denies access (" + said(cause) + "). Check the "
+                return new ConnectorRefusal("The catalog denies access (" + said(cause) + "). Check the "
                         + (SignedRequests.isUsed(properties)
                                 ? "AWS key, rest.signing-name and rest.signing-region, and the key's"
                                 : "secret token or credential, and its")
                         + " rights.");
             } else if (cause instanceof SQLException e && lacksOwnTables(e)) {
-                return new IllegalPlan("The catalog's table iceberg_tables lies in another schema than the URL's, and"
-                        + " Iceberg keeps only one in a database. Name that schema in the URL; .name(…) tells the"
-                        + " catalogs in it apart.");
+                return new ConnectorRefusal(
+                        "The catalog's table iceberg_tables lies in another schema than the URL's, and"
+                                + " Iceberg keeps only one in a database. Name that schema in the URL; .name(…) tells the"
+                                + " catalogs in it apart.");
             } else if (cause instanceof BadRequestException
                     || cause instanceof NoSuchWarehouseException
                     || cause instanceof SQLException e && isLasting(e)) {
-                return new IllegalPlan("The catalog refuses the request: " + said(cause));
+                return new ConnectorRefusal("The catalog refuses the request: " + said(cause));
             } else if (cause instanceof NotFoundException && cause.getCause() == null) {
                 return new IOException(said(cause));
             }

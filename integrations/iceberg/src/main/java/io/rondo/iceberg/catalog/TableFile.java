@@ -1,9 +1,9 @@
 package io.rondo.iceberg.catalog;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -56,7 +56,7 @@ record TableFile(StorageIo files, String location, long length) implements Input
             throw missing();
         } catch (AccessDeniedException e) {
             throw new NotFoundException(
-                    new IllegalPlan("The table's file " + location + " may not be read."), "denied");
+                    new ConnectorRefusal("The table's file " + location + " may not be read."), "denied");
         } catch (RondoException | IOException e) {
             throw new NotFoundException(e, "%s", e.getMessage());
         }

@@ -8,6 +8,7 @@ import io.rondo.engine.data.storage.BucketGrants;
 import io.rondo.engine.data.storage.BucketOptions;
 import io.rondo.engine.data.storage.BucketOptions.Addressing;
 import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -146,7 +147,8 @@ final class VendedKeys {
             }
             try {
                 VendedKeys loaded = reload.call();
-                BucketGrant grant = loaded.grant(location).orElseThrow(() -> new IllegalPlan("It hands out none."));
+                BucketGrant grant =
+                        loaded.grant(location).orElseThrow(() -> new ConnectorRefusal("It hands out none."));
                 latest = loaded;
                 return grant;
             } catch (Exception e) {

@@ -1,6 +1,6 @@
 package io.rondo.iceberg.read;
 
-import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.iceberg.catalog.ManifestThreads;
 import java.io.IOException;
 import java.util.List;
@@ -27,7 +27,7 @@ public record LiveFile(DataFile file, PartitionSpec spec, List<DeleteFile> delet
                 scan.ignoreResiduals().planWith(threads.pool()).planFiles()) {
             for (FileScanTask task : tasks) {
                 if (files.put(task.file().location(), of(task)) != null) {
-                    throw new IllegalPlan(
+                    throw new ConnectorRefusal(
                             "The table lists its file " + task.file().location() + " twice, so its rows"
                                     + " cannot be changed one by one. Rewrite it, as with Spark's rewrite_data_files.");
                 }

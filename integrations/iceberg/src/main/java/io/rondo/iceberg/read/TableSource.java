@@ -5,6 +5,7 @@ import io.rondo.api.io.Increment;
 import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.batch.FreshRows;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.parquet.Condition;
 import io.rondo.formats.parquet.ParquetInput;
 import io.rondo.formats.parquet.Where;
@@ -54,6 +55,8 @@ public final class TableSource<R> implements IncrementalSource<Long, R, TableSpl
             } catch (RuntimeException e) {
                 throw catalog.worded(e);
             }
+        } catch (ConnectorRefusal e) {
+            throw e.asIllegalPlan();
         } catch (IOException e) {
             throw new IllegalPlan(e.getMessage(), e); // nobody tries again here
         }

@@ -2,6 +2,7 @@ package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.read.LiveFile;
 import io.rondo.iceberg.read.StoredBatch;
@@ -115,7 +116,8 @@ final class Compaction {
 
     /**
      * @param load gives the table as it is by then
-     * @throws IllegalPlan if a file cannot be read or copied, or others have changed it meanwhile
+     * @throws IllegalPlan if a file cannot be read or copied
+     * @throws ConnectorRefusal if others have changed it meanwhile
      */
     void run(Callable<Table> load) throws Exception {
         if (groups.isEmpty() && deletes.isEmpty()) {
@@ -160,7 +162,7 @@ final class Compaction {
         try {
             rewrite.commit();
         } catch (ValidationException e) { // the files stay as orphans, since an earlier try may have named them
-            throw new IllegalPlan("Others have changed the same files meanwhile. Run the command again.", e);
+            throw new ConnectorRefusal("Others have changed the same files meanwhile. Run the command again.", e);
         }
         change.commitTransaction();
     }

@@ -2,6 +2,7 @@ package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.storage.TableMaintenance;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.iceberg.catalog.CatalogAddress;
 import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.catalog.OpenCatalog;
@@ -62,7 +63,7 @@ public final class Maintenance implements TableMaintenance {
                 files = compaction.files();
                 deletes = compaction.deletes();
             }
-        } catch (IllegalPlan e) {
+        } catch (IllegalPlan | ConnectorRefusal e) {
             warnings.add("Nothing is compacted. " + e.getMessage());
         }
         if (!PropertyUtil.propertyAsBoolean(

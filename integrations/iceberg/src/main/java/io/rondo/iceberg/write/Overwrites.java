@@ -1,6 +1,7 @@
 package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.TableAddress;
@@ -29,7 +30,7 @@ import org.apache.iceberg.util.NaNUtil;
 import org.apache.iceberg.util.ParallelIterable;
 import org.apache.iceberg.util.PartitionSet;
 
-/** What an overwrite would replace, and the reasons to refuse it, each of which throws {@link IllegalPlan}. */
+/** What an overwrite would replace, and the reasons to refuse it. */
 final class Overwrites {
     private Overwrites() {}
 
@@ -72,7 +73,7 @@ final class Overwrites {
         for (Snapshot snapshot : snapshotsAfter(table, current, start)) {
             if (!DataOperations.REPLACE.equals(snapshot.operation())
                     && changedFiles(table, snapshot).anyMatch(replaced)) {
-                throw new IllegalPlan("While the job ran, snapshot " + snapshot.snapshotId()
+                throw new ConnectorRefusal("While the job ran, snapshot " + snapshot.snapshotId()
                         + " changed rows that it would replace. Run it again if they may be replaced.");
             }
         }
@@ -142,8 +143,9 @@ final class Overwrites {
         while (!Objects.equals(id, start)) {
             Snapshot snapshot = id == null ? null : table.snapshot(id);
             if (snapshot == null) {
-                throw new IllegalPlan("While the job ran, the table was rolled back or lost newer snapshots, so it is"
-                        + " not known what the job would replace. Run it again.");
+                throw new ConnectorRefusal(
+                        "While the job ran, the table was rolled back or lost newer snapshots, so it is"
+                                + " not known what the job would replace. Run it again.");
             }
             snapshots.add(snapshot);
             id = snapshot.parentId();

@@ -1,6 +1,6 @@
 package io.rondo.iceberg.write;
 
-import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.iceberg.read.LiveFile;
 import java.io.IOException;
 import java.util.HashSet;
@@ -28,13 +28,13 @@ import org.apache.iceberg.types.CheckCompatibility;
  * @param marked the files with the keys that an upsert deletes
  */
 record Publication(Mode mode, List<DataFile> files, List<DataFile> marked) {
-    /** @throws IllegalPlan if a file is gone, or no longer suits the table */
+    /** @throws ConnectorRefusal if a file is gone, or no longer suits the table */
     static Publication of(Mode mode, List<WrittenFile> written, Table table, Snapshot parent, JobFiles directory)
             throws IOException {
         Set<String> present = new HashSet<>(directory.names());
         for (WrittenFile file : written) {
             if (!present.contains(file.name())) {
-                throw new IllegalPlan("The job's file " + directory.location(file.name())
+                throw new ConnectorRefusal("The job's file " + directory.location(file.name())
                         + " is gone. The removal of orphan files must spare those of running jobs.");
             }
         }
@@ -65,7 +65,7 @@ record Publication(Mode mode, List<DataFile> files, List<DataFile> marked) {
                 ? List.of("the schema of the job's files was removed")
                 : CheckCompatibility.writeCompatibilityErrors(table.schema(), written, false);
         if (!errors.isEmpty()) {
-            throw new IllegalPlan(
+            throw new ConnectorRefusal(
                     "The table's schema has changed since the job wrote its rows: " + String.join("; ", errors) + ".");
         }
     }
@@ -73,7 +73,7 @@ record Publication(Mode mode, List<DataFile> files, List<DataFile> marked) {
     private static PartitionSpec partitioning(Table table, WrittenFile file) {
         PartitionSpec spec = table.specs().get(file.spec());
         if (spec == null) {
-            throw new IllegalPlan("The partitioning of the job's files has been removed from the table.");
+            throw new ConnectorRefusal("The partitioning of the job's files has been removed from the table.");
         }
         return spec;
     }

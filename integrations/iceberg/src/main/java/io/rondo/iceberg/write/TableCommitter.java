@@ -2,6 +2,8 @@ package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Committer;
+import io.rondo.base.time.Backoff;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.read.LiveFile;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -58,7 +60,9 @@ public final class TableCommitter implements Committer {
     private static final String NOTHING = "nothing";
 
     private static final int MAX_TRIES = 30;
-    private static final int PAUSE_STEP_MILLIS = 40;
+    private static final Backoff PAUSES = Backoff.linear(
+                    Duration.ofMillis(40), Duration.ofMillis(40), Duration.ofMillis(1200))
+            .withJitter(1);
 
     private final List<TableTarget> sinks;
     private final TableTarget first;
@@ -166,8 +170,9 @@ public final class TableCommitter implements Committer {
 
     static void requireReservation(JobFiles files, TableTarget sink) throws IOException {
         if (!files.has(sink.reservation())) {
-            throw new IllegalPlan("The job's reservation in " + files.directory() + " is gone. Either the job is over,"
-                    + " or the table was moved or replaced, or its orphan files were removed while the job ran.");
+            throw new ConnectorRefusal(
+                    "The job's reservation in " + files.directory() + " is gone. Either the job is over,"
+                            + " or the table was moved or replaced, or its orphan files were removed while the job ran.");
         }
     }
 
@@ -211,7 +216,7 @@ public final class TableCommitter implements Committer {
             removeProperties(property(call)::equals);
             files.delete(List.of(prepared.list(), prepared.oldRows()));
             files.removeIfEmpty();
-            throw new IllegalPlan("The job's reservation in " + files.directory() + " is gone.");
+            throw new ConnectorRefusal("The job's reservation in " + files.directory() + " is gone.");
         } else if (!load().properties().containsKey(property(call))) {
             throw notApplied("the property " + property(call));
         }
@@ -245,7 +250,8 @@ public final class TableCommitter implements Committer {
 
     private static void requireSame(Table table, UUID written) {
         if (!written.equals(table.uuid())) {
-            throw new IllegalPlan("The table was replaced by another of its name after the job had begun to write it.");
+            throw new ConnectorRefusal(
+                    "The table was replaced by another of its name after the job had begun to write it.");
         }
     }
 
@@ -283,8 +289,9 @@ public final class TableCommitter implements Committer {
         if (isPublished(table)) {
             return;
         } else if (!table.properties().containsKey(property(prepared.call))) {
-            throw new IllegalPlan("The table has lost its property " + property(prepared.call) + ", so it is not known"
-                    + " whether it has the job's rows. If it lacks them, set that property to 'prepared'.");
+            throw new ConnectorRefusal(
+                    "The table has lost its property " + property(prepared.call) + ", so it is not known"
+                            + " whether it has the job's rows. If it lacks them, set that property to 'prepared'.");
         }
         JobFiles files = JobFiles.data(table, job);
         Snapshot parent = prepared.branch.head(table);
@@ -426,7 +433,7 @@ public final class TableCommitter implements Committer {
                 if (tries == MAX_TRIES) {
                     throw new IOException("Other writers came first in each of " + tries + " commits to the table.");
                 }
-                Thread.sleep(ThreadLocalRandom.current().nextInt(tries * PAUSE_STEP_MILLIS));
+                Thread.sleep(PAUSES.millis(tries));
             }
         }
     }

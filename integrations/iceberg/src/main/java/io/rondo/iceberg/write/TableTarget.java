@@ -3,6 +3,7 @@ package io.rondo.iceberg.write;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.RowType;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.Selectors;
@@ -164,6 +165,8 @@ public record TableTarget(
             } catch (RuntimeException e) {
                 throw catalog.worded(e);
             }
+        } catch (ConnectorRefusal e) {
+            throw e.asIllegalPlan();
         }
     }
 

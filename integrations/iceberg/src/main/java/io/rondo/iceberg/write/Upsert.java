@@ -1,6 +1,7 @@
 package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.parquet.write.FileField;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
@@ -38,7 +39,7 @@ public record Upsert(List<Integer> key, int version, int mark) {
                 columns.add(schema.asStruct().field(id));
             }
             if (columns.contains(null)) {
-                throw new IllegalPlan("A column of the upsert's key or version has been dropped from the table.");
+                throw new ConnectorRefusal("A column of the upsert's key or version has been dropped from the table.");
             }
             return columns;
         }

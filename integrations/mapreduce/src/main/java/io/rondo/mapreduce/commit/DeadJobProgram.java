@@ -12,6 +12,7 @@ import io.rondo.api.io.SinkWriter;
 import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.executed.connector.OutputLost;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.List;
@@ -51,12 +52,12 @@ public final class DeadJobProgram implements Program {
     record Ending(Optional<Place> place) implements Committer {
         @Override
         public void reserve() {
-            throw new IllegalPlan("The job is over.");
+            throw new ConnectorRefusal("The job is over.");
         }
 
         @Override
         public String prepare(List<String> written) {
-            throw new IllegalPlan("The job is over.");
+            throw new ConnectorRefusal("The job is over.");
         }
 
         /** A step that fails is repeated for ever, and must not be if somebody has removed the files. */

@@ -1,7 +1,7 @@
 package io.rondo.mapreduce.commit;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Committer;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.mapreduce.job.StagedJob;
 import java.io.Closeable;
 import java.io.IOException;
@@ -46,7 +46,7 @@ final class FormatSteps implements Committer {
         try (leaving) {
             CommitPlan plan = CommitPlan.of(staged);
             if (files.exists(endMark)) {
-                throw new IllegalPlan("The job is over.");
+                throw new ConnectorRefusal("The job is over.");
             } else if (call > FIRST_CALL) {
                 notes.add(Notes.REPEATED);
             }

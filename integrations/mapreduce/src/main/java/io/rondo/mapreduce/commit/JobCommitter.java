@@ -2,6 +2,7 @@ package io.rondo.mapreduce.commit;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.lifecycle.BoundedWait;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.mapreduce.job.StagedJob;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -84,7 +85,8 @@ public final class JobCommitter {
         boolean repeatable = isRepeatable(ready);
         String call = ready.committer.getClass().getName() + ".commitJob";
         if (!notes.add(Notes.COMMITTING) && !repeatable) {
-            throw new IllegalPlan(call + " was interrupted, and the class does not say by isCommitJobRepeatable that it"
+            throw new ConnectorRefusal(call
+                    + " was interrupted, and the class does not say by isCommitJobRepeatable that it"
                     + " may be called again. " + (hidden ? "Run the job again." : "Check what it has written."));
         }
         BoundedWait wait = new BoundedWait(LONGEST_COMMIT);

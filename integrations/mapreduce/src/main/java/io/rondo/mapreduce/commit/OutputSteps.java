@@ -1,7 +1,7 @@
 package io.rondo.mapreduce.commit;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Committer;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.mapreduce.job.StagedJob;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -95,7 +95,8 @@ final class OutputSteps implements Committer {
                 ? refusalOfDirectory()
                 : Optional.empty();
         if (refusal.isPresent()) {
-            throw new IllegalPlan(refusal.get() + ", and nothing in it was touched. Choose another, or remove it.");
+            throw new ConnectorRefusal(
+                    refusal.get() + ", and nothing in it was touched. Choose another, or remove it.");
         }
     }
 
@@ -116,7 +117,7 @@ final class OutputSteps implements Committer {
 
     private void requireUnended() throws IOException {
         if (hasEnded()) {
-            throw new IllegalPlan(
+            throw new ConnectorRefusal(
                     "The job " + staged.id() + " is over, or its files in " + staged.directory() + " are gone.");
         }
     }
@@ -141,7 +142,7 @@ final class OutputSteps implements Committer {
             Optional<Path> other =
                     prepared.isEmpty() ? Optional.empty() : place.get().otherOutput();
             if (other.isPresent() && refusalOfDirectory().isPresent()) {
-                throw new IllegalPlan(other.get() + " has appeared while the job ran, so the job's files are not"
+                throw new ConnectorRefusal(other.get() + " has appeared while the job ran, so the job's files are not"
                         + " published. Remove it, or choose another output. If the job's tasks write it without"
                         + " Hadoop's FileSystem, let them write to getWorkOutputPath, or set"
                         + " mapreduce.rondo.output-in-place=true.");

@@ -10,6 +10,7 @@ import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.BucketStorage.PendingFile;
 import io.rondo.engine.data.storage.BucketStorage.Upload;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -121,7 +122,7 @@ final class PendingUploads implements Place {
         }
     }
 
-    private IllegalPlan taken(Optional<String> claim) {
+    private ConnectorRefusal taken(Optional<String> claim) {
         return Place.taken(
                 destination, claim.map(text -> text.getBytes(StandardCharsets.UTF_8)), inside + BucketLayout.HIDDEN);
     }
@@ -274,8 +275,9 @@ final class PendingUploads implements Place {
         forEach(objects, object -> {
             version(object).ifPresent(replaced::add);
             if (!bucket.partsOf(object.id()).equals(Optional.of(object.parts()))) {
-                throw new IllegalPlan("The upload of " + object.uri() + " is lost. If the bucket has a rule that aborts"
-                        + " incomplete uploads, it must leave a job enough time. Run the job again.");
+                throw new ConnectorRefusal(
+                        "The upload of " + object.uri() + " is lost. If the bucket has a rule that aborts"
+                                + " incomplete uploads, it must leave a job enough time. Run the job again.");
             }
         });
         String receipt = "plan-" + UUID.randomUUID();

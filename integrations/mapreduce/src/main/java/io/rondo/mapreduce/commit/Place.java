@@ -1,6 +1,6 @@
 package io.rondo.mapreduce.commit;
 
-import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,7 +25,7 @@ interface Place {
                 : new SiblingDirectory(destination, job, conf);
     }
 
-    /** Throws an {@link IllegalPlan} if another job has the directory. */
+    /** Throws a {@link ConnectorRefusal} if another job has the directory. */
     void claim(JobID id) throws IOException;
 
     /** Makes room for the attempts of a hidden job. */
@@ -82,13 +82,14 @@ interface Place {
                 .isPresent();
     }
 
-    static IllegalPlan taken(Path destination, Optional<byte[]> claim, Object leftovers) {
+    static ConnectorRefusal taken(Path destination, Optional<byte[]> claim, Object leftovers) {
         String holder = claim.map(text -> new String(text, StandardCharsets.UTF_8).split("[ \n]"))
                 .filter(words -> words.length > 1)
                 .map(words -> "the job " + words[1])
                 .orElse("another job");
-        return new IllegalPlan("The output " + destination + " is being written by " + holder + ". Wait for its end. If"
-                + " it ran without a cluster and has died, run bin/rondo recover on the output. If its cluster is gone,"
-                + " remove " + leftovers + ".");
+        return new ConnectorRefusal(
+                "The output " + destination + " is being written by " + holder + ". Wait for its end. If"
+                        + " it ran without a cluster and has died, run bin/rondo recover on the output. If its cluster is gone,"
+                        + " remove " + leftovers + ".");
     }
 }

@@ -1,8 +1,8 @@
 package io.rondo.mapreduce.commit;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.OutputGuard;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
@@ -215,7 +215,7 @@ final class SiblingDirectory implements Place {
         files.delete(new Path(ready, FileOutputCommitter.PENDING_DIR_NAME)); // of attempts that still ran
         files.syncTree(ready);
         if (files.isFile(destination)) {
-            throw new IllegalPlan("The output " + destination + " is a file. Choose another, or remove it.");
+            throw new ConnectorRefusal("The output " + destination + " is a file. Choose another, or remove it.");
         }
         writeList(ready);
         boolean alone = otherOutput().isEmpty();

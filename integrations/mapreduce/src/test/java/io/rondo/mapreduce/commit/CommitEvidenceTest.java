@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Committer;
 import io.rondo.base.disk.Disk;
 import io.rondo.engine.executed.connector.OutputLost;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -159,7 +159,7 @@ class CommitEvidenceTest {
     void filesThatAppearInTheOutputAreNotReplaced() throws Exception {
         List<String> written = begin(false);
         Path other = Files.writeString(Files.createDirectory(output).resolve("part-0"), "another's");
-        String refusal = assertThrows(IllegalPlan.class, () -> job.step().prepare(written))
+        String refusal = assertThrows(ConnectorRefusal.class, () -> job.step().prepare(written))
                 .getMessage();
         assertTrue(refusal.contains("has appeared while the job ran"), refusal);
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -107,7 +107,7 @@ class CommitMatrixTest {
             });
             try {
                 job.step().reserve();
-            } catch (IOException | IllegalPlan late) {
+            } catch (IOException | ConnectorRefusal late) {
                 assertTrue(untilAbort.get() < 0, late::toString);
             } finally {
                 StruckFileSystem.BEFORE_CHANGE.remove();

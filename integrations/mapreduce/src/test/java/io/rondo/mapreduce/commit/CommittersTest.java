@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -73,12 +73,13 @@ class CommittersTest {
         StruckJob second = job(TextOutputFormat.class);
         StruckJob third = job(TextOutputFormat.class);
         String receipt = prepared(first);
-        String refusal = assertThrows(IllegalPlan.class, second.step()::reserve).getMessage();
+        String refusal =
+                assertThrows(ConnectorRefusal.class, second.step()::reserve).getMessage();
         assertTrue(refusal.contains("being written by the job " + first.staged.id()), refusal);
         second.step().clean(Optional.empty());
         first.step().publish(receipt);
         first.step().clean(Optional.of(receipt));
-        assertTrue(assertThrows(IllegalPlan.class, third.step()::reserve)
+        assertTrue(assertThrows(ConnectorRefusal.class, third.step()::reserve)
                 .getMessage()
                 .contains("already exists"));
         third.step().clean(Optional.empty());
@@ -160,7 +161,7 @@ class CommittersTest {
         });
         job.step().reserve();
         assertThrows(IllegalStateException.class, () -> job.step().prepare(List.of()));
-        assertTrue(assertThrows(IllegalPlan.class, () -> job.step().prepare(List.of()))
+        assertTrue(assertThrows(ConnectorRefusal.class, () -> job.step().prepare(List.of()))
                 .getMessage()
                 .contains("was interrupted"));
         job.step().clean(Optional.empty());

@@ -3,11 +3,11 @@ package io.rondo.mapreduce.commit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.api.Range;
 import io.rondo.api.io.Committer;
 import io.rondo.api.io.Sink;
 import io.rondo.api.local.LocalJobRunner;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.mapreduce.format.FormatSetup;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +36,7 @@ class FormatSinkTest {
         sink.committer("aborted", 3).clean(Optional.empty());
         List<String> left = StruckJob.names(directory);
 
-        assertThrows(IllegalPlan.class, late::reserve);
+        assertThrows(ConnectorRefusal.class, late::reserve);
 
         assertEquals(left, StruckJob.names(directory));
         sink.committer("next", 1).reserve();
@@ -49,7 +49,7 @@ class FormatSinkTest {
         sink.committer("aborted", 2).clean(Optional.empty());
         List<String> left = StruckJob.names(directory.resolve("new"));
 
-        assertThrows(IllegalPlan.class, late::reserve);
+        assertThrows(ConnectorRefusal.class, late::reserve);
 
         assertEquals(left, StruckJob.names(directory.resolve("new")));
         sink.committer("next", 1).reserve();
@@ -59,7 +59,7 @@ class FormatSinkTest {
     void refusedAndAbortedJobsLeaveNothing() throws Exception {
         Sink<Long, Void> sink = sink("out");
         sink.committer("aborted", 1).reserve();
-        assertThrows(IllegalPlan.class, sink.committer("refused", 1)::reserve);
+        assertThrows(ConnectorRefusal.class, sink.committer("refused", 1)::reserve);
         sink.committer("refused", 2).clean(Optional.empty());
         sink.committer("aborted", 2).clean(Optional.empty());
 

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.testing.s3.Endpoint;
 import io.rondo.testing.s3.FaultyProxy;
 import io.rondo.testing.s3.ObjectServer;
@@ -128,7 +128,7 @@ class PendingUploadsTest {
         StruckJob rival = new StruckJob(directory, output, conf -> {});
         killed.step().reserve();
         killed.step().prepare(List.of(killed.attempt(0, 7)));
-        assertTrue(assertThrows(IllegalPlan.class, rival.step()::reserve)
+        assertTrue(assertThrows(ConnectorRefusal.class, rival.step()::reserve)
                 .getMessage()
                 .contains("being written"));
         rival.step().clean(Optional.empty());

@@ -23,6 +23,7 @@ import io.rondo.engine.executed.task.Pipeline;
 import io.rondo.engine.executed.task.StrictEmitter;
 import io.rondo.engine.executed.task.TaskHost;
 import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.planned.stage.Operation;
@@ -82,7 +83,7 @@ final class LocalRun {
             sinks.prepare(receipts);
             sinks.publish();
         } catch (ConnectorFailure e) {
-            throw (Exception) e.getCause();
+            throw e.getCause() instanceof ConnectorRefusal refusal ? refusal.asIllegalPlan() : (Exception) e.getCause();
         }
         return new LocalEngine.Outcome(results.files(), counters.values());
     }

@@ -11,7 +11,7 @@ public final class ConnectorFailure extends RuntimeException {
     private final String connector;
 
     public ConnectorFailure(String connector, Exception cause) {
-        super(connector + ": " + (cause instanceof IllegalPlan ? cause.getMessage() : cause), cause);
+        super(connector + ": " + (isRefusal(cause) ? cause.getMessage() : cause), cause);
         this.connector = connector;
     }
 
@@ -31,7 +31,11 @@ public final class ConnectorFailure extends RuntimeException {
 
     /** Whether it says that the job cannot run. */
     public boolean isRefusal() {
-        return getCause() instanceof IllegalPlan;
+        return isRefusal(getCause());
+    }
+
+    private static boolean isRefusal(Throwable e) {
+        return e instanceof IllegalPlan || e instanceof ConnectorRefusal;
     }
 
     /** Whether the other system may have failed for a time. Unchecked exceptions are taken for faults of the code. */
