@@ -17,7 +17,9 @@ public final class Binaries {
             plan.name("first").name("second").speculation(true).speculation(false);
             plan.read(Text.lines("no such input")).map(Programs.Words.class);
             Source<Long, String> lines = plan.read(Text.lines(args.get(0)));
-            Shuffled<String, Long> counts = lines.map(Programs.Words.class).and(lines.map(Programs.Words.class)).reducers(5);
+            Shuffled<String, Long> counts = lines.map(Programs.Words.class)
+                    .and(lines.map(Programs.Words.class))
+                    .reducers(5);
             counts.fold(Long::sum);
             counts.write(Text.table(args.get(1)));
             counts.reducers(3);
@@ -38,11 +40,33 @@ public final class Binaries {
             BiFunction<Long, Integer, Input<Long, Void>> range = Range::of;
             Function<Input<Long, Void>, Source<Long, Void>> read = plan::read;
             BiFunction<Mapped<Long, Long>, Combiner<Long>, Shuffled<Long, Long>> fold = Mapped::fold;
-            Mapped<Long, Long> remainders = read.apply(range.apply(100L, 3))
-                    .map((n, none, out) -> out.emit(n % 7, n), Long.class, Long.class);
+            Mapped<Long, Long> remainders =
+                    read.apply(range.apply(100L, 3)).map((n, none, out) -> out.emit(n % 7, n), Long.class, Long.class);
             Shuffled<Long, Long> sums = fold.apply(remainders, Long::sum);
             OptionalInt.of(4).ifPresent(sums::reducers);
             List.of(Text.table(args.get(0))).forEach(sums::write);
+        }
+    }
+
+    public static final class Once implements Reducer<String, Long, String, Long> {
+        @Override
+        public void reduce(String word, Iterable<Long> counts, Emitter<String, Long> out) {
+            out.emit(word, 1L);
+        }
+    }
+
+    /** Names its results after what the shuffle says of itself. */
+    public static final class ReducerOfShuffle implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Shuffled<String, Long> words =
+                    plan.read(Text.lines(args.get(0))).map(Programs.Words.class).reducers(2);
+            boolean hadNone = words.reducer() == null;
+            words.reduce(Once.class);
+            String said =
+                    hadNone + " " + words.reducer().get().getClass() + " " + words.keyType() + " " + words.valueType();
+            words.reduce((String word, Iterable<Long> counts, Emitter<String, String> out) -> out.emit(word, said))
+                    .write(Text.table(args.get(1)));
         }
     }
 
@@ -57,7 +81,10 @@ public final class Binaries {
             Mapper<Long, Void, Long, String> roundTrip = (n, none, out) -> {
                 ByteOutput bytes = new ByteOutput(1);
                 points.write(new Point("p" + numbers.range().get().records(), n.intValue()), bytes);
-                out.emit(n, points.read(new ByteInput().reset(bytes.bytes, 0, bytes.position)).toString());
+                out.emit(
+                        n,
+                        points.read(new ByteInput().reset(bytes.bytes, 0, bytes.position))
+                                .toString());
             };
             plan.read(numbers)
                     .map(roundTrip, Long.class, String.class)
@@ -69,7 +96,7 @@ public final class Binaries {
     public static final class InternalsInDefine implements Program {
         @Override
         public void define(Plan plan, Args args) {
-            plan.givenName();
+            plan.branches();
         }
     }
 
@@ -77,7 +104,11 @@ public final class Binaries {
         @Override
         public void define(Plan plan, Args args) {
             plan.read(Range.of(1, 1))
-                    .map((n, none, out) -> out.emit(n, io.rondo.api.local.Lent.of(n).value()), Long.class, Long.class)
+                    .map(
+                            (n, none, out) ->
+                                    out.emit(n, io.rondo.api.local.Lent.of(n).value()),
+                            Long.class,
+                            Long.class)
                     .write(Text.table(args.get(0)));
         }
     }

@@ -6,7 +6,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Output;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
-import io.rondo.engine.data.codec.NoCodecException;
+import io.rondo.api.codec.NoCodecException;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.RecordTypes;
 import io.rondo.formats.avro.StoredRecords;

@@ -66,4 +66,24 @@ public interface Plan {
 
     /** A counter for use in lambdas, on the task's thread; see {@link TaskContext#counter}. */
     Counter counter(String group, String name);
+
+    /**
+     * What {@link #name} was given; null before.
+     *
+     * @deprecated keep it in a variable
+     */
+    @Deprecated
+    default String givenName() {
+        throw LaterSteps.missing(this, "givenName");
+    }
+
+    /**
+     * What {@link #speculation(boolean)} was given; true before.
+     *
+     * @deprecated keep it in a variable
+     */
+    @Deprecated
+    default boolean speculation() {
+        throw LaterSteps.missing(this, "speculation");
+    }
 }

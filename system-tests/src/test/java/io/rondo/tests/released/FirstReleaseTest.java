@@ -54,25 +54,13 @@ class FirstReleaseTest {
 
     /** What was public only for that release's engine: classes, and members of the classes of steps. */
     private static final List<String> INTERNALS = List.of(
-            "Generics",
             "Plan$Branch",
             "Plan$Destination",
             "Plan$MapperSource",
             "Plan#branches",
             "Plan#destinations",
-            "Plan#givenName",
             "Plan#new",
             "Plan#shuffled",
-            "Plan#speculation()",
-            "Shuffled#combiner",
-            "Shuffled#groupComponents",
-            "Shuffled#keyType",
-            "Shuffled#partitioner",
-            "Shuffled#reducer()",
-            "Shuffled#reducerCount",
-            "Shuffled#totalOrder",
-            "Shuffled#valueType",
-            "codec.FallbackCodecs",
             "io.OutputStorage",
             "io.Split",
             "io.Storage",
@@ -153,6 +141,8 @@ class FirstReleaseTest {
         "first.Sleep, 1 1 OUT, false",
         "jobs.Programs$OwnFormats, @fields.gz @text OUT, false",
         "jobs.Programs$OwnCompression, @text OUT, false",
+        "jobs.Programs$Getters, OUT, false",
+        "jobs.Programs$OwnParts, @fields.gz OUT, false",
         "jobs.Programs$Copy, @text OUT, true"
     })
     void aProgramRunsAsABinaryAndCompiledAgain(String program, String words, boolean ordered) throws Exception {
@@ -165,6 +155,7 @@ class FirstReleaseTest {
         "ChoicesInPlace, @text OUT, true",
         "SortedByOffset, @text OUT, true",
         "MethodReferences, OUT, false",
+        "ReducerOfShuffle, @text OUT, false",
         "Coded, OUT, true"
     })
     void aBinaryKeepsTheRulesOfItsRelease(String program, String words, boolean ordered) throws Exception {
@@ -196,7 +187,7 @@ class FirstReleaseTest {
 
     @ParameterizedTest
     @CsvSource({
-        "InternalsInDefine, method java.lang.String io.rondo.api.Plan.givenName()",
+        "InternalsInDefine, method java.util.List io.rondo.api.Plan.branches()",
         "InternalsInTask, class io.rondo.api.local.Lent"
     })
     void aJarThatCannotLinkIsToldWhatToDo(String program, String missing) {

@@ -7,7 +7,7 @@ import java.util.ServiceLoader;
 public final class Codecs {
     private Codecs() {}
 
-    /** The encoder that the engine uses for values of this type. Throws a RuntimeException if there is none. */
+    /** The encoder that the engine uses for values of this type. Throws {@link NoCodecException} if there is none. */
     public static <T> Encoder<T> value(Class<T> type) {
         return find(Encoder.Finder.class).value(type);
     }

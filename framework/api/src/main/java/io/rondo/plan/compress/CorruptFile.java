@@ -1,7 +1,7 @@
 package io.rondo.plan.compress;
 
 /** A compressed file is damaged, truncated or not in the format that its name says. */
-public final class CorruptFile extends UnreadableInput {
+public class CorruptFile extends UnreadableInput {
     private static final long serialVersionUID = 1L;
 
     private static final String NAME_IT =

@@ -29,7 +29,6 @@ import io.rondo.plan.format.GeneratedRecords;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,7 +54,7 @@ final class PlanRecorder implements Plan {
     private final Map<String, String> settings;
     private final RejectSteps rejects;
     private final boolean traced;
-    private final Map<Object, Runnable> postponed = new LinkedHashMap<>();
+    private final List<Runnable> postponed = new ArrayList<>();
     private int writes;
 
     private Optional<String> name = Optional.empty();
@@ -81,6 +80,26 @@ final class PlanRecorder implements Plan {
         Refusals.refuseRepeated(speculation.isPresent(), "speculation", "Leave out one of the two.");
         speculation = Optional.of(allowed);
         return this;
+    }
+
+    @Deprecated
+    @Override
+    public String givenName() {
+        return name.orElse(null);
+    }
+
+    @Deprecated
+    @Override
+    public boolean speculation() {
+        return speculation.orElse(true);
+    }
+
+    void forgetName() {
+        name = Optional.empty();
+    }
+
+    void forgetSpeculation() {
+        speculation = Optional.empty();
     }
 
     @Override
@@ -156,8 +175,8 @@ final class PlanRecorder implements Plan {
         return binding.counter(group, counterName);
     }
 
-    void postpone(Object key, Runnable later) {
-        postponed.put(key, later);
+    void postpone(Runnable later) {
+        postponed.add(later);
     }
 
     RejectSteps rejects() {
@@ -302,7 +321,7 @@ final class PlanRecorder implements Plan {
 
     /** @param otherwise the job's name if the program sets none */
     JobPlan finish(String otherwise) {
-        postponed.values().forEach(Runnable::run);
+        postponed.forEach(Runnable::run);
         if (steps.stream().noneMatch(step -> step.action().isEnd())) {
             throw new IllegalPlan("The program describes nothing to write. End its chain of steps with write(...).");
         }

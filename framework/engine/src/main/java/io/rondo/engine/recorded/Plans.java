@@ -5,8 +5,8 @@ import io.rondo.api.Dataset;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
+import io.rondo.api.codec.NoCodecException;
 import io.rondo.base.text.ShellWords;
-import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.List;
@@ -84,13 +84,29 @@ public final class Plans {
         return ((RecordedDataset<?, ?>) dataset).use().types();
     }
 
-    /**
-     * Runs steps when the program has returned, in the order of these calls. They replace earlier steps with an equal key.
-     * A plan that is not the engine's gets them at once.
-     */
-    public static void postpone(Plan plan, Object key, Runnable steps) {
+    /** As {@link Plan#name}, but the engine's plan may have a name already. */
+    public static Plan replaceName(Plan plan, String name) {
         if (plan instanceof PlanRecorder recorder) {
-            recorder.postpone(key, steps);
+            recorder.forgetName();
+        }
+        return plan.name(name);
+    }
+
+    /** The same for {@link Plan#speculation(boolean)}. */
+    public static Plan replaceSpeculation(Plan plan, boolean allowed) {
+        if (plan instanceof PlanRecorder recorder) {
+            recorder.forgetSpeculation();
+        }
+        return plan.speculation(allowed);
+    }
+
+    /**
+     * Runs steps when the program has returned, in the order of these calls. A plan that is not the engine's gets them
+     * at once.
+     */
+    public static void postpone(Plan plan, Runnable steps) {
+        if (plan instanceof PlanRecorder recorder) {
+            recorder.postpone(steps);
         } else {
             steps.run();
         }

@@ -1,9 +1,9 @@
 package io.rondo.testing.driver;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.codec.NoCodecException;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
-import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.api.codec.NoCodecException;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -153,6 +154,10 @@ public final class Codecs {
             List<DataType> within = new ArrayList<>(around);
             within.add(type);
             return (Codec<T>) registered.get().around(find(registered.get().stored(), use, within));
+        }
+        Optional<Codec<T>> provided = ProvidedCodec.of((Class<T>) raw);
+        if (provided.isPresent()) {
+            return provided.get();
         }
         ScalaTypes.refuseUnsupported(type, use.isKey());
         if (use.isKey()) {

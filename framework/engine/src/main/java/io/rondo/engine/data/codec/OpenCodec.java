@@ -1,5 +1,6 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.api.codec.NoCodecException;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.math.BigDecimal;

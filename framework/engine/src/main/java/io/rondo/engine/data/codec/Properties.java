@@ -2,6 +2,7 @@ package io.rondo.engine.data.codec;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.codec.Descending;
+import io.rondo.api.codec.NoCodecException;
 import io.rondo.engine.data.bytecode.RecordMethods;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;

@@ -1,5 +1,6 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.api.codec.NoCodecException;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package io.rondo.engine.data.shuffle;
 
+import io.rondo.plan.bytes.KeyHash;
 import java.util.Arrays;
 
 /**

@@ -5,6 +5,7 @@ import io.rondo.api.Partitioner;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.KeyHash;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.rondo.engine.data.shuffle;
 
 import io.rondo.plan.bytes.ByteScan;
+import io.rondo.plan.bytes.KeyHash;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**

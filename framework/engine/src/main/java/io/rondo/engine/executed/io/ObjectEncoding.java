@@ -1,9 +1,9 @@
 package io.rondo.engine.executed.io;
 
+import io.rondo.api.codec.NoCodecException;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Delimited;
-import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;

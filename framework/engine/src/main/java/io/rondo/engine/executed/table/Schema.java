@@ -1,10 +1,10 @@
 package io.rondo.engine.executed.table;
 
+import io.rondo.api.codec.NoCodecException;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Delimited;
-import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.planned.stage.Layouts.Layout;
 import io.rondo.engine.recorded.aggregate.Accumulator;

@@ -1,12 +1,12 @@
 package io.rondo.engine.planned.io;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.codec.NoCodecException;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
-import io.rondo.engine.data.codec.NoCodecException;
 import io.rondo.engine.recorded.EncodedSplit;
 import io.rondo.engine.recorded.InputSplit;
 import java.util.ArrayList;

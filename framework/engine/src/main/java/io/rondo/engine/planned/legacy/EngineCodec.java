@@ -3,35 +3,17 @@ package io.rondo.engine.planned.legacy;
 import io.rondo.api.codec.ByteInput;
 import io.rondo.api.codec.ByteOutput;
 import io.rondo.api.codec.Codec;
+import io.rondo.api.codec.NoCodecException;
 import io.rondo.engine.data.codec.Codecs;
-import io.rondo.engine.data.codec.LongValueCodec;
-import io.rondo.engine.data.codec.NoCodecException;
 import java.util.List;
 
 /** A codec of the engine behind the API's deprecated {@link Codec}. */
 @SuppressWarnings("deprecation")
-public class EngineCodec<T> implements Codec<T> {
+public final class EngineCodec<T> implements Codec<T> {
     private final io.rondo.engine.data.codec.Codec<T> codec;
 
     EngineCodec(io.rondo.engine.data.codec.Codec<T> codec) {
         this.codec = codec;
-    }
-
-    /** Stands for {@code io.rondo.api.codec.LongValueCodec} of release d0439ca. */
-    public static final class LongValue extends EngineCodec<Long> {
-        public LongValue() {
-            super(new LongValueCodec());
-        }
-
-        @Override
-        public void write(Long value, ByteOutput out) {
-            super.write(value, out);
-        }
-
-        @Override
-        public Long read(ByteInput in) {
-            return super.read(in);
-        }
     }
 
     /** Serves the API's {@code Codecs}. */

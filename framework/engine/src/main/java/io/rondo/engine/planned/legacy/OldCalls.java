@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.legacy;
 
 import io.rondo.api.Combiner;
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.Mapped;
 import io.rondo.api.Output;
@@ -14,9 +15,9 @@ import io.rondo.api.codec.Codec;
 import io.rondo.api.format.RangeRecords;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.recorded.Plans;
+import java.lang.reflect.Constructor;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /**
  * The methods of release d0439ca that adapted classes call. Each has the name and types of the original, with the
@@ -40,18 +41,16 @@ public final class OldCalls {
 
     /** The last name holds. */
     public static Plan name(Plan plan, String name) {
-        Plans.postpone(plan, "name", () -> plan.name(name));
-        return plan;
+        return Plans.replaceName(plan, name);
     }
 
     public static Plan speculation(Plan plan, boolean allowed) {
-        Plans.postpone(plan, "speculation", () -> plan.speculation(allowed));
-        return plan;
+        return Plans.replaceSpeculation(plan, allowed);
     }
 
     /** Postponed as writes are, so that the outputs keep their order. */
     public static Plan output(Plan plan, String name, Output<?, ?> output) {
-        Plans.postpone(plan, new Object(), () -> plan.output(name, output));
+        Plans.postpone(plan, () -> plan.output(name, output));
         return plan;
     }
 
@@ -76,7 +75,9 @@ public final class OldCalls {
     }
 
     public static <K, V> Shuffled<K, V> combine(Shuffled<K, V> records, Combiner<V> combiner) {
-        return choose(records, groups -> groups.combine(combiner));
+        return records instanceof PendingSteps<K, V> pending
+                ? pending.shuffle().combineLater(combiner)
+                : records.combine(combiner);
     }
 
     public static <K, V> Shuffled<K, V> partitionBy(Mapped<K, V> records, Partitioner<K> partitioner) {
@@ -84,7 +85,9 @@ public final class OldCalls {
     }
 
     public static <K, V> Shuffled<K, V> partitionBy(Shuffled<K, V> records, Partitioner<K> partitioner) {
-        return choose(records, groups -> groups.partitionBy(partitioner));
+        return records instanceof PendingSteps<K, V> pending
+                ? pending.shuffle().partitionLater(partitioner)
+                : records.partitionBy(partitioner);
     }
 
     public static <K, V> Shuffled<K, V> groupBy(Mapped<K, V> records, String... components) {
@@ -92,7 +95,9 @@ public final class OldCalls {
     }
 
     public static <K, V> Shuffled<K, V> groupBy(Shuffled<K, V> records, String... components) {
-        return choose(records, groups -> groups.groupBy(components));
+        return records instanceof PendingSteps<K, V> pending
+                ? pending.shuffle().groupLater(components)
+                : records.groupBy(components);
     }
 
     public static <K, V> Shuffled<K, V> sorted(Mapped<K, V> records) {
@@ -121,7 +126,7 @@ public final class OldCalls {
     public static <K, V, K2, V2> Reduced<K2, V2> reduce(
             Shuffled<K, V> records, Class<? extends Reducer<K, V, K2, V2>> reducer) {
         return records instanceof PendingSteps<K, V> pending
-                ? pending.shuffle().reduceLater(groups -> groups.reduce(reducer))
+                ? pending.shuffle().reduceLater(groups -> groups.reduce(reducer), () -> instanceOf(reducer))
                 : records.reduce(reducer);
     }
 
@@ -131,7 +136,7 @@ public final class OldCalls {
 
     public static <K, V, K2, V2> Reduced<K2, V2> reduce(Shuffled<K, V> records, Reducer<K, V, K2, V2> reducer) {
         return records instanceof PendingSteps<K, V> pending
-                ? pending.shuffle().reduceLater(groups -> groups.reduce(reducer))
+                ? pending.shuffle().reduceLater(groups -> groups.reduce(reducer), () -> reducer)
                 : records.reduce(reducer);
     }
 
@@ -148,9 +153,13 @@ public final class OldCalls {
         return records instanceof PendingSteps<K, V> pending ? pending.writeLater(output) : records.write(output);
     }
 
-    private static <K, V> Shuffled<K, V> choose(Shuffled<K, V> records, UnaryOperator<Shuffled<K, V>> choice) {
-        return records instanceof PendingSteps<K, V> pending
-                ? pending.shuffle().chooseLater(choice)
-                : choice.apply(records);
+    private static <T> T instanceOf(Class<T> type) {
+        try {
+            Constructor<T> constructor = type.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return constructor.newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalPlan(type.getName() + " cannot be made: " + e, e);
+        }
     }
 }

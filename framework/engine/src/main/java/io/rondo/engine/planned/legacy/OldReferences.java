@@ -7,21 +7,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a class that was compiled against release d0439ca may refer to, and no later class can. Each class of a job is
+ * What a class that was compiled against release d0439ca may refer to, and does not work as it is. Each class of a job is
  * checked for these, so this reads the constant pool alone, and without ASM.
  */
 final class OldReferences {
     private static final String API = "io/rondo/api/";
 
-    /** Classes that the API no longer has, and those that stand for them. */
+    /**
+     * Classes of that release, and those that stand for them. The API has a {@code CorruptFile} too, but a clause that
+     * catches it would miss the engine's.
+     */
     static final Map<String, String> MOVED = Map.of(
             API + "Source", "io/rondo/engine/planned/legacy/UnmappedInput",
-            API + "codec/LongValueCodec", "io/rondo/engine/planned/legacy/EngineCodec$LongValue",
-            API + "codec/NoCodecException", "io/rondo/engine/data/codec/NoCodecException",
             API + "compress/CompressedBytes", "io/rondo/plan/compress/CompressedBytes",
-            API + "compress/CorruptFile", "io/rondo/plan/compress/CorruptFile",
-            API + "local/KeptCounters", "io/rondo/engine/executed/local/KeptCounters",
-            API + "plan/KeyHash", "io/rondo/engine/data/shuffle/KeyHash");
+            API + "compress/CorruptFile", "io/rondo/plan/compress/CorruptFile");
 
     /** Classes that have become interfaces. */
     static final Set<String> INTERFACES = Set.of(API + "Plan", API + "Mapped", API + "Shuffled", API + "Reduced");

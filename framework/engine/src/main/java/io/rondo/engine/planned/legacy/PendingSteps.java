@@ -28,21 +28,30 @@ import java.util.function.UnaryOperator;
 final class PendingSteps<K, V> implements Mapped<K, V> {
     private final Plan plan;
     private final Supplier<Dataset<K, V>> input;
+    private final Class<K> keyType;
+    private final Class<V> valueType;
     private final boolean shuffles;
     private final List<UnaryOperator<Shuffled<K, V>>> choices = new ArrayList<>();
+    private Combiner<V> combiner;
+    private Partitioner<K> partitioner;
+    private List<String> components = List.of();
     private int reducers;
     private boolean sorted;
-    private Function<Shuffled<K, V>, Dataset<?, ?>> reducer;
+    private Function<Shuffled<K, V>, Dataset<?, ?>> reduction;
+    private Supplier<Reducer<K, V, ?, ?>> reducer;
 
     /** Null until the steps are in the plan. */
     private Shuffled<K, V> recorded;
 
     /** @param input adds the steps before the shuffle to the plan */
-    PendingSteps(Plan plan, Supplier<Dataset<K, V>> input) {
-        this(plan, input, false);
+    PendingSteps(Plan plan, Supplier<Dataset<K, V>> input, Class<K> keyType, Class<V> valueType) {
+        this(plan, input, keyType, valueType, false);
     }
 
-    private PendingSteps(Plan plan, Supplier<Dataset<K, V>> input, boolean shuffles) {
+    private PendingSteps(
+            Plan plan, Supplier<Dataset<K, V>> input, Class<K> keyType, Class<V> valueType, boolean shuffles) {
+        this.keyType = keyType;
+        this.valueType = valueType;
         this.plan = plan;
         this.input = input;
         this.shuffles = shuffles;
@@ -54,14 +63,30 @@ final class PendingSteps<K, V> implements Mapped<K, V> {
             throw new IllegalPlan("A shuffle is changed after code that was compiled against a later Rondo has used it."
                     + " Compile all of the job's jars against this version.");
         }
-        return shuffles ? this : new PendingSteps<>(plan, this::asIs, true);
+        return shuffles ? this : new PendingSteps<>(plan, this::asIs, keyType, valueType, true);
     }
 
     Mapped<K, V> andLater(Mapped<K, V> other) {
-        return new PendingSteps<>(plan, () -> union(other.asIs()));
+        return new PendingSteps<>(plan, () -> union(other.asIs()), keyType, valueType);
     }
 
-    Shuffled<K, V> chooseLater(UnaryOperator<Shuffled<K, V>> choice) {
+    Shuffled<K, V> combineLater(Combiner<V> chosen) {
+        combiner = chosen;
+        return chooseLater(groups -> groups.combine(chosen));
+    }
+
+    Shuffled<K, V> partitionLater(Partitioner<K> chosen) {
+        partitioner = chosen;
+        return chooseLater(groups -> groups.partitionBy(chosen));
+    }
+
+    Shuffled<K, V> groupLater(String... names) {
+        components = List.of(names);
+        return chooseLater(groups -> groups.groupBy(names));
+    }
+
+    /** A choice that is repeated is refused when the steps are added. */
+    private Shuffled<K, V> chooseLater(UnaryOperator<Shuffled<K, V>> choice) {
         choices.add(choice);
         return this;
     }
@@ -81,13 +106,15 @@ final class PendingSteps<K, V> implements Mapped<K, V> {
     }
 
     @SuppressWarnings("unchecked") // reduced records can only be written
-    <K2, V2> Reduced<K2, V2> reduceLater(Function<Shuffled<K, V>, Dataset<?, ?>> step) {
-        reducer = step;
+    <K2, V2> Reduced<K2, V2> reduceLater(
+            Function<Shuffled<K, V>, Dataset<?, ?>> step, Supplier<Reducer<K, V, ?, ?>> instances) {
+        reduction = step;
+        reducer = instances;
         return (Reduced<K2, V2>) this;
     }
 
     Reduced<K, V> writeLater(Output<? super K, ? super V> output) {
-        Plans.postpone(plan, new Object(), () -> write(output));
+        Plans.postpone(plan, () -> write(output));
         return this;
     }
 
@@ -100,7 +127,7 @@ final class PendingSteps<K, V> implements Mapped<K, V> {
             }
             records = reducers > 0 ? records.reducers(reducers) : records;
             records = sorted ? records.sorted() : records;
-            recorded = reducer == null ? records : (Dataset<K, V>) reducer.apply(records);
+            recorded = reduction == null ? records : (Dataset<K, V>) reduction.apply(records);
         }
         return recorded;
     }
@@ -111,6 +138,46 @@ final class PendingSteps<K, V> implements Mapped<K, V> {
             recorded = groups.records();
         }
         return (Dataset<K, V>) recorded;
+    }
+
+    @Override
+    public Class<K> keyType() {
+        return keyType;
+    }
+
+    @Override
+    public Class<V> valueType() {
+        return valueType;
+    }
+
+    @Override
+    public Combiner<V> combiner() {
+        return combiner;
+    }
+
+    @Override
+    public Partitioner<K> partitioner() {
+        return partitioner;
+    }
+
+    @Override
+    public List<String> groupComponents() {
+        return components;
+    }
+
+    @Override
+    public boolean totalOrder() {
+        return sorted;
+    }
+
+    @Override
+    public int reducerCount() {
+        return reducers;
+    }
+
+    @Override
+    public Supplier<Reducer<K, V, ?, ?>> reducer() {
+        return reducer;
     }
 
     // For code that was compiled against a later release, and is given these records by an old library.

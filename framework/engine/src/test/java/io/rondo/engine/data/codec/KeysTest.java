@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.codec.Descending;
-import io.rondo.engine.data.shuffle.KeyHash;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.plan.bytes.KeyHash;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -36,7 +36,7 @@ public final class StoredRecords {
     private StoredRecords() {}
 
     /**
-     * The format that writes such files. Throws {@link io.rondo.engine.data.codec.NoCodecException} if a type has no codec.
+     * The format that writes such files. Throws {@link io.rondo.api.codec.NoCodecException} if a type has no codec.
      */
     public static <K, V> OutputFormat<K, V> output(DataType keys, DataType values) {
         return new StoredFormat<>(keys, values);

@@ -1,6 +1,4 @@
-package io.rondo.engine.data.shuffle;
-
-import io.rondo.plan.bytes.ByteScan;
+package io.rondo.plan.bytes;
 
 /** Chooses the reducer of a key by a hash of its bytes, which is the same in every JVM, unlike {@code hashCode()}. */
 public final class KeyHash {

@@ -1,4 +1,4 @@
-package io.rondo.engine.data.codec;
+package io.rondo.api.codec;
 
 /** A type has no codec, or not the one asked for; the message says which type and what to do. */
 public final class NoCodecException extends RuntimeException {
