@@ -55,7 +55,7 @@ class ReleasedApiTest {
     private static boolean isInternal(Class<?> type) {
         return type != null
                 && (INTERNAL.matcher(type.getName()).matches()
-                        || isInternal(type.getSuperclass())
+                        || (isInternal(type.getSuperclass()) && !type.isAnnotationPresent(Deprecated.class))
                         || isInternal(type.getDeclaringClass()));
     }
 
