@@ -35,7 +35,8 @@ public interface Job {
     /**
      * Asks for an abort. A job that has decided to commit succeeds all the same; {@link #await} says which it was.
      *
-     * @throws RondoException if the job is unknown or another user's, or if the cluster does not answer
+     * @throws io.rondo.base.error.RondoException if the job is unknown or another user's, or if the cluster does not
+     *     answer
      */
     void kill(String reason);
 }

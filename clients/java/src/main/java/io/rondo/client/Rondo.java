@@ -23,7 +23,7 @@ public interface Rondo extends Jobs, AutoCloseable {
     /**
      * Starts an engine in this process.
      *
-     * @throws RondoException if {@code rondo-minicluster} is not on the class path
+     * @throws io.rondo.base.error.RondoException if {@code rondo-minicluster} is not on the class path
      */
     static Rondo embedded() {
         return embedded(Map.of());
@@ -38,7 +38,7 @@ public interface Rondo extends Jobs, AutoCloseable {
      * Connects to a cluster.
      *
      * @param masters {@code host:port,host:port}
-     * @throws RondoException if no master answers, or if the cluster refuses this client
+     * @throws io.rondo.base.error.RondoException if no master answers, or if the cluster refuses this client
      */
     static Rondo connect(String masters) {
         return connect(masters, Map.of());

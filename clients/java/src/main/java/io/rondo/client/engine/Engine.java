@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 
 /**
  * Runs single jobs. The client builds all else on it: lambdas and workflows arrive here as programs with arguments and
- * jars. Thread-safe. Calls block, end when their thread is interrupted, and throw {@link RondoException}.
+ * jars. Thread-safe. Calls block, end when their thread is interrupted, and throw {@code RondoException}.
  */
 public interface Engine extends AutoCloseable {
     /** The settings of jobs that do not give their own. */

@@ -20,7 +20,7 @@ public interface SplitReader extends RecordReader<Object, Object> {
         InputFile open(FileSlice slice) throws IOException;
     }
 
-    /** Reads a split of one of a plan's inputs. What a source throws comes as a {@link ConnectorFailure}. */
+    /** Reads a split of one of a plan's inputs. What a source throws comes as a {@code ConnectorFailure}. */
     static SplitReader of(JobPlan plan, InputSplit split, Opener files) {
         SplitReader reader = of(plan.inputs().get(split.input()), split, files);
         reader.skipOutside(FilterRanges.of(plan, split.input()));

@@ -89,7 +89,7 @@ public final class Participant {
         run(call, Committer::reserve);
     }
 
-    /** @param receipts of each task's chosen attempt, as {@link TaskOutputs#prepare} returns them */
+    /** @param receipts of each task's chosen attempt, as {@code TaskOutputs.prepare} returns them */
     public String prepare(long call, List<Map<Integer, String>> receipts) {
         List<String> written = outputs.stream()
                 .flatMap(output -> receipts.stream().map(task -> task.get(output)))
