@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * @param live whether the browser keeps it up to date
  */
 public record Page(Area area, String title, boolean live, Html main) {
+    /** Null if the classes are not in Rondo's own jar. */
+    private static final String VERSION = Page.class.getPackage().getImplementationVersion();
+
     private static final String STYLE = resource("pages.css");
     private static final String SCRIPT = resource("pages.js");
     private static final String POLICY = "default-src 'none'; style-src " + hash(STYLE) + "; script-src " + hash(SCRIPT)
@@ -45,7 +48,7 @@ public record Page(Area area, String title, boolean live, Html main) {
         return tag(
                 "header",
                 tag("a.skip", "Skip to content").with("href", Url.anchor("main")),
-                tag("span.brand", "Rondo"),
+                tag("span.brand", "Rondo", VERSION == null ? null : tag("small", VERSION)),
                 tag(
                         "nav",
                         Stream.of(Area.values())
