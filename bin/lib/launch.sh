@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by the commands in bin/: builds what is missing, finds Java, starts a main class.
+# Sourced by the commands in bin/: finds Java, chooses its flags, and starts a main class.
 # Everything that is made lies in .rondo/ of the checkout; remove the directory to start afresh.
 # An installation, which is the unpacked archive, has its jars in lib/ and builds nothing.
 
@@ -13,9 +13,14 @@ for word in "$@"; do
   if [ "$word" = --json ]; then json=1; fi
 done
 
+# shellcheck source=bin/lib/version.sh
+. "$root/bin/lib/version.sh"
+# shellcheck source=bin/lib/build.sh
+. "$root/bin/lib/build.sh"
+# shellcheck source=bin/lib/class-archive.sh
+. "$root/bin/lib/class-archive.sh"
+
 case "$*" in --version | '--version --json' | '--json --version')
-  # shellcheck source=bin/lib/version.sh
-  . "$root/bin/lib/version.sh"
   print_version "$root" "$json"
   exit 0
   ;;
@@ -45,19 +50,12 @@ find_java() {
   fi
 }
 
-# The lib directory of one set of modules is current when nothing it is made of is newer than its stamp.
-is_current() { # stamp, modules
-  [ -f "$1" ] || return 1
-  local newer
-  # shellcheck disable=SC2086 # a word for each module
-  newer=$(cd "$root" && find pom.xml framework coordination dfs jobmaster commit worker clients \
-    integrations/{jdbc,drivers,s3,iceberg,mapreduce,excel,orc} examples/{jobs,load} ${2//,/ } \
-    \( -name target -o -name .jqwik-database -o -path '*/src/test' \) -prune -o -type f -newer "$1" -print -quit 2>/dev/null)
-  [ -z "$newer" ]
+is_writable() { # directory, which is made if it is missing
+  mkdir -p "$1" 2>/dev/null && [ -w "$1" ]
 }
 
-# All builds write to the same target directories, so there is one at a time. The lock is the kernel's, on an open directory: it ends with
-# the processes that hold it, Maven included, however they end.
+# One build, or one run for a class archive, at a time. The lock is the kernel's, on an open directory: it ends with the processes that
+# hold it, Maven included, however they end.
 lock() { # directory
   exec 9<"$1"
   flocked -n && return 0
@@ -75,171 +73,6 @@ flocked() { # -n to give up at once
 
 unlock() {
   exec 9<&-
-}
-
-# Without a Maven in the PATH the wrapper fetches one, once.
-maven() {
-  if command -v mvn >/dev/null; then mvn "$@"; else "$root/mvnw" "$@"; fi
-}
-
-# Runs Maven in the clone, or fails with the end of its output.
-maven_build() { # arguments
-  (cd "$root" && maven -B -q "$@") >"$root/.rondo/build.log" 2>&1 && return 0
-  tail -n 30 "$root/.rondo/build.log" >&2
-  fail "The build failed; the whole log is in $root/.rondo/build.log."
-}
-
-# Builds the modules, and puts their jars and libraries into .rondo/NAME. A module with a file integration.properties gets a directory
-# of its own instead, for what is not in NAME already: see Integrations.java.
-build() { # name, modules, a profile that has them
-  local stamp=$root/.rondo/$1/stamp new=$root/.rondo/$1.new
-  if [ -n "$installed" ] || is_current "$stamp" "$2"; then return 0; fi
-  is_writable "$root/.rondo" || fail "Cannot write to $root: the first run builds Rondo there. Use a clone that you may write to."
-  lock "$root/.rondo"
-  if ! is_current "$stamp" "$2"; then
-    { [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/javac" ]; } || command -v javac >/dev/null ||
-      fail "Rondo is not built yet and there is no javac to build it: this Java is a JRE. Install a JDK 17 or newer."
-    printf 'Building Rondo, once (%s)...\n' "$1" >&2
-    local started unfinished=$root/.rondo/$1.unfinished afresh='' module directory required
-    started=$(mktemp)
-    resource_names >"$started"
-    if [ -e "$unfinished" ]; then afresh=clean; fi # Maven takes what a stopped compiler left for complete
-    if [ -f "$stamp" ] && ! cmp -s "$started" "$stamp"; then afresh=clean; fi # and goes on packing a resource that is gone
-    : >"$unfinished"
-    maven_build "-Pquick${3:+,$3}" -pl "$2" -am ${afresh:+"$afresh"} package dependency:build-classpath \
-      -DincludeScope=runtime -Dmdep.outputFile=target/runtime.classpath
-    rm "$unfinished"
-    rm -rf "$new"
-    for module in ${2//,/ }; do
-      directory=$new/$1 required=$1
-      if [ -f "$root/$module/integration.properties" ]; then
-        directory=$new/${module##*/}
-        mkdir -p "$directory"
-        cp "$root/$module/integration.properties" "$directory"
-        required=$(sed -n 's/^requires = //p' "$directory/integration.properties")
-      fi
-      copy_jars "$root/$module/target" "$directory" "$new/$1" "$new/${required:-$1}"
-    done
-    rm -f "$stamp"
-    for directory in "$new"/*; do
-      rm -rf "$root/.rondo/${directory##*/}"
-      mv "$directory" "$root/.rondo"
-    done
-    rmdir "$new"
-    mv "$started" "$stamp" # last, and as old as the build's beginning, so that an edit meanwhile is noticed
-  fi
-  unlock
-}
-
-resource_names() {
-  (cd "$root" && find . \( -name target -o -name '.?*' \) -prune -o -type f -path '*/src/main/resources/*' -print | LC_ALL=C sort)
-}
-
-copy_jars() { # a module's target, directory, two directories whose jars are left out
-  local libraries jar missing=()
-  IFS=: read -r -a libraries <"$1/runtime.classpath" || true # it ends without a newline
-  for jar in "$1"/rondo-*.jar ${libraries[@]+"${libraries[@]}"}; do
-    [[ $jar == *-sources.jar || -e $3/${jar##*/} || -e $4/${jar##*/} ]] || missing+=("$jar")
-  done
-  mkdir -p "$2"
-  [ ${#missing[@]} -eq 0 ] || cp "${missing[@]}" "$2"
-}
-
-# Makes an archive of the classes that small jobs load: an AOT cache from Java 25 on, which also has them linked, and else one for class
-# data sharing. A job starts in less than half the time with it. The archive is valid for these jars, their directory and this Java only,
-# so it is made again when one of them has changed. Without a valid one the JVM loads classes from the jars.
-archive_classes() {
-  local key directory=$root/.rondo${preloaded:+/with-$preloaded}
-  key=$(class_archive_key)
-  use_class_archive "$directory" "$key" && return 0
-  if ! is_writable "$directory"; then # who may only read Rondo keeps an archive of their own
-    [ -n "${XDG_CACHE_HOME:-${HOME:-}}" ] || return 0
-    directory=${XDG_CACHE_HOME:-$HOME/.cache}/rondo/$(printf '%s' "$HOSTNAME $root" | cksum | tr ' ' -)
-    use_class_archive "$directory" "$key" && return 0
-    is_writable "$directory" || return 0
-  fi
-  lock "$directory"
-  if ! use_class_archive "$directory" "$key"; then
-    make_class_archive "$directory"
-    printf '%s\n' "$key" >"$directory/classes.of" # last: an interrupted run is repeated, a failed one is not
-    use_class_archive "$directory" "$key"
-  fi
-  unlock
-}
-
-is_writable() { # directory, which is made if it is missing
-  mkdir -p "$1" 2>/dev/null && [ -w "$1" ]
-}
-
-# The JVM compares only the sizes and times of jars, and those of all installations have the same time. It takes them in the order of
-# their directory.
-class_archive_key() {
-  local name
-  {
-    printf '%s\n' "$root"
-    date -r "$java" +%s
-    if [ -n "$installed" ]; then
-      for name in engine $preloaded; do
-        LC_ALL=C ls -f "$jars/$name"
-        cksum "$jars/$name"/rondo-*.jar | LC_ALL=C sort
-      done
-    else
-      date -r "$jars/engine/stamp" +%s
-    fi
-  } | cksum
-}
-
-use_class_archive() { # directory, key
-  local made
-  [ -r "$1/classes.of" ] && read -r made <"$1/classes.of" && [ "$made" = "$2" ] || return 1
-  for made in "$1/classes.jsa" "$1/classes.aot"; do
-    if [ -r "$made" ]; then archive=$made; fi
-  done
-}
-
-# The JVM ignores an AOT cache if it was made with other exports, so all get the one that reserve_standard_output needs.
-results_export=--add-exports=java.base/sun.nio.ch=ALL-UNNAMED
-
-# Adds the flags that use the archive; ClassArchive.java has the same.
-archive_flags() {
-  case "$archive" in
-  *.aot) flags+=("-XX:AOTCache=$archive" '-Xlog:aot*=off:stderr' "$results_export") ;;
-  *.jsa) flags+=("-XX:SharedArchiveFile=$archive") ;;
-  esac
-}
-
-make_class_archive() { # directory
-  local work version name=classes.jsa trained=$classpath
-  version=$("$java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p') || true
-  [ "${version:-17}" -ge 17 ] || fail "$java is Java $version, and Rondo needs 17 or newer. Install one, and set JAVA_HOME."
-  printf 'Preparing a quick start at this place, once...\n' >&2
-  rm -f "$1/classes.of" "$1/classes.jsa" "$1/classes.aot"
-  work=$(mktemp -d) || return 0
-  engine_flags 256
-  if [ "${version:-17}" -ge 25 ]; then
-    name=classes.aot
-    flags+=("-XX:AOTCacheOutput=$work/$name" "$results_export")
-    # Profiles of such small jobs would have the compilers work on the wrong methods.
-    flags+=(-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining)
-  else
-    flags+=("-XX:ArchiveClassesAtExit=$work/$name" -XX:TieredStopAtLevel=1)
-  fi
-  same_locale
-  # Java 17 archives no class of a jar whose real path would be escaped in a URL, as a space is. So the run takes copies, through a link
-  # that leads to the real jars afterwards.
-  if [[ $jars == *[!A-Za-z0-9/._-]* ]] && cp -pR "$jars/engine" "$work/jars" && ln -sfn "$work/jars" "$1/jars"; then
-    # shellcheck disable=SC2012 # only ls has the order of the directory
-    trained=$(ls -f "$jars/engine" | LINK=$1/jars awk '/\.jar$/ { print ENVIRON["LINK"] "/" $0 }' | paste -s -d : -)
-  fi
-  # The user's settings may name a cluster or certificates, so the run has a home of its own.
-  if RONDO_SETTINGS='' RONDO_USER_HOME='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${quiet_flags[@]}" \
-    -Duser.home="$work" -Djava.util.logging.config.file="$root/bin/lib/logging.properties" -cp "$trained" \
-    io.rondo.cli.TrainingRun "$work" </dev/null >/dev/null 2>&1; then
-    mv -f "$work/$name" "$1/" 2>/dev/null || rm -f "$1/$name"
-  fi
-  if [ -L "$1/jars" ]; then ln -sfn "$jars/engine" "$1/jars"; fi
-  chmod -R u+w "$work"
-  rm -rf "$work"
 }
 
 # A quarter of the memory, between 256 MiB and 2 GiB, but never more than half.

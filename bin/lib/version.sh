@@ -1,5 +1,9 @@
 # shellcheck shell=bash
-# Sourced by launch.sh for --version, which builds nothing and needs no Java.
+# Sourced by launch.sh: finds Rondo's version without a build and without Java.
+
+pom_version() { # directory
+  sed -n '/<version>/{s/.*<version>\(.*\)<.*/\1/p;q;}' "$1/pom.xml"
+}
 
 # Sets version, commit (empty if it is unknown) and modified.
 read_version() { # root
@@ -7,7 +11,7 @@ read_version() { # root
   if [ -f "$1/VERSION" ]; then # an installation has what this printed when it was packed
     IFS=' (),' read -r _ version _ commit modified _ <"$1/VERSION"
   else
-    version=$(sed -n '/<version>/{s/.*<version>\(.*\)<.*/\1/p;q;}' "$1/pom.xml")
+    version=$(pom_version "$1")
     # shellcheck disable=SC2016 # git archive puts the commit here
     commit='$Format:%H$'
     # Without a .git of its own, git would answer for a repository around this directory.

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs small jobs in this process and another on a cluster over TCP, so that a JVM that archives its loaded classes
- * archives those that commands, daemons and tasks need first. Called by {@code bin/lib/launch.sh} after a build, not by
+ * archives those that commands, daemons and tasks need first. Called by {@code bin/lib/class-archive.sh}, not by
  * people.
  */
 final class TrainingRun {

@@ -110,7 +110,8 @@ class LaunchScriptTest {
     @Test
     void aCloneIsBuiltAfreshOnceAResourceIsGone() throws Exception {
         write("one/src/main/resources/META-INF/services/Hook", "Provider");
-        write("one/target/rondo-one.jar", "");
+        write("pom.xml", "<version>2.0</version>");
+        write("one/target/rondo-one-2.0.jar", "");
         write("one/target/runtime.classpath", "");
         Process bash = bash("JAVA_HOME='" + System.getProperty("java.home") + "'; " + """
                 root=$1
@@ -124,6 +125,36 @@ class LaunchScriptTest {
                 """);
         assertEquals(
                 List.of("incremental", "incremental", "afresh", "incremental"),
+                bash.inputReader().lines().toList());
+        assertEquals(0, bash.waitFor());
+    }
+
+    @Test
+    void onlyTheJarsOfThisVersionAreTakenFromABuild() throws Exception {
+        write("pom.xml", "<version>2.0</version>");
+        for (String jar : List.of("-2.0", "", "-0.1.0-SNAPSHOT", "-2.0-sources", "-2.0-javadoc")) {
+            write("target/rondo-s3" + jar + ".jar", "");
+        }
+        Files.createFile(directory.resolve("target/runtime.classpath"));
+        Process bash = bash("root=$1; cd \"$1\"; copy_jars target lib lib lib; LC_ALL=C ls lib");
+        assertEquals(
+                List.of("rondo-s3-2.0.jar", "rondo-s3.jar"),
+                bash.inputReader().lines().toList());
+        assertEquals(0, bash.waitFor());
+    }
+
+    @Test
+    void thePinnedMavenIsUsedUnlessItsWrapperCannotFetchIt() throws Exception {
+        write("mvnw", "#!/bin/sh\n[ -z \"$OFFLINE\" ] && echo pinned \"$@\"");
+        write("path/mvn", "#!/bin/sh\necho installed \"$@\"");
+        Process bash = bash("""
+                root=$1 PATH=$1/path:$PATH
+                chmod +x "$1/mvnw" "$1/path/mvn"
+                OFFLINE= maven package
+                OFFLINE=1 maven package
+                """);
+        assertEquals(
+                List.of("pinned package", "installed package"),
                 bash.inputReader().lines().toList());
         assertEquals(0, bash.waitFor());
     }

@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The archive of startup classes or the AOT cache that {@code bin/lib/launch.sh} made, for JVMs that this one starts. The flags are those of {@code archive_flags} there. */
+/** The archive of startup classes or the AOT cache that {@code bin/lib/class-archive.sh} made, for JVMs that this one starts. The flags are those of {@code archive_flags} there. */
 final class ClassArchive {
     private ClassArchive() {}
 

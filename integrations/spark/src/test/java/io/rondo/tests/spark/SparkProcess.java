@@ -111,6 +111,9 @@ final class SparkProcess implements AutoCloseable {
         for (String file : List.of(
                 "bin/submit",
                 "bin/lib/launch.sh",
+                "bin/lib/build.sh",
+                "bin/lib/class-archive.sh",
+                "bin/lib/version.sh",
                 "bin/lib/spark.sh",
                 "bin/lib/spark-logging.properties",
                 "integrations/spark/runtime/pom.xml",

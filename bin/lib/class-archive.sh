@@ -1,0 +1,95 @@
+# shellcheck shell=bash disable=SC2034,SC2154 # shares its variables with launch.sh
+# Sourced by launch.sh: makes and finds the archives of classes that commands start from.
+
+# Makes an archive of the classes that small jobs load: an AOT cache from Java 25 on, which also has them linked, and else one for class
+# data sharing. A job starts in less than half the time with it. The archive is valid for these jars, their directory and this Java only,
+# so it is made again when one of them has changed. Without a valid one the JVM loads classes from the jars.
+archive_classes() {
+  local key directory=$root/.rondo${preloaded:+/with-$preloaded}
+  key=$(class_archive_key)
+  use_class_archive "$directory" "$key" && return 0
+  if ! is_writable "$directory"; then # who may only read Rondo keeps an archive of their own
+    [ -n "${XDG_CACHE_HOME:-${HOME:-}}" ] || return 0
+    directory=${XDG_CACHE_HOME:-$HOME/.cache}/rondo/$(printf '%s' "$HOSTNAME $root" | cksum | tr ' ' -)
+    use_class_archive "$directory" "$key" && return 0
+    is_writable "$directory" || return 0
+  fi
+  lock "$directory"
+  if ! use_class_archive "$directory" "$key"; then
+    make_class_archive "$directory"
+    printf '%s\n' "$key" >"$directory/classes.of" # last: an interrupted run is repeated, a failed one is not
+    use_class_archive "$directory" "$key"
+  fi
+  unlock
+}
+
+# The JVM compares only the sizes and times of jars, and those of all installations have the same time. It takes them in the order of
+# their directory.
+class_archive_key() {
+  local name
+  {
+    printf '%s\n' "$root"
+    date -r "$java" +%s
+    if [ -n "$installed" ]; then
+      for name in engine $preloaded; do
+        LC_ALL=C ls -f "$jars/$name"
+        cksum "$jars/$name"/rondo-*.jar | LC_ALL=C sort
+      done
+    else
+      date -r "$jars/engine/stamp" +%s
+    fi
+  } | cksum
+}
+
+use_class_archive() { # directory, key
+  local made
+  [ -r "$1/classes.of" ] && read -r made <"$1/classes.of" && [ "$made" = "$2" ] || return 1
+  for made in "$1/classes.jsa" "$1/classes.aot"; do
+    if [ -r "$made" ]; then archive=$made; fi
+  done
+}
+
+# The JVM ignores an AOT cache if it was made with other exports, so all get the one that reserve_standard_output needs.
+results_export=--add-exports=java.base/sun.nio.ch=ALL-UNNAMED
+
+# Adds the flags that use the archive; ClassArchive.java has the same.
+archive_flags() {
+  case "$archive" in
+  *.aot) flags+=("-XX:AOTCache=$archive" '-Xlog:aot*=off:stderr' "$results_export") ;;
+  *.jsa) flags+=("-XX:SharedArchiveFile=$archive") ;;
+  esac
+}
+
+make_class_archive() { # directory
+  local work version name=classes.jsa trained=$classpath
+  version=$("$java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p') || true
+  [ "${version:-17}" -ge 17 ] || fail "$java is Java $version, and Rondo needs 17 or newer. Install one, and set JAVA_HOME."
+  printf 'Preparing a quick start at this place, once...\n' >&2
+  rm -f "$1/classes.of" "$1/classes.jsa" "$1/classes.aot"
+  work=$(mktemp -d) || return 0
+  engine_flags 256
+  if [ "${version:-17}" -ge 25 ]; then
+    name=classes.aot
+    flags+=("-XX:AOTCacheOutput=$work/$name" "$results_export")
+    # Profiles of such small jobs would have the compilers work on the wrong methods.
+    flags+=(-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining)
+  else
+    flags+=("-XX:ArchiveClassesAtExit=$work/$name" -XX:TieredStopAtLevel=1)
+  fi
+  same_locale
+  # Java 17 archives no class of a jar whose real path would be escaped in a URL, as a space is. So the run takes copies, through a link
+  # that leads to the real jars afterwards.
+  if [[ $jars == *[!A-Za-z0-9/._-]* ]] && cp -pR "$jars/engine" "$work/jars" && ln -sfn "$work/jars" "$1/jars"; then
+    # shellcheck disable=SC2012 # only ls has the order of the directory
+    trained=$(ls -f "$jars/engine" | LINK=$1/jars awk '/\.jar$/ { print ENVIRON["LINK"] "/" $0 }' | paste -s -d : -)
+  fi
+  # The user's settings may name a cluster or certificates, so the run has a home of its own.
+  if RONDO_SETTINGS='' RONDO_USER_HOME='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${quiet_flags[@]}" \
+    -Duser.home="$work" -Djava.util.logging.config.file="$root/bin/lib/logging.properties" -cp "$trained" \
+    io.rondo.cli.TrainingRun "$work" </dev/null >/dev/null 2>&1; then
+    mv -f "$work/$name" "$1/" 2>/dev/null || rm -f "$1/$name"
+  fi
+  if [ -L "$1/jars" ]; then ln -sfn "$jars/engine" "$1/jars"; fi
+  chmod -R u+w "$work"
+  rm -rf "$work"
+}
