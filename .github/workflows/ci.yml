@@ -1,0 +1,34 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    container:
+      image: debian:12 # .ci/run installs Debian's packages
+      options: --init # reaps the processes that tests kill
+    env:
+      LANG: C.UTF-8
+    steps:
+      - name: Install what a minimal Debian lacks
+        run: |
+          apt-get update -q
+          apt-get install -q -y --no-install-recommends ca-certificates curl git perl procps unzip
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v7.0.1
+        with:
+          fetch-depth: 0 # tests build earlier releases
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3.0.0
+        with:
+          init-shell: none
+          generate-run-shell: false
+      - run: .ci/run
