@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.rondo</groupId>
@@ -17,6 +18,17 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <!-- Whoever publishes Rondo gives these; see the profile publish. -->
+  <url>${publish.url}</url>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${publish.scm}</connection>
+    <url>${publish.scm}</url>
+  </scm>
+  <developers>
+    <developer>
+      <name>${publish.developer}</name>
+    </developer>
+  </developers>
 
   <!-- In the order of the house: each directory imports only what stands above it. -->
   <modules>
@@ -61,6 +73,11 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
+    <publish.url/>
+    <publish.scm/>
+    <publish.developer/>
+    <publish.repository/>
+    <publish.key/>
     <!-- Of all random tests; if it is empty, each chooses its own. -->
     <rondo.seed>1</rondo.seed>
     <rondo.test.groups/>
@@ -465,8 +482,35 @@
       </dependency>
       <dependency>
         <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-column</artifactId>
+        <version>${parquet.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
+        <artifactId>parquet-format-structures</artifactId>
+        <version>${parquet.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>javax.annotation</groupId>
+            <artifactId>javax.annotation-api</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- Tests compare with its reader and writer, but do not use its codecs, which need these two. -->
+      <dependency>
+        <groupId>org.apache.parquet</groupId>
         <artifactId>parquet-hadoop</artifactId>
         <version>${parquet.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.airlift</groupId>
+            <artifactId>aircompressor</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>commons-pool</groupId>
+            <artifactId>commons-pool</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.dhatim</groupId>
@@ -786,6 +830,14 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <!-- The web UI shows the version. -->
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
@@ -793,7 +845,22 @@
         </plugin>
         <plugin>
           <artifactId>maven-javadoc-plugin</artifactId>
-          <version>3.11.3</version>
+          <version>3.12.0</version>
+          <configuration>
+            <doclint>all,-missing</doclint>
+            <quiet>true</quiet>
+            <bottom>Licensed under the Apache License 2.0.</bottom>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+          </configuration>
+          <executions>
+            <execution>
+              <id>javadoc</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
@@ -973,6 +1040,17 @@
                   </path>
                 </annotationProcessorPaths>
               </configuration>
+              <executions>
+                <execution>
+                  <!-- What the profile javadoc would refuse. -->
+                  <id>default-compile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>-Xdoclint:all/protected,-missing</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+              </executions>
             </plugin>
           </plugins>
         </pluginManagement>
@@ -1041,6 +1119,19 @@
         <flatten.skip>${maven.deploy.skip}</flatten.skip>
       </properties>
       <build>
+        <resources>
+          <resource>
+            <directory>src/main/resources</directory>
+          </resource>
+          <resource>
+            <directory>${maven.multiModuleProjectDirectory}</directory>
+            <includes>
+              <include>LICENSE</include>
+              <include>NOTICE</include>
+            </includes>
+            <targetPath>META-INF</targetPath>
+          </resource>
+        </resources>
         <plugins>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
@@ -1114,7 +1205,7 @@
             <artifactId>maven-deploy-plugin</artifactId>
             <executions>
               <execution>
-                <!-- Unlike a copy, this gives each snapshot a timestamp, without which Maven never replaces the one it has cached. -->
+                <!-- bin/lib/repository.sh finishes it. -->
                 <id>repository</id>
                 <phase>package</phase>
                 <goals>
@@ -1122,6 +1213,107 @@
                 </goals>
                 <configuration>
                   <altDeploymentRepository>rondo::${rondo.repository}</altDeploymentRepository>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- With the profile release: Javadoc for every module of the repository. Without it, only rondo-api has some. -->
+      <id>javadoc</id>
+      <properties>
+        <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Signs the modules of the repository, and uploads them in the phase deploy. See "Releasing" in CONTRIBUTING.md. -->
+      <id>publish</id>
+      <properties>
+        <altDeploymentRepository>publish::${publish.repository}</altDeploymentRepository>
+        <gpg.skip>${maven.deploy.skip}</gpg.skip>
+        <maven.install.skip>true</maven.install.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>parameters</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireActiveProfile>
+                      <profiles>release,javadoc</profiles>
+                      <message>Publishing needs the profiles release and javadoc. Run .ci/release -Ppublish.</message>
+                    </requireActiveProfile>
+                    <requireProperty>
+                      <property>publish.url</property>
+                      <regex>[a-z]+:.+</regex>
+                      <regexMessage>Give the project's home page: -Dpublish.url=URL</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>publish.scm</property>
+                      <regex>[a-z]+:.+</regex>
+                      <regexMessage>Give the project's Git repository: -Dpublish.scm=URL</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>publish.developer</property>
+                      <regex>.+</regex>
+                      <regexMessage>Give who is responsible for the release: -Dpublish.developer=NAME</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>publish.repository</property>
+                      <regex>[a-z]+:.+</regex>
+                      <regexMessage>Give the Maven repository to upload to: -Dpublish.repository=URL</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>publish.key</property>
+                      <regex>.+</regex>
+                      <regexMessage>Give the GnuPG key to sign with: -Dpublish.key=FINGERPRINT</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <configuration>
+              <updatePomFile>true</updatePomFile>
+              <pomElements>
+                <name>expand</name>
+                <description>expand</description>
+                <url>expand</url>
+                <scm>expand</scm>
+                <developers>expand</developers>
+              </pomElements>
+            </configuration>
+          </plugin>
+          <plugin>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>signatures</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+                <configuration>
+                  <keyname>${publish.key}</keyname>
                 </configuration>
               </execution>
             </executions>

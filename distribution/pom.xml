@@ -177,6 +177,12 @@
     </dependency>
   </dependencies>
   <build>
+    <!-- Without the parent's, for it has no jar. -->
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
@@ -192,6 +198,12 @@
               <filesets>
                 <fileset>
                   <directory>${rondo.staged}</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>rondo-*.tar.gz</include>
+                  </includes>
                 </fileset>
               </filesets>
             </configuration>
@@ -374,6 +386,28 @@
         </executions>
       </plugin>
       <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.3</version>
+        <executions>
+          <execution>
+            <id>bill-of-materials</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+            <configuration>
+              <projectType>application</projectType>
+              <skipNotDeployed>false</skipNotDeployed>
+              <skipAttach>true</skipAttach>
+              <outputFormat>json</outputFormat>
+              <outputName>bom.cdx</outputName>
+              <outputDirectory>${rondo.staged}/licenses</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
         <executions>
@@ -394,12 +428,23 @@
                 <copy file="../integrations/drivers/integration.properties" todir="${rondo.staged}/lib/drivers"/>
                 <copy file="../examples/load/integration.properties" todir="${rondo.staged}/lib/load"/>
                 <copy todir="${rondo.staged}">
-                  <fileset dir=".." includes="CONTRIBUTING.md docs/**"/>
+                  <fileset dir=".." includes="CHANGELOG.md CONTRIBUTING.md SECURITY.md docs/**"/>
                 </copy>
                 <!-- What a clone has in distribution/ is at the top of the archive. -->
                 <replaceregexp match="\]\((\.\./)?distribution/" replace="](\1" flags="g" encoding="UTF-8">
-                  <fileset dir="${rondo.staged}" includes="CONTRIBUTING.md docs/**/*.md"/>
+                  <fileset dir="${rondo.staged}" includes="**/*.md" excludes="licenses/**"/>
                 </replaceregexp>
+                <copy todir="${rondo.staged}/lib/repository">
+                  <fileset dir="../target/repository" excludes="**/*-javadoc.jar*"/>
+                  <fileset dir="../target/repository" includes="**/rondo-api-*-javadoc.jar*"/>
+                </copy>
+                <exec executable="bash" failonerror="true">
+                  <arg file="../bin/lib/repository.sh"/>
+                  <arg value="archive"/>
+                  <arg file="${rondo.staged}/lib/repository"/>
+                  <arg value="${project.version}"/>
+                  <arg value="${project.build.outputTimestamp}"/>
+                </exec>
                 <exec executable="bash" output="${rondo.staged}/VERSION" logError="true" failonerror="true">
                   <arg file="../bin/rondo"/>
                   <arg value="--version"/>

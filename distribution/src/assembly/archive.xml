@@ -29,23 +29,20 @@
         <include>examples/load/src/main/**</include>
         <include>examples/new-job/**</include>
         <include>LICENSE</include>
+        <include>NOTICE</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <!-- For bin/new-job: the wrapper, and the versions of plugins. -->
     <fileSet>
       <directory>${project.basedir}/..</directory>
-      <outputDirectory>lib/maven-wrapper</outputDirectory>
+      <outputDirectory>lib/maven</outputDirectory>
       <includes>
+        <include>pom.xml</include>
         <include>mvnw</include>
         <include>.mvn/wrapper/maven-wrapper.properties</include>
       </includes>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
-    </fileSet>
-    <fileSet>
-      <directory>${project.basedir}/../target/repository</directory>
-      <outputDirectory>lib/repository</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
@@ -75,7 +72,7 @@
       <directory>${rondo.staged}</directory>
       <outputDirectory/>
       <includes>
-        <include>CONTRIBUTING.md</include>
+        <include>*.md</include>
         <include>VERSION</include>
         <include>docs/**</include>
         <include>lib/**</include>

@@ -2,6 +2,7 @@ package io.rondo.distribution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,6 +10,11 @@ import io.rondo.testing.s3.ObjectServer;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +24,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 class ArchiveTest {
     private static final boolean ROOT = System.getProperty("user.name").equals("root");
+    private static final String VERSION = System.getProperty("archive").replaceAll(".*/rondo-|\\.tar\\.gz$", "");
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\(([^):#\\s]+)(?:#([^)]+))?\\)");
     private static final Pattern JVM_WARNING = Pattern.compile("WARNING: |VM warning|\\[(warning|error) *]");
 
@@ -114,14 +123,51 @@ class ArchiveTest {
         try {
             Files.writeString(directory.resolve("home/own"), settingsOf(cluster));
             assertPrints("not to be", "export RONDO_SETTINGS=own; fs -put in /in; fs -cat /in");
+            String page = firstPage(Files.readString(directory.resolve("home/cluster.log")));
+            assertTrue(page.contains("Rondo<small>" + VERSION + "</small>"), page);
         } finally {
             cluster.destroy();
             cluster.waitFor();
         }
     }
 
+    private static String firstPage(String log) throws IOException, InterruptedException {
+        Matcher url = Pattern.compile("Pages at (\\S+)").matcher(log);
+        assertTrue(url.find(), log);
+        return HttpClient.newBuilder()
+                .cookieHandler(new CookieManager())
+                .followRedirects(HttpClient.Redirect.NORMAL)
+                .build()
+                .send(HttpRequest.newBuilder(URI.create(url.group(1))).build(), HttpResponse.BodyHandlers.ofString())
+                .body();
+    }
+
+    @Test
+    void itsRepositoryAlsoServesProjectsOfEarlierReleases() throws Exception {
+        assertPrints("-authors.jar", "ls '../my rondo'/lib/repository/io/rondo/rondo-api/0.1.0-SNAPSHOT");
+    }
+
+    @Test
+    void itAndEachOfItsOwnJarsHaveTheLicenceAndTheNotice() throws IOException {
+        Path root = directory.resolve("my rondo");
+        for (String name : List.of("LICENSE", "NOTICE", "SECURITY.md", "CHANGELOG.md")) {
+            assertTrue(Files.exists(root.resolve(name)), name);
+        }
+        try (Stream<Path> files = Files.walk(root.resolve("lib"))) {
+            for (Path file : files.toList()) {
+                if (file.getFileName().toString().matches("rondo-.*(?<!-javadoc)\\.jar")) {
+                    try (JarFile jar = new JarFile(file.toFile())) {
+                        assertNotNull(jar.getEntry("META-INF/LICENSE"), file.toString());
+                        assertNotNull(jar.getEntry("META-INF/NOTICE"), file.toString());
+                    }
+                }
+            }
+        }
+    }
+
     @Test
     void itKnowsItsVersionAndCommit() throws Exception {
+        assertPrints("rondo " + VERSION + " (", "rondo --version");
         String ofClone = output(new ProcessBuilder("../bin/rondo", "--version", "--json"));
         assertEquals(ofClone, output(person("rondo --version --json")));
     }
@@ -285,7 +331,8 @@ class ArchiveTest {
         assertTrue(Files.isExecutable(home.resolve("my-job/mvnw")));
         assertPrints(
                 "io/rondo/api/Plan.java",
-                "\"$JAVA_HOME/bin/jar\" tf '../my rondo'/lib/repository/io/rondo/rondo-api/*/*-sources.jar");
+                "\"$JAVA_HOME/bin/jar\" tf '../my rondo'/lib/repository/io/rondo/rondo-api/" + VERSION
+                        + "/*-sources.jar");
     }
 
     private static String blocks(String markdown, String language) {
@@ -391,6 +438,11 @@ class ArchiveTest {
     @Test
     void eachLibraryIsThereOnceWithItsLicence() throws IOException {
         String listed = Files.readString(directory.resolve("my rondo/licenses/THIRD-PARTY.txt"));
+        Set<String> components = Pattern.compile("\"purl\" ?: \"pkg:maven/[^/]+/([^@]+)@([^?\"]+)")
+                .matcher(Files.readString(directory.resolve("my rondo/licenses/bom.cdx.json")))
+                .results()
+                .map(purl -> purl.group(1) + "-" + purl.group(2))
+                .collect(Collectors.toSet());
         try (Stream<Path> files = Files.walk(directory.resolve("my rondo/lib"))) {
             List<String> jars = files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(".jar") && !name.startsWith("rondo-"))
@@ -398,7 +450,9 @@ class ArchiveTest {
             assertEquals(jars.stream().distinct().toList(), jars);
             assertTrue(jars.size() > 50);
             for (String jar : jars) {
-                assertTrue(listed.contains("\n" + jar.replaceFirst("(-(linux|osx|windows)-.*)?\\.jar", " ")), jar);
+                String library = jar.replaceFirst("(-(linux|osx|windows)-.*)?\\.jar", "");
+                assertTrue(listed.contains("\n" + library + " "), jar);
+                assertTrue(components.contains(library), jar);
                 assertFalse(jar.matches("(junit|jqwik|mockito).*"), jar);
             }
         }

@@ -2,20 +2,18 @@ package io.rondo.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.jar.JarFile;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code bin/new-job}, and the project that it makes. */
+/** {@code bin/new-job} without a build; {@link FreshCloneTest} uses the project that it makes. */
 class NewJobTest {
     @TempDir
     Path directory;
@@ -24,7 +22,6 @@ class NewJobTest {
 
     private Ended bash(Path where, String command) throws IOException, InterruptedException {
         ProcessBuilder bash = new ProcessBuilder("bash", "-c", command).directory(where.toFile());
-        bash.environment().put("MAVEN_OPTS", "-Dmaven.repo.local=" + directory.resolve("m2"));
         Process process = bash.redirectErrorStream(true).start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
@@ -56,86 +53,45 @@ class NewJobTest {
         }
     }
 
-    /** The user's local repository without Rondo's artifacts, so that the ones of a test never get there. */
-    private void linkLocalRepository() throws IOException {
-        Path users =
-                Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
-        Path own = Files.createDirectories(directory.resolve("m2/io")).getParent();
-        for (String group : List.of("", "io")) {
-            try (Stream<Path> below = Files.list(users.resolve(group))) {
-                for (Path path : (Iterable<Path>) below::iterator) {
-                    String name = path.getFileName().toString();
-                    if (!name.equals("io") && !name.equals("rondo")) {
-                        Files.createSymbolicLink(own.resolve(group).resolve(name), path);
-                    }
-                }
-            }
-        }
-    }
-
-    @AfterEach
-    void unlink() throws IOException {
-        try (Stream<Path> all = Files.walk(directory, 3)) {
-            for (Path link : all.filter(Files::isSymbolicLink).toList()) {
-                Files.delete(link);
-            }
-        }
-    }
-
-    private String succeed(Path where, String command) throws IOException, InterruptedException {
-        Ended ended = bash(where, command);
-        assertEquals(0, ended.exit(), command + "\n" + ended.output());
-        return ended.output();
-    }
-
-    /**
-     * Runs the commands that are printed, in a copy of the sources, as a build must not touch the classes of this test.
-     */
-    @Test
-    @Tag("process")
-    void theProjectBuildsRunsAndTests() throws Exception {
-        linkLocalRepository();
-        Path clone = Files.createDirectories(directory.resolve("a clone"));
-        succeed(
+    /** Returns the directory of the only artifact, whose jar has the given content. */
+    private Path repository(String kind, String content) throws IOException, InterruptedException {
+        Path repository = Files.createTempDirectory(directory, kind);
+        Path release = Files.createDirectories(repository.resolve("io/rondo/rondo-api/7.0"));
+        Files.writeString(release.resolve("rondo-api-7.0.pom"), """
+                <groupId>io.rondo</groupId>
+                <version>7.0</version>
+                <groupId>org.other</groupId>
+                <version>7.0</version>
+                """);
+        Files.writeString(release.resolve("rondo-api-7.0-authors.jar"), content);
+        Files.writeString(release.resolve("rondo-api-7.0-authors.jar.sha1"), "checksum of " + content);
+        Ended ended = bash(
                 Path.of("../.."),
-                "tar --exclude=target --exclude=.rondo --exclude=./.git -cf - . | tar -xf - -C '" + clone + "'");
-        String output = succeed(clone, "bin/new-job '../my first-job'");
-        List<String> commands = output.lines()
-                .filter(line -> line.startsWith("  "))
-                .map(String::strip)
-                .toList();
-        assertEquals(3, commands.size(), output);
+                "bash bin/lib/repository.sh " + kind + " '" + repository + "' 7.0 2025-01-01T00:00:00Z");
+        assertEquals(new Ended(0, ""), ended);
+        return release.getParent();
+    }
 
-        succeed(clone, commands.get(0));
-        succeed(clone, commands.get(1));
-        Path project = directory.resolve("my first-job");
-        assertTrue(Files.readString(project.resolve("out/part-r-00000")).contains("WordCount`,\t"));
+    private static List<String> names(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
+        }
+    }
 
-        String tests = succeed(clone, commands.get(2) + " -B");
-        assertTrue(tests.contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0"), tests);
-        String others = tests.replaceAll("\u001b\\[[0-9;]*m", "").replaceAll("(?m)^\\[INFO].*$", "");
-        assertEquals("", others.strip(), "the engine logs nothing");
-
-        succeed(project, "mvn -B -q dependency:build-classpath -DincludeScope=compile -Dmdep.outputFile=seen");
-        String seen = Files.readString(project.resolve("seen"));
-        List<Path> jars = Stream.of(seen.split(":")).sorted().map(Path::of).toList();
+    @Test
+    void onlyTheArchiveServesTheReleaseWhichMavenKeepsForEver() throws Exception {
+        assertEquals(List.of("0.1.0-SNAPSHOT", "7.0"), names(repository("archive", "classes")));
+        Path ofClone = repository("clone", "classes");
+        assertEquals(List.of("0.1.0-SNAPSHOT", "7.0-SNAPSHOT"), names(ofClone));
         assertEquals(
-                List.of("rondo-api", "rondo-client", "rondo-formats", "rondo-iceberg", "rondo-jdbc"),
-                jars.stream()
-                        .map(jar -> jar.getFileName().toString().replaceFirst("-[0-9].*", ""))
-                        .toList());
-        try (JarFile jar = new JarFile(jars.get(0).toFile())) {
-            assertEquals(
-                    0,
-                    jar.stream()
-                            .filter(entry -> entry.getName().matches("io/rondo/(plan|engine)/.*"))
-                            .count());
-        }
+                "<version>7.0-SNAPSHOT</version>\n<version>7.0</version>\n",
+                bash(ofClone, "grep version 7.0-SNAPSHOT/*.pom").output());
+    }
 
-        for (String[] name : new String[][] {{"42 Wörter", "job42wrter"}, {"new", "jobnew"}, {"日本", "job"}}) {
-            succeed(directory, "'a clone/bin/new-job' '" + name[0] + "'");
-            Path source = directory.resolve(name[0]).resolve("src/main/java/" + name[1] + "/WordCount.java");
-            assertTrue(Files.readString(source).startsWith("package " + name[1] + ";"), name[0]);
-        }
+    @Test
+    void aSnapshotChangesItsNameExactlyWhenItsContentChanges() throws Exception {
+        List<String> first = names(repository("archive", "classes").resolve("0.1.0-SNAPSHOT"));
+        assertEquals(first, names(repository("archive", "classes").resolve("0.1.0-SNAPSHOT")));
+        assertNotEquals(first, names(repository("archive", "other classes").resolve("0.1.0-SNAPSHOT")));
     }
 }
