@@ -500,6 +500,13 @@
   </build>
   <profiles>
     <profile>
+      <!-- The list of libraries takes eight checksums of each, and only a test of the profile processes reads it. -->
+      <id>thorough</id>
+      <properties>
+        <cyclonedx.skip>true</cyclonedx.skip>
+      </properties>
+    </profile>
+    <profile>
       <id>spark</id>
       <dependencies>
         <!-- For the order of the build: a test starts this Spark. -->
