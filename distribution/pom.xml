@@ -15,6 +15,8 @@
     <rondo.test.left-out/>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The list of libraries takes a minute, for eight checksums of each. .ci/release and the profile long make it. -->
+    <cyclonedx.skip>true</cyclonedx.skip>
     <rondo.staged>${project.build.directory}/staged</rondo.staged>
     <!-- The integrations share the scope provided, and these prefixes of groups tell them apart. -->
     <rondo.groups-of-s3>software.amazon,org.apache.httpcomponents.client5,org.apache.httpcomponents.core5,org.reactivestreams</rondo.groups-of-s3>
@@ -500,10 +502,9 @@
   </build>
   <profiles>
     <profile>
-      <!-- The list of libraries takes eight checksums of each, and only a test of the profile processes reads it. -->
-      <id>thorough</id>
+      <id>long</id>
       <properties>
-        <cyclonedx.skip>true</cyclonedx.skip>
+        <cyclonedx.skip>false</cyclonedx.skip>
       </properties>
     </profile>
     <profile>

@@ -1,6 +1,6 @@
 The libraries in lib/, each with the licences that its makers offer. The directories beside this file hold the licence
 texts and notices that the jars carry. The jars in lib/client and lib/spark contain some of the same libraries.
-bom.cdx.json lists the libraries in the CycloneDX format.
+In a release, bom.cdx.json lists the libraries in the CycloneDX format.
 <#list dependencyMap as entry>
 <#assign library = entry.getKey()/>
 

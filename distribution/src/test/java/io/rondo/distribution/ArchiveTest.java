@@ -438,11 +438,6 @@ class ArchiveTest {
     @Test
     void eachLibraryIsThereOnceWithItsLicence() throws IOException {
         String listed = Files.readString(directory.resolve("my rondo/licenses/THIRD-PARTY.txt"));
-        Set<String> components = Pattern.compile("\"purl\" ?: \"pkg:maven/[^/]+/([^@]+)@([^?\"]+)")
-                .matcher(Files.readString(directory.resolve("my rondo/licenses/bom.cdx.json")))
-                .results()
-                .map(purl -> purl.group(1) + "-" + purl.group(2))
-                .collect(Collectors.toSet());
         try (Stream<Path> files = Files.walk(directory.resolve("my rondo/lib"))) {
             List<String> jars = files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(".jar") && !name.startsWith("rondo-"))
@@ -450,11 +445,28 @@ class ArchiveTest {
             assertEquals(jars.stream().distinct().toList(), jars);
             assertTrue(jars.size() > 50);
             for (String jar : jars) {
-                String library = jar.replaceFirst("(-(linux|osx|windows)-.*)?\\.jar", "");
-                assertTrue(listed.contains("\n" + library + " "), jar);
-                assertTrue(components.contains(library), jar);
+                assertTrue(listed.contains("\n" + jar.replaceFirst("(-(linux|osx|windows)-.*)?\\.jar", " ")), jar);
                 assertFalse(jar.matches("(junit|jqwik|mockito).*"), jar);
             }
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void theBillOfMaterialsHasEachLibrary() throws IOException {
+        Set<String> components = Pattern.compile("\"purl\" ?: \"pkg:maven/[^/]+/([^@]+)@([^?\"]+)")
+                .matcher(Files.readString(directory.resolve("my rondo/licenses/bom.cdx.json")))
+                .results()
+                .map(purl -> purl.group(1) + "-" + purl.group(2))
+                .collect(Collectors.toSet());
+        try (Stream<Path> files = Files.walk(directory.resolve("my rondo/lib"))) {
+            assertEquals(
+                    List.of(),
+                    files.map(file -> file.getFileName().toString())
+                            .filter(name -> name.endsWith(".jar") && !name.startsWith("rondo-"))
+                            .map(jar -> jar.replaceFirst("(-(linux|osx|windows)-.*)?\\.jar", ""))
+                            .filter(library -> !components.contains(library))
+                            .toList());
         }
     }
 }
