@@ -48,6 +48,11 @@ class UntidyFilesTest {
     }
 
     @Test
+    void allRowsAreNotTakenForAFooter() {
+        assertRefused("id,name\n1\n2\n", towns(DEFAULT), "the header has 2. To read the missing fields as nulls");
+    }
+
+    @Test
     void aFooterIsSkippedAsTheRefusalAdvises() throws IOException {
         String text = "id,name\n1,Malmö\n2,Évora\n\n(2 rows affected)\r\n\r\nEND\n\n";
         assertRefused(text, towns(DEFAULT), "rondo.csv=footer=2");

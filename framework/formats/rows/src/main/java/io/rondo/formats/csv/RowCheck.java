@@ -134,7 +134,8 @@ final class RowCheck {
         } else if (scanner.hasSeveralLines(row) && !dialect.has(Habit.QUOTES) && !dialect.has(Habit.LONG_ROWS)) {
             return ". Its quotes span several lines. If quotes are text in this file, use " + RowParser.NO_QUOTES;
         } else if (scanner.fields(row) < header.width()) {
-            return footerAdvice(start) + ". To read the missing fields as nulls, use "
+            // A footer that began with the first row would leave none.
+            return (row == 0 ? "" : footerAdvice(start)) + ". To read the missing fields as nulls, use "
                     + CsvOption.advice("withShortRows()", "short-rows");
         }
         String line = charset.decode(bytes, start, end);
