@@ -28,6 +28,7 @@ import io.rondo.engine.planned.stage.Shuffle;
 import io.rondo.engine.planned.stage.Stage;
 import io.rondo.engine.planned.stage.StageGraph;
 import io.rondo.engine.recorded.CountedWarnings;
+import io.rondo.engine.recorded.FailedAt;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
@@ -128,15 +129,16 @@ final class TaskAttempt implements TaskHost {
             } catch (IOException e) {
                 throw shuffles.cause(e);
             } catch (UserCode.Failed e) {
-                describeFailure();
+                describeFailure(e.getCause());
                 throw e;
             }
         }
     }
 
     /** Tells the attempt's position what is worth finding out only after a function has failed. */
-    private void describeFailure() {
+    private void describeFailure(Throwable failure) {
         InputPosition position = attempt.position();
+        FailedAt.in(failure).ifPresent(where -> position.describedBy(() -> where));
         if (graph.plan().steps().stream()
                 .anyMatch(step -> step.action() instanceof Action.Join join
                         && (join.type() == JoinType.LEFT || join.type() == JoinType.FULL))) {

@@ -56,6 +56,31 @@ class FailedRowsTest {
                             yield all.leftJoin(
                                     all.filter(row -> row.id != BAD), (left, right) -> new Row(left.id, right.text));
                         }
+                        case "numbered" ->
+                            plan.read(Csv.rows(in, Row.class))
+                                    .sortedBy(Row::text)
+                                    .rowNumber((row, number) -> checked(row));
+                        case "ranked" ->
+                            plan.read(Csv.rows(in, Row.class))
+                                    .groupBy(row -> row.id % 2)
+                                    .sortedBy(Row::text)
+                                    .rank((row, rank) -> checked(row));
+                        case "lagged" ->
+                            plan.read(Csv.rows(in, Row.class))
+                                    .groupBy(row -> row.id % 2)
+                                    .sortedBy(Row::text)
+                                    .lag(1, (row, before) -> checked(row));
+                        case "asof" -> {
+                            Dataset<Long, Row> all =
+                                    plan.read(Csv.rows(in, Row.class)).keyBy(Row::id);
+                            yield all.asofLeftJoin(
+                                    all.filter(row -> row.id != BAD),
+                                    Row::id,
+                                    Row::id,
+                                    Row::id,
+                                    Row::id,
+                                    (left, right) -> new Row(left.id, right.text));
+                        }
                         default -> plan.read(Csv.rows(in, Row.class)).map(Fails::checked);
                     };
             rows.write(Csv.rows(args.get(2)));
@@ -115,6 +140,14 @@ class FailedRowsTest {
         String where = failure(cluster, "parquet", file).where();
 
         assertTrue(where.endsWith("a.parquet, row 2500: Row[id=2500, text=t2500]"), where);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"numbered", "ranked", "lagged", "asof"})
+    void afterAShuffle(String kind, MiniCluster cluster) throws Exception {
+        assertEquals(
+                "the row Row[id=2500, text=t2500]",
+                failure(cluster, kind, input("a.csv")).where());
     }
 
     @Test

@@ -40,7 +40,13 @@ record AsofSteps(String verb, boolean outer, Side left, Side right, Function2<Ob
     record Side(Flow records, Function1<Object, Object> time) {}
 
     /** At one time the right side comes first, so that it matches. */
-    private record Moment<K, T>(K key, T time, boolean left) {}
+    private record Moment<K, T>(K key, T time, boolean left) {
+        /** As the report of a failure names the group. */
+        @Override
+        public String toString() {
+            return key + " at " + time;
+        }
+    }
 
     Flow joined() {
         DataType keyType = left.records.keyType();
@@ -138,7 +144,8 @@ record AsofSteps(String verb, boolean outer, Side left, Side right, Function2<Ob
             boolean found = Arrays.equals(key, latestKey);
             if (found || join.outer) {
                 for (Object pair : pairs) {
-                    out.emit(moment.key, join.result.apply(((Pair) pair).key(), found ? copy.apply(latest) : null));
+                    Object match = found ? copy.apply(latest) : null;
+                    out.emit(moment.key, FailedAt.call(join.result, ((Pair) pair).key(), match));
                 }
             }
         }

@@ -52,7 +52,8 @@ final class NumberSteps {
         Action numbering = new Action.Each(
                 () -> (key, value, out) -> {
                     Placed<?> place = (Placed<?>) key;
-                    out.emit(place.key, result.apply(value, before.get(place.task) + place.number));
+                    long number = before.get(place.task) + place.number;
+                    out.emit(place.key, FailedAt.call(result, value, number));
                 },
                 Code.CHANGES_KEYS,
                 new Form.Numbering(input));

@@ -50,7 +50,7 @@ final class RankReducer implements Reducer<Object, Object, Object, Object> {
             }
             first = false;
             previous = copy.apply(value);
-            out.emit(key, result.apply(value, rank));
+            out.emit(key, FailedAt.call(result, value, rank));
         }
     }
 }

@@ -78,7 +78,7 @@ record WindowSteps(String verb, GroupSteps groups, Function2<?, ?, ?> result) {
         Reducer<Object, Object, Object, Object> reducer = (key, values, out) -> {
             Window window = windows.get();
             for (Object value : values) {
-                out.emit(key, function.apply(value, window.next(value)));
+                out.emit(key, FailedAt.call(function, value, window.next(value)));
             }
         };
         return reduced(groups, () -> reducer, functions);

@@ -31,6 +31,7 @@ import io.rondo.engine.planned.stage.Shuffle;
 import io.rondo.engine.planned.stage.Stage;
 import io.rondo.engine.planned.stage.StageGraph;
 import io.rondo.engine.planned.stage.TaskNames;
+import io.rondo.engine.recorded.FailedAt;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -209,7 +210,7 @@ final class LocalRun {
                     InputSplit split = planned.splits().get(graph.split(stage, task));
                     position.findRow(graph.plan().inputs().get(split.input()), split, LocalRun.this::open, () -> {});
                 }
-                if (!position.toString().isEmpty()) {
+                if (FailedAt.in(e).isEmpty() && !position.toString().isEmpty()) {
                     e.addSuppressed(new FailedAt(position.toString()));
                 }
                 throw e;
