@@ -119,6 +119,7 @@ final class Lake implements AutoCloseable {
 
         private final IcebergSink<R> sink;
         private final List<R> rows;
+        private boolean fileForEachRow = true;
         private final AtomicInteger calls = new AtomicInteger();
         private String written;
         private String receipt;
@@ -163,6 +164,12 @@ final class Lake implements AutoCloseable {
             return "";
         }
 
+        /** Lets neighbouring rows of a partition share a file. */
+        Job<R> inFewFiles() {
+            fileForEachRow = false;
+            return this;
+        }
+
         void abort() throws Exception {
             try (Committer committer = sink.committer(id, calls.incrementAndGet())) {
                 committer.clean(Optional.empty());
@@ -174,7 +181,7 @@ final class Lake implements AutoCloseable {
                 String partition = null;
                 for (R row : rows) {
                     if (writer instanceof PartitionedWriter<Object, R> partitioned
-                            && !partitioned.partitionOf(row).equals(partition)) {
+                            && (fileForEachRow || !partitioned.partitionOf(row).equals(partition))) {
                         partition = partitioned.partitionOf(row);
                         partitioned.begin(partition);
                     }

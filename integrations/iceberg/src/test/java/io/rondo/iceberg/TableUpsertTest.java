@@ -173,7 +173,7 @@ class TableUpsertTest {
                         BigDecimal.valueOf(i).setScale(value),
                         value));
             }
-            new Job<>(sink, rows).run();
+            new Job<>(sink, rows).inFewFiles().run();
         }
         List<Keyed> rows = TableReadingTest.rows(lake.table("t").read(Keyed.class));
         assertEquals(3000, rows.size());
