@@ -50,6 +50,7 @@ class UntidyFilesTest {
     @Test
     void allRowsAreNotTakenForAFooter() {
         assertRefused("id,name\n1\n2\n", towns(DEFAULT), "the header has 2. To read the missing fields as nulls");
+        assertRefused("id,name\n" + "1,Malmö\n".repeat(1024) + "END\n", towns(DEFAULT), "rondo.csv=footer=1");
     }
 
     @Test

@@ -44,6 +44,7 @@ final class CsvBatches implements SliceBatches {
 
     private BadRows badRows;
     private int scanned;
+    private long batches;
 
     /** Whether the batch has bytes that are not UTF-8. */
     private boolean recodes;
@@ -114,6 +115,7 @@ final class CsvBatches implements SliceBatches {
         if (scanned == 0) {
             return -1;
         }
+        batches++;
         recodes =
                 !scanner.isAscii() && !source.charset().isUtf8(text.bytes(), scanner.start(0), scanner.start(scanned));
         boolean regular = scanner.isRegular() && !recodes;
@@ -142,7 +144,7 @@ final class CsvBatches implements SliceBatches {
         if (check.isSkipped(row)) {
             return false;
         }
-        BadValue problem = check.problem(row);
+        BadValue problem = check.problem(row, row == 0 && batches == 1 && slice.start() == 0);
         if (problem == null && recodes) {
             problem = undecodable(row);
         }

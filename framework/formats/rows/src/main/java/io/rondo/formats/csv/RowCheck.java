@@ -96,8 +96,12 @@ final class RowCheck {
         return true;
     }
 
-    /** What is wrong with the quotes or the number of fields of a row; null if nothing is. */
-    BadValue problem(int row) {
+    /**
+     * What is wrong with the quotes or the number of fields of a row; null if nothing is.
+     *
+     * @param first whether it is the file's first row, from which a footer would leave none
+     */
+    BadValue problem(int row, boolean first) {
         int fields = scanner.fields(row);
         if (scanner.fault(row) != null) {
             return scanner.fault(row);
@@ -105,7 +109,8 @@ final class RowCheck {
             return null;
         }
         return new BadValue("the row has " + fields + (fields == 1 ? " field" : " fields") + ", and "
-                + (dialect.options().header() ? "the header" : "the record") + " has " + header.width() + advice(row));
+                + (dialect.options().header() ? "the header" : "the record") + " has " + header.width()
+                + advice(row, first));
     }
 
     /** The header may have delimiters at its end that rows lack. But a row that ends with one may have lost another. */
@@ -125,7 +130,7 @@ final class RowCheck {
                         && (scanner.fields(row) == dialect.usualWidth() || dialect.has(Habit.FILLS_LAST_COLUMN)));
     }
 
-    private String advice(int row) {
+    private String advice(int row, boolean first) {
         byte[] bytes = text.bytes();
         int start = scanner.start(row);
         int end = scanner.end(row);
@@ -134,8 +139,7 @@ final class RowCheck {
         } else if (scanner.hasSeveralLines(row) && !dialect.has(Habit.QUOTES) && !dialect.has(Habit.LONG_ROWS)) {
             return ". Its quotes span several lines. If quotes are text in this file, use " + RowParser.NO_QUOTES;
         } else if (scanner.fields(row) < header.width()) {
-            // A footer that began with the first row would leave none.
-            return (row == 0 ? "" : footerAdvice(start)) + ". To read the missing fields as nulls, use "
+            return (first ? "" : footerAdvice(start)) + ". To read the missing fields as nulls, use "
                     + CsvOption.advice("withShortRows()", "short-rows");
         }
         String line = charset.decode(bytes, start, end);
