@@ -4,6 +4,8 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -171,7 +173,7 @@ final class Marshalling {
             if (untrusted.isPresent()) {
                 return untrusted.get();
             }
-            if (connectionEnded(status.getStatus())) {
+            if (connectionEnded(status.getStatus()) || speaksAnotherProtocol(status.getStatus())) {
                 return unreachable(peer, status);
             }
             return switch (status.getStatus().getCode()) {
@@ -198,6 +200,13 @@ final class Marshalling {
      */
     private static boolean connectionEnded(Status status) {
         return causes(status).anyMatch(IOException.class::isInstance);
+    }
+
+    /** Another program may have taken the port of a daemon that has died. */
+    private static boolean speaksAnotherProtocol(Status status) {
+        return causes(status)
+                .anyMatch(
+                        cause -> cause instanceof Http2Exception broken && broken.error() == Http2Error.PROTOCOL_ERROR);
     }
 
     private static Stream<Throwable> causes(Status status) {

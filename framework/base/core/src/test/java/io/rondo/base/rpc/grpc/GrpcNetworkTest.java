@@ -18,6 +18,7 @@ import io.rondo.base.security.Secrets;
 import io.rondo.base.wire.FeatureLevels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -166,6 +167,24 @@ class GrpcNetworkTest extends RpcContract {
     }
 
     /** A connection may end while a call is being written, which gRPC reports in several ways. */
+    /** As when another program has taken the port of a daemon that died. */
+    @Test
+    void aCallFailsAsRetryableWhenThePeerSpeaksAnotherProtocol() throws IOException {
+        try (RpcNetwork network = network();
+                ServerSocket web = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            RpcClient client = network.client(new Address("127.0.0.1", web.getLocalPort()));
+            CompletableFuture<Text> call = client.call(ECHO, new Text(""), Duration.ofSeconds(20));
+            try (Socket connection = web.accept()) {
+                connection
+                        .getOutputStream()
+                        .write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                CompletionException failed = assertThrows(CompletionException.class, call::join);
+                RondoException failure = assertInstanceOf(RondoException.class, failed.getCause());
+                assertEquals(ErrorKind.RETRYABLE, failure.kind(), failure::getMessage);
+            }
+        }
+    }
+
     @Test
     void aCallFailsAsRetryableWhenItsConnectionEnds() throws IOException {
         byte[] emptySettings = {0, 0, 0, 4, 0, 0, 0, 0, 0};
