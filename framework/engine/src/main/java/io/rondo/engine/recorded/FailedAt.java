@@ -37,7 +37,7 @@ public final class FailedAt extends Exception {
     private static String textOf(Object row) {
         try {
             return Excerpt.shortened(RowText.of(row), MAX_ROW_LENGTH);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError e) {
             return "of class " + row.getClass().getName();
         }
     }
