@@ -37,8 +37,8 @@ class TutorialTest {
     /** A command that runs a source file: the program's class, and its arguments. */
     private static final String SUBMIT = "bin/submit (\\w+)\\.java (.+)\n";
 
-    /** Such a command, followed by the output that the page promises. */
-    private static final Pattern SESSION = Pattern.compile(SUBMIT + "\\$ cat \\S+\n([^`]*)```");
+    /** Such a command, the one that prints its output, and the output that the page promises. */
+    private static final Pattern SESSION = Pattern.compile(SUBMIT + "\\$ (cat|sort) \\S+\n([^`]*)```");
 
     @TempDir
     static Path directory;
@@ -88,7 +88,10 @@ class TutorialTest {
         List<MatchResult> sessions = SESSION.matcher(tutorial).results().toList();
         assertEquals(2, sessions.size());
         for (MatchResult session : sessions) {
-            assertEquals(session.group(3), run(session));
+            Stream<String> lines = run(session).lines();
+            assertEquals(
+                    session.group(4).lines().toList(),
+                    (session.group(3).equals("sort") ? lines.sorted() : lines).toList());
         }
     }
 
