@@ -80,7 +80,9 @@
     <publish.key/>
     <!-- Of all random tests; if it is empty, each chooses its own. -->
     <rondo.seed>1</rondo.seed>
+    <rondo.long>false</rondo.long>
     <rondo.test.groups/>
+    <rondo.test.postponed>long</rondo.test.postponed>
     <rondo.test.left-out>contract | exhaustive</rondo.test.left-out>
     <rondo.test.excludedGroups>process | faults | contract | exhaustive</rondo.test.excludedGroups>
     <!-- JVMs with tests at once; two in modules whose tests wait much, as for clusters, or use one core. -->
@@ -911,6 +913,7 @@
             <argLine>-Xmx1g "-Duser.home=${project.build.directory}" ${rondo.test.pages} ${rondo.test.jvm}</argLine>
             <systemPropertyVariables>
               <rondo.seed>${rondo.seed}</rondo.seed>
+              <rondo.long>${rondo.long}</rondo.long>
               <rondo.test.servers>${rondo.test.servers}</rondo.test.servers>
             </systemPropertyVariables>
             <environmentVariables>
@@ -1085,7 +1088,7 @@
       <id>thorough</id>
       <properties>
         <rondo.test.groups>${rondo.test.left-out}</rondo.test.groups>
-        <rondo.test.excludedGroups>process | faults</rondo.test.excludedGroups>
+        <rondo.test.excludedGroups>process | faults | ${rondo.test.postponed}</rondo.test.excludedGroups>
         <rondo.test.seconds>2400</rondo.test.seconds>
         <rondo.seed/>
       </properties>
@@ -1329,17 +1332,17 @@
         <rondo.seed/>
         <rondo.test.groups>process | database</rondo.test.groups>
         <rondo.test.servers>true</rondo.test.servers>
-        <rondo.test.forksOfClusters>1</rondo.test.forksOfClusters>
         <rondo.test.seconds>7200</rondo.test.seconds>
         <rondo.test.method.timeout>20 m</rondo.test.method.timeout>
-        <rondo.test.excludedGroups>long</rondo.test.excludedGroups>
+        <rondo.test.excludedGroups>${rondo.test.postponed}</rondo.test.excludedGroups>
       </properties>
     </profile>
     <profile>
-      <!-- With the profile processes: also its tests tagged "long", for which .ci/run has no time. -->
+      <!-- What .ci/run has no time for: all rounds of the random tests, and the tests tagged "long". -->
       <id>long</id>
       <properties>
-        <rondo.test.excludedGroups/>
+        <rondo.long>true</rondo.long>
+        <rondo.test.postponed>faults</rondo.test.postponed>
       </properties>
     </profile>
     <profile>
