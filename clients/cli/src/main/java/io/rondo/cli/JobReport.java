@@ -161,6 +161,7 @@ final class JobReport {
                 .outputs()
                 .forEach(output -> text.append("\noutput:    ").append(output.place()));
         if (status.failure() != null) {
+            text.append("\ncode:      ").append(status.failure().code());
             text.append("\nfailure:   ").append(ending(status, List.of()));
         }
         if (ShownStages.several(status)) {

@@ -372,6 +372,8 @@ class ScriptsTest {
         assertOneDocument("The longest stage is ");
         assertJobsExit(ExitCode.SUCCEEDED, "show", bad);
         assertOneDocument("\"attempts\":[{");
+        assertExit(ExitCode.SUCCEEDED, new JobsCommand(), "--cluster", cluster.addresses(), "show", bad);
+        assertTrue(lines.contains("code:      user-code-failed"), lines.toString());
         assertJobsExit(ExitCode.SUCCEEDED, "workers");
         assertOneDocument("\"slots\":");
     }

@@ -21,6 +21,8 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
      */
     private static final Pattern LASTING = Pattern.compile("(0A|22|23|28|3D|3F|42|44|P0)...");
 
+    private static final String NO_PRIVILEGE = "42501";
+
     /** Reads the current row of a result. */
     interface RowReader<T> {
         T read(ResultSet row) throws SQLException;
@@ -32,9 +34,19 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
         SQLException first =
                 e instanceof BatchUpdateException && e.getNextException() != null ? e.getNextException() : e;
         if (LASTING.matcher(String.valueOf(first.getSQLState())).matches() && !Outage.passes(first)) {
-            throw new ConnectorRefusal(first.getMessage(), first);
+            throw new ConnectorRefusal(withRemedy(first), first);
         }
         return first;
+    }
+
+    /** A user who may write to a table does not expect to need a privilege on its schema. */
+    private static String withRemedy(SQLException e) {
+        String message = String.valueOf(e.getMessage());
+        if (!NO_PRIVILEGE.equals(e.getSQLState()) || !message.contains("for schema")) {
+            return message;
+        }
+        return message.lines().findFirst().orElseThrow()
+                + ". Ask for GRANT USAGE on it. A job that writes also needs GRANT CREATE, for its staging tables.";
     }
 
     /** Returns the number of changed rows. */

@@ -325,6 +325,12 @@ class JdbcTest {
     }
 
     @Test
+    void aMissingPrivilegeOnTheSchemaIsNamed() {
+        sql("REVOKE CREATE ON SCHEMA " + sql("SELECT current_schema").get(0) + " FROM etl");
+        assertSays("needs GRANT CREATE", refusal(copy("out")));
+    }
+
+    @Test
     void aFailureToConnectDoesNotShowThePassword() {
         Path out = directory.resolve("out");
         assertSays("authentication failed", refusal(TestJob.of(Copy.class, server.url() + "2", out)));

@@ -16,7 +16,6 @@ import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -138,7 +137,10 @@ public final class NamespaceExport {
                     ErrorCode.PATH_EXISTS, file + " exists already. An export is written to a file of its own.");
         }
         if (!Files.isDirectory(file.getParent())) {
-            throw unusable(file, new NoSuchFileException(file.getParent().toString()));
+            throw RondoException.user(
+                    "file-unusable",
+                    "The file " + file + " cannot be written, since " + file.getParent()
+                            + " is not a directory. Create it, or choose another place.");
         }
     }
 

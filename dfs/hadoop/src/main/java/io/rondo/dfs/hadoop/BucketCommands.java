@@ -70,7 +70,8 @@ final class BucketCommands {
                     switch (command) {
                         case "-mv" -> "a bucket cannot rename. Use -cp and then -rm";
                         case "-mkdir", "-rmdir" ->
-                            "a directory exists while there are files in it. Use -put and -rm -r";
+                            "a directory exists while there are files in it. Use -put and -rm -r."
+                                    + " To create or delete a bucket itself, use the server's own tools";
                         case "-appendToFile", "-truncate", "-concat" ->
                             "an object cannot be changed. Replace it with -put -f";
                         default -> "use -ls, -cat, -text, -get, -put, -cp, -rm, -du, or the bucket's own tools";

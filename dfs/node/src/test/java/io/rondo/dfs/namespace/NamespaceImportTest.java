@@ -237,6 +237,7 @@ class NamespaceImportTest {
         store.delete("/d/only-in-a-snapshot", false);
         export(file);
         assertRefused("path-exists", () -> export(file));
+        assertRefused("file-unusable", () -> export(file.resolveSibling("absent/names")));
 
         write("/later");
         store.delete("/removed-later", false);
