@@ -124,9 +124,12 @@ final class InodeIndex {
         }
     }
 
-    /** The preferred position of a number; consecutive numbers are side by side. */
+    /**
+     * The preferred position of a number, by Fibonacci hashing. Consecutive numbers must not lie side by side, since a
+     * removal looks at all entries up to the next free position.
+     */
     private int home(long number) {
-        return (int) (number ^ (number >>> 32)) & (numbers.length - 1);
+        return (int) ((number * 0x9E3779B97F4A7C15L) >>> Long.numberOfLeadingZeros(numbers.length - 1));
     }
 
     private int slot(long number) {
