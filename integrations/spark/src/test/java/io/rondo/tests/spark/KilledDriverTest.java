@@ -52,7 +52,6 @@ class KilledDriverTest {
     Path directory;
 
     private String url;
-    private List<String> javaOptions = List.of();
 
     @Test
     void theNextDriverLeavesEachOutputOnce() throws Exception {
@@ -60,9 +59,6 @@ class KilledDriverTest {
             server.kill();
             server.start(BATCH + STEPS.size() + 2);
             url = server.url();
-            if (KILLS > STEPS.size()) {
-                archiveClasses();
-            }
             List<String> stepped = new ArrayList<>();
             for (String step : STEPS) {
                 String name = job(step.replace('-', '_'));
@@ -110,17 +106,6 @@ class KilledDriverTest {
         }
     }
 
-    /** Most of a driver's short life goes into loading classes. */
-    private void archiveClasses() throws Exception {
-        Path archive = directory.resolve("classes.jsa");
-        javaOptions = List.of("-XX:ArchiveClassesAtExit=" + archive);
-        runAgain(List.of(job("rehearsal")));
-        javaOptions = List.of(
-                "-XX:SharedArchiveFile=" + archive,
-                "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:-BytecodeVerificationRemote");
-    }
-
     /** Moments are counted from a gate, so that they fall within the job however fast the machine is. */
     private void killAtRandom(String name, Random random) throws Exception {
         boolean inTasks = random.nextInt(5) == 0;
@@ -154,8 +139,11 @@ class KilledDriverTest {
                 Launcher.SPARK_SUBMIT,
                 directory,
                 "local[2]",
-                Stream.concat(Stream.of("-XX:+UseSerialGC", "-Xmn200m", "-XX:-UsePerfData"), javaOptions.stream())
-                        .toList(),
+                List.of(
+                        "-Xmn200m",
+                        "-XX:-UsePerfData",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote"),
                 List.of(
                         "-Drondo.run-directory=runs",
                         "--libjars",

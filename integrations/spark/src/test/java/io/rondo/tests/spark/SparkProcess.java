@@ -40,7 +40,7 @@ final class SparkProcess implements AutoCloseable {
             List<String> options,
             Class<?> program,
             String... arguments)
-            throws IOException, URISyntaxException {
+            throws IOException, URISyntaxException, InterruptedException {
         this(launcher, directory, master, List.of(), options, program, arguments);
     }
 
@@ -53,7 +53,7 @@ final class SparkProcess implements AutoCloseable {
             List<String> options,
             Class<?> program,
             String... arguments)
-            throws IOException, URISyntaxException {
+            throws IOException, URISyntaxException, InterruptedException {
         this.directory = directory;
         String jar = jarOf(program, "programs.jar");
         List<String> flags = new ArrayList<>(List.of(
@@ -63,6 +63,9 @@ final class SparkProcess implements AutoCloseable {
                 "-Dspark.executor.extraJavaOptions=-XX:TieredStopAtLevel=1",
                 "-Dspark.shuffle.io.maxRetries=0",
                 "-Dspark.hadoop.fs.viewfs.mounttable.default.link./data=" + directory.toUri()));
+        if (launcher != Launcher.SPARK_SUBMIT_3_5) {
+            flags.addAll(SparkClasses.flags());
+        }
         flags.addAll(javaOptions);
         ProcessBuilder builder =
                 switch (launcher) {
@@ -85,6 +88,7 @@ final class SparkProcess implements AutoCloseable {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + HOME.resolveSibling("java-options"));
+        command.add("-XX:+UseSerialGC");
         command.addAll(flags);
         command.add("-Dlog4j2.configurationFile="
                 + Path.of("../../bin/lib/spark-logging.properties").toAbsolutePath());
