@@ -82,7 +82,7 @@ class ArchiveTest {
                         "JAVA_HOME",
                         System.getProperty("java.home"),
                         "RONDO_JAVA_OPTS",
-                        "-Duser.home=" + home));
+                        "-XX:TieredStopAtLevel=1 -Duser.home=" + home));
         return process;
     }
 
@@ -351,7 +351,7 @@ class ArchiveTest {
                 for path in "$0"/* "$0"/io/*; do
                   case ${path#"$0"} in /io | /io/rondo) ;; *) ln -s "$path" "m2${path#"$0"}" ;; esac
                 done
-                export HOME=$PWD/home MAVEN_OPTS=-Dmaven.repo.local=$PWD/m2
+                export HOME=$PWD/home MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmaven.repo.local=$PWD/m2"
                 """;
         return new ProcessBuilder("bash", "-ec", script + command, System.getProperty("localRepository"))
                 .directory(directory.toFile());

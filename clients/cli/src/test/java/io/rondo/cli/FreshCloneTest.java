@@ -62,8 +62,11 @@ class FreshCloneTest {
 
     private static ProcessBuilder bash(Path where, String command) {
         ProcessBuilder bash = new ProcessBuilder("bash", "-c", command).directory(where.toFile());
-        bash.environment().put("MAVEN_OPTS", "-Dmaven.repo.local=" + directory.resolve("m2"));
-        bash.environment().put("RONDO_JAVA_OPTS", "-Duser.home=" + directory);
+        bash.environment()
+                .put(
+                        "MAVEN_OPTS",
+                        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmaven.repo.local=" + directory.resolve("m2"));
+        bash.environment().put("RONDO_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Duser.home=" + directory);
         return bash.redirectErrorStream(true);
     }
 

@@ -78,8 +78,11 @@ class ClientJarTest {
                 .getCodeSource()
                 .getLocation()
                 .getPath();
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m"));
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC"));
         command.addAll(List.of(javaOptions));
         command.addAll(List.of(
                 "-cp",
