@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -203,6 +204,7 @@ class MemoryEquivalenceTest {
         long timeout = System.nanoTime() + TimeUnit.SECONDS.toNanos(RecordingCandidate.TIMEOUT_SECONDS);
         while (waiting(role) != count) {
             assertTrue(System.nanoTime() < timeout, () -> "some candidates are missing; " + lastOperations());
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
     }
 

@@ -7,6 +7,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileContext;
@@ -59,6 +61,7 @@ public final class HadoopProgram {
         Set<String> left = threads();
         for (left.removeAll(before); !left.isEmpty(); left.removeAll(before)) {
             System.gc();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
             left = threads();
         }
         System.out.println("no thread is left");

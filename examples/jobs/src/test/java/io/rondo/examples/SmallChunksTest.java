@@ -8,6 +8,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.testing.Conditions;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,9 +51,7 @@ class SmallChunksTest {
     }
 
     private void awaitChunks(int most) {
-        while (chunksOfJobs().size() > most) {
-            Thread.onSpinWait(); // nodes ask for delete orders once a second
-        }
+        Conditions.until("the chunks are deleted", () -> chunksOfJobs().size() <= most);
     }
 
     private static Map<String, Long> table(MiniCluster cluster, String output) {

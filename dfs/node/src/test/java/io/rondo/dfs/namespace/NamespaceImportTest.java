@@ -30,6 +30,7 @@ import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.dfs.protocol.StorageProtocol;
 import io.rondo.dfs.protocol.StorageReply;
 import io.rondo.dfs.protocol.StorageRequest;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.leader.SmallSnapshots;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,6 +41,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -75,9 +78,7 @@ class NamespaceImportTest {
             start(i);
         }
         store = connect(TIMEOUT);
-        while (table() < NODES) {
-            Thread.onSpinWait();
-        }
+        Conditions.until("all nodes have joined", () -> table() >= NODES);
     }
 
     private int table() {
@@ -255,6 +256,7 @@ class NamespaceImportTest {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (sweep() > 0) {
             assertTrue(System.nanoTime() < deadline, "it is not deleted");
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }
         for (String path : List.of("/stays", "/removed-later", "/d/.snapshot/s/only-in-a-snapshot", "/new")) {
             assertThere(path);
@@ -287,6 +289,7 @@ class NamespaceImportTest {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (isThere(chunk)) {
             assertTrue(System.nanoTime() < deadline, "it is not deleted");
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
         }
         loseZooKeeper();
 
@@ -333,6 +336,7 @@ class NamespaceImportTest {
             long deadline = System.nanoTime() + TIMEOUT.toNanos();
             while (isStored(old)) {
                 assertTrue(System.nanoTime() < deadline, "it is not deleted");
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
             }
             session.replaceJournal(Role.NAMESPACE, new StoredSnapshot(null, old));
         }
