@@ -34,6 +34,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Conditions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -183,23 +184,20 @@ class LostZooKeeperTest {
     }
 
     private void awaitDeletions() {
-        for (int node = 0; node < 2; node++) {
-            while (history(node).order() == 0) {
-                Thread.onSpinWait();
-            }
-        }
+        Conditions.until(
+                "both nodes have deleted",
+                () -> history(0).order() != 0 && history(1).order() != 0);
     }
 
     /** Writes a file, and waits until the first node has heard of more changes than before. */
     private void writeAndAwaitReport(String path) throws IOException {
         long before = history(0).journaled();
         write(path);
-        while (history(0).journaled() == before) {
-            Thread.onSpinWait();
-        }
+        Conditions.until("the node has reported", () -> history(0).journaled() != before);
     }
 
     @Test
+    @Tag("long")
     void anExportRestoresTheNamespaceAfterZooKeepersDataWasLost() throws Exception {
         write("/stays");
         write("/removed-later");

@@ -235,6 +235,7 @@ class StreamingTest {
     }
 
     @Test
+    @Tag("long")
     void aClusterOfProcessesDoesTheSame() throws Exception {
         Settings settings = Settings.of(Map.of("rondo.task-heap", "256m"));
         try (ProcessCluster cluster =
