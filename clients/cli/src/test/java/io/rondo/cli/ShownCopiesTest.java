@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.Program;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.command.ExitCode;
+import io.rondo.testing.Rounds;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.math.BigDecimal;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tables of awkward values in random dialects go through {@code show}, the compiler and a job. No cell changes unseen. */
 @Tag("exhaustive")
 class ShownCopiesTest {
-    private static final int TABLES = Integer.getInteger("rondo.tables", 40);
+    private static final int TABLES = Integer.getInteger("rondo.tables", Rounds.of(15, 40));
 
     /** Each line has the values of one kind of column. */
     private static final List<List<String>> TEXTS = List.of(

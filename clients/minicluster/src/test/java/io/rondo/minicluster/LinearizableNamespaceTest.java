@@ -8,6 +8,7 @@ import io.rondo.base.rpc.PeerRole;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.RemoteStore;
+import io.rondo.testing.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -39,7 +40,7 @@ class LinearizableNamespaceTest {
     @Test
     void whileNamespaceLeadersResignAndAnswersGetLost() throws InterruptedException {
         Random random = new Random(SEED);
-        int rounds = Integer.getInteger("rondo.rounds", 4);
+        int rounds = Integer.getInteger("rondo.rounds", Rounds.of(2, 4));
         try (MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small().with(1, NODES, 1))) {
             NamespaceClients clients = new NamespaceClients(
                     SEED,
@@ -59,6 +60,7 @@ class LinearizableNamespaceTest {
     }
 
     @Tag("process")
+    @Tag("long")
     @Test
     void whileNamespaceLeadersAreKilled() throws InterruptedException {
         Random random = new Random(SEED);

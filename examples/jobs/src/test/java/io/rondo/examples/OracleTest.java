@@ -19,6 +19,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.TestJobFailed;
 import io.rondo.minicluster.junit.MiniClusterTest;
+import io.rondo.testing.Rounds;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Random jobs have the same output on a minicluster as in one thread, byte for byte. */
 @MiniClusterTest(workers = 2, shared = true)
 class OracleTest {
-    private static final int JOBS = Integer.getInteger("rondo.oracle-jobs", 30);
+    private static final int JOBS = Integer.getInteger("rondo.oracle-jobs", Rounds.of(12, 30));
 
     @TempDir
     Path directory;

@@ -9,6 +9,7 @@ import io.rondo.api.local.TestJob;
 import io.rondo.base.config.Settings;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.testing.Rounds;
 import io.rondo.testing.graph.Expected;
 import io.rondo.testing.graph.Expected.Found;
 import io.rondo.testing.graph.Habit;
@@ -45,7 +46,7 @@ class RandomGraphsTest {
     @Test
     @Timeout(value = 6, unit = TimeUnit.HOURS)
     void programsGiveWhatTheInterpreterGives() throws Exception {
-        int programs = Integer.getInteger("rondo.programs", 30);
+        int programs = Integer.getInteger("rondo.programs", Rounds.of(10, 30));
         if (!Boolean.getBoolean("rondo.minicluster")) {
             check(programs, RandomGraphsTest::locally);
             return;

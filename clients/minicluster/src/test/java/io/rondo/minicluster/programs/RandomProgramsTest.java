@@ -10,6 +10,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.junit.MiniClusterTest;
 import io.rondo.minicluster.programs.ProgramSource.Shape;
+import io.rondo.testing.Rounds;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @MiniClusterTest(shared = true)
 class RandomProgramsTest {
-    private static final int PROGRAMS = Integer.getInteger("rondo.programs", 40);
+    private static final int PROGRAMS = Integer.getInteger("rondo.programs", Rounds.of(15, 40));
     private static final int PER_COMPILATION = 100;
     private static final long RECORDS = 60;
     private static final String PACKAGE = "io.rondo.minicluster.programs.generated";

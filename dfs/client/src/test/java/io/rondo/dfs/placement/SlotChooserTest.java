@@ -3,6 +3,7 @@ package io.rondo.dfs.placement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.testing.Rounds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -20,6 +21,9 @@ class SlotChooserTest {
     private static final int RINGS = Integer.getInteger("rondo.rings", 1);
     /** The distance between the first slots of the tested files. */
     private static final int STEP = Integer.getInteger("rondo.step", 401);
+
+    /** Outside the profile {@code long}, only one in so many of those files is written on a random ring. */
+    private static final int SPARSER = Rounds.of(5, 1);
 
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final double ROUNDED = 0.02;
@@ -118,7 +122,7 @@ class SlotChooserTest {
     @Test
     @Tag("exhaustive")
     void aFileOf160ChunksIsSpreadWithinTwoChunksOnAnyRing() {
-        requireWithin(2, 2, 1, STEP);
+        requireWithin(2, 2, 1, SPARSER * STEP);
     }
 
     @Test
@@ -137,7 +141,7 @@ class SlotChooserTest {
     @Test
     @Tag("exhaustive")
     void aFileOf160ChunksIsSpreadByWeightWithinTwoOrThreeChunksOnAnyRing() {
-        requireWithin(2, 3, 3, 3 * STEP);
+        requireWithin(2, 3, 3, 3 * SPARSER * STEP);
     }
 
     /** This history of joins and leaves keeps the racks apart, but leaves 160 neighbouring slots without some nodes. */

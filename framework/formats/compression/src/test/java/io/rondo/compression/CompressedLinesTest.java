@@ -15,6 +15,7 @@ import io.rondo.plan.compress.CorruptFile;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.TextLines;
 import io.rondo.plan.format.TextTable;
+import io.rondo.testing.jqwik.UsualTries;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class CompressedLinesTest {
     @Property(tries = 300)
+    @UsualTries(100)
     void eachLineIsReadOnceForAnyBlocksAndSlices(@ForAll CompressedPieces packed, @ForAll long seed) throws Exception {
         Random random = new Random(seed);
         byte[][] pieces = pieces(random);

@@ -51,6 +51,7 @@ import org.junit.jupiter.api.Test;
 
 /** Rows of random schemas, in random batches, are what the formats' own libraries read or would write. */
 class RandomWritingTest {
+    private static final boolean LONG = Boolean.getBoolean("rondo.long");
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
 
     @Test
@@ -61,13 +62,13 @@ class RandomWritingTest {
     @Test
     @Tag("exhaustive")
     void manySchemas() {
-        check(300, 300);
+        check(LONG ? 300 : 60, 300);
     }
 
     @Test
     @Tag("exhaustive")
     void filesOfSeveralPages() {
-        check(8, 70_000);
+        check(LONG ? 8 : 3, 70_000);
     }
 
     private static void check(int schemas, int maxRows) {

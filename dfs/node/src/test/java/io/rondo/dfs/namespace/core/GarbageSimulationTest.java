@@ -3,6 +3,7 @@ package io.rondo.dfs.namespace.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.testing.Rounds;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Drondo.seed=N}.
  */
 class GarbageSimulationTest {
-    private static final int ROUNDS = Integer.getInteger("rondo.garbage-rounds", 15);
+    private static final int ROUNDS = Integer.getInteger("rondo.garbage-rounds", Rounds.of(5, 15));
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
 
     @Test

@@ -1,6 +1,7 @@
 package io.rondo.dfs.namespace.core;
 
 import io.rondo.base.wire.Wire;
+import io.rondo.testing.Rounds;
 import io.rondo.testing.leader.CommandFuzz;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ class NamespaceFuzzTest {
     @Tag("exhaustive")
     void noCommandEndsALeaderOrBreaksRecovery() {
         long seed = Long.getLong("rondo.seed", System.nanoTime());
-        long count = Long.getLong("rondo.commands", 20_000);
+        long count = Long.getLong("rondo.commands", Rounds.of(5_000, 20_000));
         long bytes = new CommandFuzz<>(
                         epoch -> new NamespaceCore(epoch, SETTINGS),
                         Wire.of(NamespaceRecord.class),

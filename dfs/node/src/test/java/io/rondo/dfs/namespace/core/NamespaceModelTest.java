@@ -16,6 +16,7 @@ import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.protocol.Manifest;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.testing.jqwik.UsualTries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -339,6 +340,7 @@ class NamespaceModelTest {
     }
 
     @Property(tries = 150)
+    @UsualTries(40)
     void theNamespaceMatchesAModelAndDeletesOnlyUnusedChunks(@ForAll long seed) {
         random = new Random(seed);
         core = new NamespaceCore(1, SETTINGS);

@@ -18,6 +18,7 @@ import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceReply.NodeState;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.dfs.protocol.NamespaceRequest.NodeReport;
+import io.rondo.testing.Rounds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Storage nodes join, fall silent, rejoin and are drained, and slots get other owners. */
 class NodeRulesTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
-    private static final int STEPS = Integer.getInteger("rondo.rounds", 150);
+    private static final int STEPS = Integer.getInteger("rondo.rounds", Rounds.of(60, 150));
     private static final NamespaceSettings SETTINGS = new NamespaceSettings(3, 10_000);
 
     private final List<NamespaceRecord> journal = new ArrayList<>();

@@ -12,6 +12,7 @@ import io.rondo.base.wire.Wire;
 import io.rondo.base.wire.WireException;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.testing.jqwik.UsualTries;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ class RandomRequestsTest {
     private final Map<String, Integer> outcomes = new TreeMap<>();
 
     @Property(tries = 30)
+    @UsualTries(8)
     @Tag("exhaustive")
     void randomRequestsLeaveAStateThatASuccessorRecovers(@ForAll long seed) {
         random = new Random(seed);

@@ -1,6 +1,7 @@
 package io.rondo.testing.fuzz;
 
 import com.sun.management.ThreadMXBean;
+import io.rondo.testing.Rounds;
 import java.lang.management.ManagementFactory;
 import java.util.HexFormat;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.List;
  * inputs, {@code -Drondo.seed=N} the seed.
  */
 public final class DecoderFuzz {
-    private static final int COUNT = Integer.getInteger("rondo.mutants", 5_000);
+    private static final int COUNT = Integer.getInteger("rondo.mutants", Rounds.of(1_500, 5_000));
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     /** Largest ratio of allocated memory to input length; lists of small records are the worst case. */
     private static final long MAX_FOR_A_BYTE = 400;

@@ -10,6 +10,7 @@ import io.rondo.base.leader.SnapshotPages;
 import io.rondo.base.undo.UndoLog;
 import io.rondo.base.undo.UndoSortedMap;
 import io.rondo.base.wire.Wire;
+import io.rondo.testing.Rounds;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
@@ -100,7 +101,7 @@ class CommandFuzzTest {
         public void restoreUnpaged(byte[] snapshot) {}
     }
 
-    private static long fuzz(Bug bug) {
+    private static long fuzz(Bug bug, int count) {
         CommandFuzz.Commands<Put> commands = new CommandFuzz.Commands<>() {
             @Override
             public Put next(Random random) {
@@ -116,18 +117,18 @@ class CommandFuzzTest {
             }
         };
         long seed = Long.getLong("rondo.seed", System.nanoTime());
-        return new CommandFuzz<>(epoch -> new Numbers(bug), Wire.of(Put.class), commands, seed).run(20_000);
+        return new CommandFuzz<>(epoch -> new Numbers(bug), Wire.of(Put.class), commands, seed).run(count);
     }
 
     @Test
     void aCorrectCorePasses() {
-        assertTrue(fuzz(Bug.NONE) > 0);
+        assertTrue(fuzz(Bug.NONE, Rounds.of(4_000, 20_000)) > 0);
     }
 
     @Test
     void eachPlantedBugIsFound() {
         for (Bug bug : List.of(Bug.HALF_A_RECORD_STAYS, Bug.A_RECORD_ENDS_THE_LEADER, Bug.NOT_ALL_IS_IN_THE_SNAPSHOT)) {
-            assertThrows(AssertionError.class, () -> fuzz(bug), bug.toString());
+            assertThrows(AssertionError.class, () -> fuzz(bug, 20_000), bug.toString());
         }
     }
 }

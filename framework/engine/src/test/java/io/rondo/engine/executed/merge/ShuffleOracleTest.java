@@ -15,6 +15,7 @@ import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.segment.TestSegments;
 import io.rondo.engine.executed.sort.MapOutputBuilder;
+import io.rondo.testing.jqwik.UsualTries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -169,6 +170,7 @@ class ShuffleOracleTest {
     }
 
     @Property(tries = 12)
+    @UsualTries(4)
     void groupsByPartOfAKeyEqualThoseOfTheSimpleShuffle(
             @ForAll long seed,
             @ForAll @IntRange(min = 1, max = 5) int partitions,
@@ -196,6 +198,7 @@ class ShuffleOracleTest {
     }
 
     @Property(tries = 12)
+    @UsualTries(4)
     void textRecordsEqualThoseOfTheSimpleShuffle(
             @ForAll long seed,
             @ForAll @IntRange(min = 1, max = 3) int partitions,
@@ -218,6 +221,7 @@ class ShuffleOracleTest {
     }
 
     @Property(tries = 12)
+    @UsualTries(4)
     void aRecordThatFailsToBeWrittenLeavesNoTrace(
             @ForAll long seed, @ForAll @IntRange(min = 1, max = 3) int partitions, @ForAll boolean folds)
             throws Exception {

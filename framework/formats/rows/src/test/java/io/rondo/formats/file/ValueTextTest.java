@@ -31,7 +31,7 @@ class ValueTextTest {
     @Test
     @Tag("exhaustive")
     void manyDoublesHaveJavasText() {
-        checkRandomDoubles(1_000_000);
+        checkRandomDoubles(Boolean.getBoolean("rondo.long") ? 1_000_000 : 200_000);
     }
 
     private static void checkRandomDoubles(int count) {

@@ -96,7 +96,7 @@ class RandomBatchesTest {
     @Test
     @Tag("exhaustive")
     void manyFiles() throws Exception {
-        check(Integer.getInteger("rondo.rounds", 100));
+        check(Integer.getInteger("rondo.rounds", Boolean.getBoolean("rondo.long") ? 100 : 25));
     }
 
     private static void check(int files) {

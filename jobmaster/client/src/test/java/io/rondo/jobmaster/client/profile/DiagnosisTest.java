@@ -10,6 +10,7 @@ import io.rondo.jobmaster.client.profile.PlayedJob.Cost;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.AttemptRun.Outcome;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.testing.Rounds;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -51,7 +52,7 @@ class DiagnosisTest {
         long seed = Long.getLong("rondo.seed", System.nanoTime());
         System.out.println("seed " + seed);
         Random random = new Random(seed);
-        for (int i = 0; i < Integer.getInteger("rondo.jobs", 500); i++) {
+        for (int i = 0; i < Integer.getInteger("rondo.jobs", Rounds.of(150, 500)); i++) {
             int workers = random.nextInt(1, 20);
             long typical = 100L << random.nextInt(12);
             BiFunction<Integer, Integer, Cost> noisy = (task, worker) -> new Cost(

@@ -10,6 +10,7 @@ import io.rondo.base.leader.CommandResult;
 import io.rondo.base.wire.Wire;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
+import io.rondo.testing.Rounds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +21,9 @@ import org.junit.jupiter.api.Test;
 /** Random commands never lead to a state that cannot be undone, journaled, or recovered by the next leader. */
 class RandomCommandTest {
     private static final Wire<JobRecord> RECORDS = Wire.of(JobRecord.class);
-    private static final int COMMANDS = 3_000;
+    private static final int MAX_TERMS = 10;
+    private static final int TERMS = Rounds.of(4, MAX_TERMS);
+    private static final int COMMANDS_PER_TERM = 300;
     private static final int ENTRY_BYTES = 48 << 10;
 
     private final SimJournal journal = new SimJournal();
@@ -53,9 +56,9 @@ class RandomCommandTest {
         System.out.println("-Drondo.seed=" + seed);
         Random random = new Random(seed);
         int ended = 0;
-        for (int term = 1; term <= 10; term++) {
+        for (int term = 1; term <= (ended == 0 ? MAX_TERMS : TERMS); term++) {
             newLeader(term, random);
-            for (int i = 0; i < COMMANDS / 10; i++) {
+            for (int i = 0; i < COMMANDS_PER_TERM; i++) {
                 now += random.nextInt(1_000);
                 JobCommand command = generator.next(random);
                 generator.answered(command, tell(command));
