@@ -49,12 +49,13 @@ public final class HadoopProgram {
 
     /** Opens and forgets many contexts, as writers of tables do, and waits until no thread of them is left. */
     private static void contexts(Path root) throws Exception {
-        FileSystem.get(URI.create("file:///"), new Configuration()).exists(new Path("/")); // starts Hadoop's threads
+        Configuration conf = new Configuration(); // each new one parses Hadoop's defaults
+        FileSystem.get(URI.create("file:///"), conf).exists(new Path("/")); // starts Hadoop's threads
         Set<String> before = threads();
-        FileContext.getFileContext(root.toUri()).mkdir(root, null, true);
+        FileContext.getFileContext(root.toUri(), conf).mkdir(root, null, true);
         int most = 0;
         for (int i = 0; i < CONTEXTS; i++) {
-            FileContext.getFileContext(root.toUri()).getFileStatus(root);
+            FileContext.getFileContext(root.toUri(), conf).getFileStatus(root);
             most = Math.max(most, threads().size() - before.size());
         }
         System.out.println(most < 30 ? "few threads at once" : most + " threads at once");
