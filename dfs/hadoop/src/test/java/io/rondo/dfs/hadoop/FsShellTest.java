@@ -61,7 +61,7 @@ class FsShellTest {
     private record Result(int code, String out, String err) {}
 
     private static Result shell(ThreadCluster target, String... words) throws Exception {
-        Configuration configuration = new Configuration();
+        Configuration configuration = HadoopDefaults.copy();
         configuration.setBoolean(
                 "fs.rondo.impl.disable.cache", true); // like bin/fs, which is a new process for each command
         configuration.setBoolean("fs.file.impl.disable.cache", true);

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("contract")
 class HadoopBaseTest {
     private static FileSystem store() throws IOException {
-        return StoreContract.of(new Configuration()).getTestFileSystem();
+        return StoreContract.of(HadoopDefaults.copy()).getTestFileSystem();
     }
 
     @Nested
