@@ -7,6 +7,8 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileContext;
@@ -47,18 +49,20 @@ public final class HadoopProgram {
 
     /** Opens and forgets many contexts, as writers of tables do, and waits until no thread of them is left. */
     private static void contexts(Path root) throws Exception {
-        FileSystem.get(URI.create("file:///"), new Configuration()).exists(new Path("/")); // starts Hadoop's threads
+        Configuration conf = new Configuration(); // each new one parses Hadoop's defaults
+        FileSystem.get(URI.create("file:///"), conf).exists(new Path("/")); // starts Hadoop's threads
         Set<String> before = threads();
-        FileContext.getFileContext(root.toUri()).mkdir(root, null, true);
+        FileContext.getFileContext(root.toUri(), conf).mkdir(root, null, true);
         int most = 0;
         for (int i = 0; i < CONTEXTS; i++) {
-            FileContext.getFileContext(root.toUri()).getFileStatus(root);
+            FileContext.getFileContext(root.toUri(), conf).getFileStatus(root);
             most = Math.max(most, threads().size() - before.size());
         }
         System.out.println(most < 30 ? "few threads at once" : most + " threads at once");
         Set<String> left = threads();
         for (left.removeAll(before); !left.isEmpty(); left.removeAll(before)) {
             System.gc();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
             left = threads();
         }
         System.out.println("no thread is left");
