@@ -1,24 +1,16 @@
 package io.rondo.minicluster;
 
+import io.rondo.base.net.ReservedPorts;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 
 /** The ports of a cluster's daemons, by name. Each is chosen once and kept in a file. */
 final class PortAssignments {
-    /** The system gives higher ports to outgoing connections, which could take one while its daemon is down. */
-    private static final int END_PORT = 32_768;
-
-    private static final int FIRST_PORT = 12_000;
-    private static final int MAX_TRIES = 100;
 
     private final Path file;
     private final Properties ports = new Properties();
@@ -38,17 +30,10 @@ final class PortAssignments {
 
     /** Chooses a free port for a daemon that has none. */
     void assign(String name) throws IOException {
-        for (int tries = 1; !ports.containsKey(name); tries++) {
-            int port = ThreadLocalRandom.current().nextInt(FIRST_PORT, END_PORT);
-            try {
-                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
-                if (!ports.containsValue(Integer.toString(port))) {
-                    ports.setProperty(name, Integer.toString(port));
-                }
-            } catch (BindException taken) {
-                if (tries > MAX_TRIES) {
-                    throw taken;
-                }
+        while (!ports.containsKey(name)) {
+            String port = Integer.toString(ReservedPorts.next());
+            if (!ports.containsValue(port)) { // those from the file are not reserved
+                ports.setProperty(name, port);
             }
         }
     }

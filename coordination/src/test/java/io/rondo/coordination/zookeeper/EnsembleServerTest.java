@@ -1,11 +1,11 @@
 package io.rondo.coordination.zookeeper;
 
-import static io.rondo.coordination.zookeeper.FreePorts.freePort;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.net.ReservedPorts;
 import io.rondo.base.rpc.Address;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.Role;
@@ -34,13 +34,14 @@ class EnsembleServerTest {
     private static List<String> servers() throws IOException {
         List<String> servers = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            servers.add("127.0.0.1:" + freePort() + ":" + freePort());
+            servers.add("127.0.0.1:" + ReservedPorts.next() + ":" + ReservedPorts.next());
         }
         return servers;
     }
 
     private EnsembleServer start(int number, List<String> servers, byte[] secret) throws IOException {
-        EnsembleServer.Place place = new EnsembleServer.Place(number, servers, new Address("127.0.0.1", freePort()));
+        EnsembleServer.Place place =
+                new EnsembleServer.Place(number, servers, new Address("127.0.0.1", ReservedPorts.next()));
         return EnsembleServer.start(directory.resolve("zookeeper-" + number), place, secret);
     }
 
@@ -90,7 +91,7 @@ class EnsembleServerTest {
     @Test
     void aServerPortThatIsInUseIsNamed() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            List<String> servers = List.of("127.0.0.1:" + freePort() + ":" + taken.getLocalPort());
+            List<String> servers = List.of("127.0.0.1:" + ReservedPorts.next() + ":" + taken.getLocalPort());
             RondoException refused = assertThrows(RondoException.class, () -> start(1, servers, SECRET));
             assertTrue(refused.getMessage().contains("127.0.0.1:" + taken.getLocalPort()), refused.getMessage());
         }
@@ -114,7 +115,8 @@ class EnsembleServerTest {
 
     @Test
     void theLimitForASlowServerIsGivenInSeconds() throws Exception {
-        EnsembleServer.Place place = new EnsembleServer.Place(1, servers(), new Address("127.0.0.1", freePort()));
+        EnsembleServer.Place place =
+                new EnsembleServer.Place(1, servers(), new Address("127.0.0.1", ReservedPorts.next()));
         QuorumPeerConfig config = EnsembleServer.config(directory, place, new byte[0], Optional.empty(), 10);
         assertEquals(10_000, config.getSyncLimit() * config.getTickTime());
         assertEquals(50_000, config.getInitLimit() * config.getTickTime());

@@ -1,8 +1,8 @@
 package io.rondo.coordination.zookeeper;
 
-import static io.rondo.coordination.zookeeper.FreePorts.freePort;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.net.ReservedPorts;
 import io.rondo.base.rpc.Address;
 import io.rondo.coordination.RecordingCandidate;
 import java.io.IOException;
@@ -64,8 +64,9 @@ class FullDiskTest {
 
     @Test
     void aServerOfAnEnsembleIsRestartedWhenThereIsSpace() throws Exception {
-        String others = "127.0.0.1:" + freePort() + ":" + freePort();
-        EnsembleServer.Place place = new EnsembleServer.Place(1, List.of(others), new Address("127.0.0.1", freePort()));
+        String others = "127.0.0.1:" + ReservedPorts.next() + ":" + ReservedPorts.next();
+        EnsembleServer.Place place =
+                new EnsembleServer.Place(1, List.of(others), new Address("127.0.0.1", ReservedPorts.next()));
         try (EnsembleServer server = EnsembleServer.start(directory, place, new byte[0])) {
             List<Path> logs = new ArrayList<>();
             for (int i = 1; i < 9; i++) {

@@ -1,12 +1,12 @@
 package io.rondo.coordination.zookeeper;
 
-import static io.rondo.coordination.zookeeper.FreePorts.freePort;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.net.ReservedPorts;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.coordination.Role;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class WaitingForZooKeeperTest {
 
     @Test
     void aDaemonSaysWhyItWaitsAndConnectsToAServerThatStartsLater() throws Exception {
-        int port = freePort();
+        int port = ReservedPorts.next();
         ZooKeeperSettings settings = ZooKeeperSettings.open("127.0.0.1:" + port, SESSION);
         CompletableFuture<String> why = new CompletableFuture<>();
         CompletableFuture<ZooKeeperCoordination> session = CompletableFuture.supplyAsync(

@@ -3,12 +3,12 @@ package io.rondo.tests.monitoring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rondo.base.net.ReservedPorts;
 import io.rondo.tests.faults.TestSources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -31,9 +31,7 @@ public final class Prometheus implements AutoCloseable {
     public Prometheus(Path directory, String configuration) throws IOException {
         Files.copy(FILES.resolve("alerts.yml"), directory.resolve("alerts.yml"));
         Files.writeString(directory.resolve("prometheus.yml"), configuration);
-        try (ServerSocket free = new ServerSocket(0)) {
-            address = "127.0.0.1:" + free.getLocalPort();
-        }
+        address = "127.0.0.1:" + ReservedPorts.next();
         process = new ProcessBuilder(
                         "prometheus",
                         "--config.file=prometheus.yml",

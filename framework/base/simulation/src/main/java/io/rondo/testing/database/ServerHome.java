@@ -1,16 +1,14 @@
 package io.rondo.testing.database;
 
 import io.rondo.base.disk.Disk;
+import io.rondo.base.net.ReservedPorts;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -22,7 +20,7 @@ public final class ServerHome implements AutoCloseable {
     private static final Duration START = Duration.ofMinutes(2);
 
     private final Path directory;
-    private final int port = freePort();
+    private final int port = ReservedPorts.next();
     private final Thread hook = new Thread(this::kill);
     private volatile Process server;
 
@@ -45,15 +43,6 @@ public final class ServerHome implements AutoCloseable {
         String advice = name + " is not installed: apt-get install " + debianPackage;
         Assumptions.assumeTrue(found.isPresent() || System.getenv(variable) != null, advice);
         return found.orElseThrow(() -> new AssertionError(advice));
-    }
-
-    /** The port lies below those that the system hands out, so it stays free while the server is down. */
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(ThreadLocalRandom.current().nextInt(12_000, 20_000))) {
-            return socket.getLocalPort();
-        } catch (BindException taken) {
-            return freePort();
-        }
     }
 
     public Path file(String name) {

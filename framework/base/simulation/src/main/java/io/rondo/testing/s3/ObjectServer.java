@@ -3,23 +3,18 @@ package io.rondo.testing.s3;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rondo.base.disk.Disk;
+import io.rondo.base.net.ReservedPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -54,7 +49,7 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
     private final Kind kind;
     private final Path program;
     private final Path directory;
-    private final Set<Integer> ports = new HashSet<>();
+
     private final List<Path> socketFiles = new ArrayList<>();
     private final AtomicInteger buckets = new AtomicInteger();
     private final Thread hook = new Thread(this::end);
@@ -89,7 +84,7 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
     }
 
     private boolean start(Path data) throws IOException {
-        port = freePort();
+        port = ReservedPorts.next();
         ProcessBuilder builder = new ProcessBuilder(program.toString(), "server")
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -116,7 +111,7 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
         builder.environment().putAll(Map.of("AWS_ACCESS_KEY_ID", ACCESS_KEY, "AWS_SECRET_ACCESS_KEY", SECRET_KEY));
         // Each bucket has volumes of its own, seven at a time by default.
         builder.environment().put("WEED_MASTER_VOLUME_GROWTH_COPY_1", "1");
-        catalogPort = freePort();
+        catalogPort = ReservedPorts.next();
         List<String> words = builder.command();
         words.addAll(List.of("-dir=" + data, "-ip=" + HOST, "-ip.bind=" + HOST));
         words.addAll(List.of("-master.telemetry=false", "-master.peers=none", "-master.volumeSizeLimitMB=256"));
@@ -124,10 +119,10 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
         words.addAll(List.of("-s3", "-s3.port=" + port, "-s3.port.iceberg=" + catalogPort));
         words.addAll(List.of("-s3.localSocket=s3.sock", "-filer.localSocket=filer.sock"));
         for (String part : List.of("master", "volume", "filer")) {
-            words.add("-" + part + ".port=" + freePort());
+            words.add("-" + part + ".port=" + ReservedPorts.next());
         }
         for (String part : List.of("master", "volume", "filer", "s3")) {
-            int grpcPort = freePort();
+            int grpcPort = ReservedPorts.next();
             words.add("-" + part + ".port.grpc=" + grpcPort);
             socketFiles.add(Path.of("/tmp/seaweedfs-" + part + "-grpc-" + grpcPort + ".sock")); // whatever TMPDIR is
         }
@@ -140,16 +135,6 @@ public final class ObjectServer implements Endpoint, AutoCloseable {
         }
         builder.command()
                 .addAll(List.of("--quiet", "--certs-dir", "certs", "--address", HOST + ":" + port, data.toString()));
-    }
-
-    /** Below the ports that the system hands out, so that no outgoing connection takes it meanwhile. */
-    private int freePort() throws IOException {
-        int candidate = ThreadLocalRandom.current().nextInt(12_000, 20_000);
-        try (ServerSocket socket = new ServerSocket(candidate, 1, InetAddress.getByName(HOST))) {
-            return ports.add(socket.getLocalPort()) ? candidate : freePort();
-        } catch (BindException taken) {
-            return freePort();
-        }
     }
 
     /** SeaweedFS answers before it has a volume, and holds up its second write until it is 15 seconds old. */
