@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -34,7 +35,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -238,8 +241,7 @@ class ArchitectureTest {
                             .that()
                             .resideInAnyPackage(layer.packages().toArray(String[]::new))
                             .should()
-                            .dependOnClassesThat()
-                            .resideInAnyPackage(later)
+                            .dependOnClassesThat(remembered(resideInAnyPackage(later)))
                             .as(layer.name() + " depends on no directory after it"));
         });
     }
@@ -257,9 +259,8 @@ class ArchitectureTest {
                                 .resideInAPackage(part)
                                 .should()
                                 .onlyDependOnClassesThat(resideOutsideOfPackages("io.rondo.engine..")
-                                        .or(JavaClass.Predicates.resideInAnyPackage(
-                                                way.subList(0, way.indexOf(part) + 1)
-                                                        .toArray(String[]::new))))
+                                        .or(resideInAnyPackage(way.subList(0, way.indexOf(part) + 1)
+                                                .toArray(String[]::new))))
                                 .as(part + " depends on no later part of the engine")));
     }
 
@@ -391,8 +392,8 @@ class ArchitectureTest {
                                 .that()
                                 .resideOutsideOfPackages(library.home().toArray(String[]::new))
                                 .should()
-                                .dependOnClassesThat()
-                                .resideInAnyPackage(library.packages().toArray(String[]::new))
+                                .dependOnClassesThat(remembered(
+                                        resideInAnyPackage(library.packages().toArray(String[]::new))))
                                 .as(library.name() + " is used only in " + library.home())));
     }
 
@@ -438,15 +439,12 @@ class ArchitectureTest {
     void nothingDeserialisesJavaObjects() {
         check(noClasses()
                 .should()
-                .dependOnClassesThat()
-                .areAssignableTo(ObjectInputStream.class)
-                .orShould()
-                .dependOnClassesThat()
-                .areAssignableTo(XMLDecoder.class));
+                .dependOnClassesThat(
+                        remembered(assignableTo(ObjectInputStream.class).or(assignableTo(XMLDecoder.class)))));
     }
 
     private static DescribedPredicate<JavaClass> impureTypes() {
-        var packages = JavaClass.Predicates.resideInAnyPackage(
+        var packages = resideInAnyPackage(
                 "java.io..",
                 "java.nio.file..",
                 "java.nio.channels..",
@@ -456,6 +454,12 @@ class ArchitectureTest {
         return describe(
                 "do IO, threads, time or logging",
                 type -> packages.test(type) || type.isAssignableTo(Thread.class) || type.isAssignableTo(Clock.class));
+    }
+
+    /** A rule asks about a class once for each dependency on it. */
+    private static DescribedPredicate<JavaClass> remembered(DescribedPredicate<JavaClass> predicate) {
+        Map<JavaClass, Boolean> answers = new IdentityHashMap<>();
+        return describe(predicate.getDescription(), type -> answers.computeIfAbsent(type, predicate::test));
     }
 
     private static void check(ArchRule rule) {
