@@ -99,6 +99,7 @@ class MachinesTest {
     }
 
     @Test
+    @Tag("long")
     void aMasterThatIsCutOffFromZooKeeperOnlyIsReplaced() throws Exception {
         assumeTrue(room.hasNetworks());
         aJobOutlives(false, job -> {
