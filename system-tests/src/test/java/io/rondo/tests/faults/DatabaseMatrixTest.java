@@ -145,7 +145,8 @@ class DatabaseMatrixTest {
     @Test
     @Tag("process")
     void someFaultsAtTheStatementsOfEachDatabaseAndModeDoNoHarm() throws Exception {
-        strikeStatements(Integer.getInteger("rondo.one-in", 100), new StringBuilder());
+        strikeStatements(
+                Integer.getInteger("rondo.one-in", Boolean.getBoolean("rondo.long") ? 100 : 400), new StringBuilder());
     }
 
     @Test

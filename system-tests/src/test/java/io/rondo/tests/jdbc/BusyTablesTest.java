@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("process")
 @Isolated("diverts the log")
 class BusyTablesTest {
-    private static final int RUNS = Integer.getInteger("rondo.runs", 12);
+    private static final int RUNS = Integer.getInteger("rondo.runs", Boolean.getBoolean("rondo.long") ? 12 : 8);
     private static final int RUNS_PER_CHECK = 4;
 
     private static WrittenDatabases databases;

@@ -63,7 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("process")
 class GarbageAfterKillsTest {
-    private static final int ROUNDS = Integer.getInteger("rondo.rounds", 2);
+    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Boolean.getBoolean("rondo.long") ? 2 : 1);
     /** No round starts later than this many minutes after the first. */
     private static final long MINUTES = Long.getLong("rondo.minutes", 600);
 

@@ -38,31 +38,38 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Processes of a cluster are killed with {@code kill -9} while jobs run. {@code -Drondo.rounds=N} sets the number of
- * rounds, {@code -Drondo.seed=N} the random moments; the seed is printed.
+ * rounds, {@code -Drondo.seed=N} the random moments; the seed is printed. The tests share a cluster, so each
+ * starts again what it has killed.
  */
 @Tag("process")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KilledProcessesTest {
-    private static final int ROUNDS = Integer.getInteger("rondo.rounds", 2);
+    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Boolean.getBoolean("rondo.long") ? 2 : 1);
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final int WORDS = 2_000_000;
 
     @TempDir
-    Path directory;
+    static Path directory;
 
     private final Random random = new Random(SEED);
     private ProcessCluster cluster;
     private RemoteStore remote;
     private JobClient jobs;
 
-    @BeforeEach
+    @BeforeAll
     void start() throws IOException {
         System.out.println("seed " + SEED);
         Settings settings = Settings.of(
@@ -85,7 +92,7 @@ class KilledProcessesTest {
         jobs = JobClient.connect(remote.addresses(), remote.rpc());
     }
 
-    @AfterEach
+    @AfterAll
     void stop() {
         remote.close();
         cluster.close();
@@ -184,6 +191,7 @@ class KilledProcessesTest {
     }
 
     @Test
+    @Order(1)
     void aJobOutlivesItsMasterAndRepeatsNoFinishedTask() throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             int master = leadingMaster();
@@ -204,6 +212,7 @@ class KilledProcessesTest {
     }
 
     @Test
+    @Order(2)
     void aJobOutlivesAWorkerAndAStorageNode() throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             String job = submit("/worker-" + round);

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("process")
 class StoreFaultsTest {
-    private static final int ROUNDS = Integer.getInteger("rondo.rounds", 4);
+    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Boolean.getBoolean("rondo.long") ? 4 : 2);
     /** No round starts later than this many minutes after the first. */
     private static final long MINUTES = Long.getLong("rondo.minutes", 600);
 

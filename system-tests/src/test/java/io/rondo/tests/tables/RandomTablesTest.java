@@ -68,7 +68,7 @@ class RandomTablesTest {
     @Tag("exhaustive")
     @Timeout(value = 2, unit = TimeUnit.HOURS)
     void manyPrograms() throws Exception {
-        run(Integer.getInteger("rondo.programs", 300), 24);
+        run(Integer.getInteger("rondo.programs", Boolean.getBoolean("rondo.long") ? 300 : 100), 24);
     }
 
     private void run(int programs, int schemas) throws Exception {
