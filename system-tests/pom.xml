@@ -236,7 +236,28 @@
       <properties>
         <reuseForks>false</reuseForks>
         <rondo.test.forks>2</rondo.test.forks>
+        <!-- Hundreds of JVMs live for seconds. They compile as late as those of tasks; see JvmFlags. -->
+        <rondo.test.children>
+          -XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000
+          -Dsun.reflect.inflationThreshold=1000 -XX:-UsePerfData ${rondo.test.pages}
+        </rondo.test.children>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- See SharedClassArchive. -->
+              <systemPropertyVariables>
+                <rondo.test.archive>true</rondo.test.archive>
+              </systemPropertyVariables>
+              <environmentVariables>
+                <RONDO_CLASS_ARCHIVE>${project.build.directory}/children.jsa</RONDO_CLASS_ARCHIVE>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

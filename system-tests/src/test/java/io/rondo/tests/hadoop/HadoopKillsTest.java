@@ -16,6 +16,7 @@ import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import io.rondo.tests.buckets.Printed;
 import io.rondo.tests.faults.machines.QuickStarting;
+import io.rondo.tests.processes.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -160,10 +161,7 @@ class HadoopKillsTest {
     }
 
     private Process client(Path output, String setting) throws IOException {
-        Process client = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
+        Process client = new ProcessBuilder(ChildJvm.command(
                         "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")),
                         "-cp",
                         gates.classPath(),
@@ -172,7 +170,7 @@ class HadoopKillsTest {
                         "-D" + setting,
                         input,
                         cache,
-                        output.toUri().toString())
+                        output.toUri().toString()))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("client.log").toFile())

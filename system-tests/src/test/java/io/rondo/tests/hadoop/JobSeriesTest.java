@@ -8,6 +8,7 @@ import io.rondo.cli.SubmitCommand;
 import io.rondo.client.engine.ReproducibleJar;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.tests.processes.ChildJvm;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,16 +85,12 @@ class JobSeriesTest {
     /** Runs the program, and returns the process of each job's task. */
     private List<String> processesOf(ProcessCluster cluster, String run, String... deeds) throws Exception {
         Path files = Files.createDirectory(directory.resolve(run));
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
+        List<String> command = ChildJvm.command(
                 SubmitCommand.class.getName(),
                 "--cluster=" + cluster.addresses(),
                 directory.resolve("job.jar").toString(),
                 "Series",
-                files.toString()));
+                files.toString());
         command.addAll(List.of(deeds));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -26,6 +26,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.testing.postgres.Postgres;
+import io.rondo.tests.processes.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -209,9 +210,7 @@ class JdbcTest {
                         entry -> entry.matches(".*/postgresql-[0-9.]+jar"), Collectors.joining(File.pathSeparator)));
         Path jar = directory.resolve("job.jar");
         new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
-        Process submit = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
+        Process submit = new ProcessBuilder(ChildJvm.command(
                         "-cp",
                         classes.get(false),
                         "io.rondo.cli.SubmitCommand",
@@ -221,7 +220,7 @@ class JdbcTest {
                         jar.toString(),
                         Copy.class.getName(),
                         url,
-                        directory.resolve("out").toString())
+                        directory.resolve("out").toString()))
                 .redirectErrorStream(true)
                 .start();
         String printed = new String(submit.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -3,10 +3,10 @@ package io.rondo.tests.limits;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.tests.processes.ChildJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -22,17 +22,13 @@ final class SmallJvm {
     /** The same with another heap, for the limits that a small one cannot reach. */
     static void run(Path directory, int heapMebibytes, Duration limit, Class<?> main, String... arguments)
             throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                tool("java"),
+        List<String> command = ChildJvm.command(
                 "-XX:+UseParallelGC",
                 "-Xmx" + heapMebibytes + "m",
                 "-Xmn64m",
                 "-XX:+ExitOnOutOfMemoryError",
-                "-XX:TieredStopAtLevel=1",
                 "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")),
-                "-cp",
-                System.getProperty("java.class.path"),
-                main.getName()));
+                main.getName());
         command.addAll(List.of(arguments));
         run(directory, limit, command);
     }

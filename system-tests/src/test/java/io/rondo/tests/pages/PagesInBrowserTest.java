@@ -19,6 +19,7 @@ import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.tests.processes.ChildJvm;
 import io.rondo.web.WebServer;
 import io.rondo.web.pages.ClusterClients;
 import java.io.IOException;
@@ -359,12 +360,7 @@ class PagesInBrowserTest {
     @Test
     @Order(9)
     void theAddressThatTheMiniclusterPrintsOpensItsPages() throws Exception {
-        Process command = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "io.rondo.minicluster.command.MiniClusterCommand")
+        Process command = new ProcessBuilder(ChildJvm.command("io.rondo.minicluster.command.MiniClusterCommand"))
                 .redirectErrorStream(true)
                 .start();
         try {

@@ -144,16 +144,11 @@ class HadoopExamplesTest {
 
     private Outcome run(Way way, String program) throws Exception {
         Path own = Files.createDirectories(directory.resolve(way.name()));
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
+        List<String> command = ChildJvm.command(
                 "-Xmx512m",
                 "-Dslf4j.provider=io.rondo.logging.ProcessLogProvider",
                 "-Djava.io.tmpdir=" + own,
-                "-Dhadoop.tmp.dir=" + own,
-                "-cp",
-                System.getProperty("java.class.path")));
+                "-Dhadoop.tmp.dir=" + own);
         command.addAll(way.command());
         List<String> words = List.of(program.replaceFirst("^\\?", "").split(" "));
         boolean inStore = way.command().contains("--cluster") && IN_DEFAULT_FILE_SYSTEM.contains(words.get(0));

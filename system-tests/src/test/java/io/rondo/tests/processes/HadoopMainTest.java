@@ -314,14 +314,7 @@ class HadoopMainTest {
     /** Checks that no temporary file stays. */
     private Ended submit(String flag, List<String> words) throws Exception {
         Path temporary = Files.createDirectories(directory.resolve("tmp"));
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                flag,
-                "-XX:TieredStopAtLevel=1",
-                "-Djava.io.tmpdir=" + temporary,
-                "-cp",
-                CLASS_PATH,
-                SubmitCommand.class.getName()));
+        List<String> command = ChildJvm.command(flag, "-Djava.io.tmpdir=" + temporary, SubmitCommand.class.getName());
         command.addAll(words);
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())

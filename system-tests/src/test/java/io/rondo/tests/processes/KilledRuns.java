@@ -16,7 +16,6 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,7 @@ abstract class KilledRuns {
 
     Rondo rondo;
     Process doomed;
-    private List<String> classOptions = List.of("-cp", System.getProperty("java.class.path"));
+    private List<String> classOptions = List.of();
 
     private final Map<String, String> environment = new HashMap<>();
 
@@ -80,6 +79,9 @@ abstract class KilledRuns {
     }
 
     void archiveClasses(String name) throws Exception {
+        if (SharedClassArchive.exists()) {
+            return;
+        }
         String jars = ClassPaths.ofJars(directory);
         Path archive = directory.resolve("classes.jsa");
         classOptions = List.of("-cp", jars, "-XX:ArchiveClassesAtExit=" + archive);
@@ -160,14 +162,11 @@ abstract class KilledRuns {
     }
 
     BufferedReader start(Class<?> main, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")),
-                "-XX:-UsePerfData"));
+        List<String> command = ChildJvm.command(classOptions.toArray(String[]::new));
+        command.add("-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")));
+        command.add("-XX:-UsePerfData");
         command.add("-D" + DoomedRuns.BUCKET + "=" + System.getProperty(DoomedRuns.BUCKET, ""));
-        command.addAll(classOptions);
+
         command.add(main.getName());
         command.addAll(arguments);
         ProcessBuilder process = new ProcessBuilder(command)

@@ -10,7 +10,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -30,16 +29,13 @@ class SmallHeapTest {
     Path temporary;
 
     private void submit(String... words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        List<String> command = ChildJvm.command(
                 "-XX:+UseParallelGC",
                 "-Xmx64m",
                 "-Djava.io.tmpdir=" + temporary,
-                "-cp",
-                System.getProperty("java.class.path"),
                 "io.rondo.cli.SubmitCommand",
                 "--quiet",
-                "examples"));
+                "examples");
         command.addAll(List.of(words));
         Path log = temporary.resolve("log");
         Process process = new ProcessBuilder(command)

@@ -38,17 +38,14 @@ class StreamCommandTest {
         Path printed = directory.resolve("printed");
         try (MiniCluster cluster =
                 MiniCluster.start(MiniClusterSettings.small(), Networks.tcp("127.0.0.1", Secrets.none()))) {
-            Process process = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-XX:TieredStopAtLevel=1",
+            Process process = new ProcessBuilder(ChildJvm.command(
                             "-cp",
                             installation() + File.pathSeparator + CLASS_PATH,
                             StreamCommand.class.getName(),
                             "--cluster=" + cluster.master().orElseThrow(),
                             "--mapper=tr a-z A-Z",
                             input.toUri().toString(),
-                            "/out")
+                            "/out"))
                     .redirectErrorStream(true)
                     .redirectOutput(printed.toFile())
                     .start();

@@ -36,13 +36,8 @@ final class WriterProcess {
 
     /** Starts a process that writes to its own directory. */
     static WriterProcess start(String cluster, Settings settings, String directory, Path log) throws IOException {
-        List<String> words = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
+        List<String> words = ChildJvm.command(
                 "-Xmx128m",
-                "-cp",
-                System.getProperty("java.class.path"),
                 WriterProcess.class.getName(),
                 cluster,
                 directory,

@@ -36,6 +36,7 @@ import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import io.rondo.tests.faults.machines.NetworkNamespaces;
 import io.rondo.tests.faults.machines.QuickStarting;
+import io.rondo.tests.processes.ChildJvm;
 import io.rondo.web.WebCommand;
 import io.rondo.worker.WorkerCommand;
 import java.io.File;
@@ -185,13 +186,7 @@ final class SecureCluster implements AutoCloseable {
     }
 
     private static List<String> java(String classes, String main) {
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                classes,
-                main);
+        return ChildJvm.command("-Xmx256m", "-cp", classes, main);
     }
 
     /** Returns what follows {@code ready}. */
