@@ -229,13 +229,11 @@
   <profiles>
     <!--
       Each class gets its own JVM: a Hadoop job leaves its store and file systems in static fields, where later tests would find them.
-      Two classes run at once, since they often wait for timeouts.
     -->
     <profile>
       <id>processes</id>
       <properties>
         <reuseForks>false</reuseForks>
-        <rondo.test.forks>2</rondo.test.forks>
         <!-- Hundreds of JVMs live for seconds. They compile as late as those of tasks; see JvmFlags. -->
         <rondo.test.children>
           -XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000

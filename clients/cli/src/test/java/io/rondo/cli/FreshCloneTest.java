@@ -65,7 +65,8 @@ class FreshCloneTest {
         bash.environment()
                 .put(
                         "MAVEN_OPTS",
-                        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g -Xmn600m -Dmaven.repo.local=" + directory.resolve("m2"));
+                        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g -Xmn600m -Dmaven.repo.local="
+                                + directory.resolve("m2"));
         bash.environment().put("RONDO_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Duser.home=" + directory);
         return bash.redirectErrorStream(true);
     }

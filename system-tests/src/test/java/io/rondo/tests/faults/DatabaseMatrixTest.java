@@ -29,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.testing.Rounds;
 import io.rondo.tests.jdbc.WrittenDatabases;
 import java.nio.file.Path;
 import java.util.List;
@@ -145,8 +146,7 @@ class DatabaseMatrixTest {
     @Test
     @Tag("process")
     void someFaultsAtTheStatementsOfEachDatabaseAndModeDoNoHarm() throws Exception {
-        strikeStatements(
-                Integer.getInteger("rondo.one-in", Boolean.getBoolean("rondo.long") ? 100 : 400), new StringBuilder());
+        strikeStatements(Integer.getInteger("rondo.one-in", Rounds.of(400, 100)), new StringBuilder());
     }
 
     @Test

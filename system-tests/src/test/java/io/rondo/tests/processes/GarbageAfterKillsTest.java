@@ -35,6 +35,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Rounds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("process")
 class GarbageAfterKillsTest {
-    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Boolean.getBoolean("rondo.long") ? 2 : 1);
+    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Rounds.of(1, 2));
     /** No round starts later than this many minutes after the first. */
     private static final long MINUTES = Long.getLong("rondo.minutes", 600);
 

@@ -23,6 +23,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Rounds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,7 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KilledProcessesTest {
-    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Boolean.getBoolean("rondo.long") ? 2 : 1);
+    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Rounds.of(1, 2));
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final int WORDS = 2_000_000;
 

@@ -16,6 +16,7 @@ import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Rounds;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -51,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("process")
 class StoreFaultsTest {
-    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Boolean.getBoolean("rondo.long") ? 4 : 2);
+    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Rounds.of(2, 4));
     /** No round starts later than this many minutes after the first. */
     private static final long MINUTES = Long.getLong("rondo.minutes", 600);
 

@@ -13,6 +13,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.disk.Disk;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.testing.Rounds;
 import io.rondo.tests.tables.TableProgram.Written;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ class RandomTablesTest {
     @Tag("exhaustive")
     @Timeout(value = 2, unit = TimeUnit.HOURS)
     void manyPrograms() throws Exception {
-        run(Integer.getInteger("rondo.programs", Boolean.getBoolean("rondo.long") ? 300 : 100), 24);
+        run(Integer.getInteger("rondo.programs", Rounds.of(100, 300)), 24);
     }
 
     private void run(int programs, int schemas) throws Exception {
