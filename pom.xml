@@ -1342,7 +1342,7 @@
       <id>long</id>
       <properties>
         <rondo.long>true</rondo.long>
-        <rondo.test.postponed>faults</rondo.test.postponed>
+        <rondo.test.postponed>nothing</rondo.test.postponed>
       </properties>
     </profile>
     <profile>

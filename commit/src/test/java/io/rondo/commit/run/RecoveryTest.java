@@ -25,7 +25,6 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunOutput;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.submit.Artifacts;
-import io.rondo.testing.Rounds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecoveryTest {
     private static final String ALL = "mem:/x/a,ledger,mem:/y/b";
     private static final long SEED = Long.getLong("rondo.seed", 1);
-    private static final int HISTORIES = Integer.getInteger("rondo.histories", Rounds.of(20, 60));
+    private static final int HISTORIES = Integer.getInteger("rondo.histories", 60);
     /** More than a run makes. */
     private static final int MAX_CHANGES = 80;
 

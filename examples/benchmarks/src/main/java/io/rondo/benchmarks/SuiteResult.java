@@ -79,7 +79,7 @@ final class SuiteResult {
         String first = columns.keySet().iterator().next();
         if (columns.size() > 1) {
             text.append(line(first + " ÷ column", system -> system.equals(first) ? "" : ratio(first, system)));
-            text.append(line("Worst query", system -> system.equals(first) ? "" : worst(first, system)));
+            text.append(line("Highest ratio", system -> system.equals(first) ? "" : worst(first, system)));
         }
         return text.append(line("Most memory", system -> BenchmarkReport.size(peakBytes(system))))
                 .toString();

@@ -171,7 +171,7 @@ class DatabaseMatrixTest {
     private int strikeStatements(int oneIn, StringBuilder report) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        long seed = Long.getLong("rondo.seed", 1);
+        long seed = Long.getLong("rondo.seed", System.nanoTime());
         Random random = new Random(seed);
         int cases = 0;
         try (WrittenDatabases databases = new WrittenDatabases(directory)) {

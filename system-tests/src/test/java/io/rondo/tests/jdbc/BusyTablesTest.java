@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jdbc.WriteMode;
-import io.rondo.testing.Rounds;
 import io.rondo.tests.jdbc.WrittenDatabases.Kind;
 import io.rondo.tests.jdbc.WrittenDatabases.Schema;
 import java.io.IOException;
@@ -31,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("process")
 @Isolated("diverts the log")
 class BusyTablesTest {
-    private static final int RUNS = Integer.getInteger("rondo.runs", Rounds.of(8, 12));
+    private static final int RUNS = Integer.getInteger("rondo.runs", 12);
     private static final int RUNS_PER_CHECK = 4;
 
     private static WrittenDatabases databases;

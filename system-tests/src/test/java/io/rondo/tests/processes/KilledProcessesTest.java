@@ -219,10 +219,11 @@ class KilledProcessesTest {
             String job = submit("/worker-" + round);
             awaitRandomProgress(job);
             cluster.kill("worker-0");
-            cluster.kill("storage-" + round % 3);
+            int node = random.nextInt(3);
+            cluster.kill("storage-" + node);
             awaitSuccess(job);
             assertAllWords("/worker-" + round);
-            cluster.startStorage(round % 3);
+            cluster.startStorage(node);
             cluster.startWorker(0);
         }
     }
