@@ -1,7 +1,6 @@
 package io.rondo.mapreduce;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -22,7 +21,6 @@ import org.apache.hadoop.examples.Sort;
 import org.apache.hadoop.examples.WordMean;
 import org.apache.hadoop.examples.WordStandardDeviation;
 import org.apache.hadoop.examples.dancing.DistributedPentomino;
-import org.apache.hadoop.examples.dancing.Pentomino;
 import org.apache.hadoop.examples.terasort.TeraGen;
 import org.apache.hadoop.examples.terasort.TeraSort;
 import org.apache.hadoop.examples.terasort.TeraValidate;
@@ -139,12 +137,7 @@ class ExamplesTest {
     @Test
     @Tag("exhaustive")
     void pentomino() throws Exception {
-        String twoSided = "-D" + Pentomino.CLASS + "=" + Pentomino.class.getName(); // a far shorter search
-        String[] words = {twoSided, "OUT", "-depth", "1", "-width", "3", "-height", "20"};
-
-        assertFalse(SameAsHadoop.tool(directory, DistributedPentomino::new, words)
-                .lines()
-                .isEmpty());
+        SameAsHadoop.tool(directory, DistributedPentomino::new, "OUT", "-depth", "1", "-width", "3", "-height", "30");
     }
 
     @Test

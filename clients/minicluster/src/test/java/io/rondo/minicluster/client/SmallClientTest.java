@@ -10,7 +10,7 @@ import io.rondo.api.Text;
 import io.rondo.client.JobFailed;
 import io.rondo.client.Rondo;
 import io.rondo.minicluster.MiniClusterSettings;
-import io.rondo.minicluster.ThreadCluster;
+import io.rondo.minicluster.ProcessCluster;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -57,7 +57,7 @@ class SmallClientTest {
     void itSortsFilesThatItCannotDecompressAndSaysWhatCollectNeeds() throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small());
+        try (ProcessCluster cluster = ProcessCluster.start(MiniClusterSettings.small());
                 URLClassLoader small = smallClassPath()) {
             thread.setContextClassLoader(small);
             Class<?> service = small.loadClass(Service.class.getName());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.client.engine.ClusterEngine;
@@ -16,10 +17,11 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.mapreduce.SameAsHadoop;
 import io.rondo.minicluster.MiniClusterSettings;
-import io.rondo.minicluster.ThreadCluster;
+import io.rondo.minicluster.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.hadoop.conf.Configuration;
@@ -41,7 +43,7 @@ class SubmissionFaultsTest {
     @TempDir
     static Path directory;
 
-    private static ThreadCluster cluster;
+    private static ProcessCluster cluster;
     private static Configuration conf;
     private static Engine engine;
 
@@ -49,7 +51,8 @@ class SubmissionFaultsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = ThreadCluster.start(MiniClusterSettings.small());
+        Settings settings = Settings.of(Map.of("rondo.task-heap", "256m"));
+        cluster = ProcessCluster.start(new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings));
         conf = SameAsHadoop.conf("rondo", directory);
         conf.set("rondo.cluster", cluster.addresses());
         engine = ClusterEngine.connect(Sessions.settings(conf));
