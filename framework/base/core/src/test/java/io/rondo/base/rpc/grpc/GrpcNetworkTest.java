@@ -166,7 +166,6 @@ class GrpcNetworkTest extends RpcContract {
         }
     }
 
-    /** A connection may end while a call is being written, which gRPC reports in several ways. */
     /** As when another program has taken the port of a daemon that died. */
     @Test
     void aCallFailsAsRetryableWhenThePeerSpeaksAnotherProtocol() throws IOException {
@@ -185,6 +184,7 @@ class GrpcNetworkTest extends RpcContract {
         }
     }
 
+    /** A connection may end while a call is being written, which gRPC reports in several ways. */
     @Test
     void aCallFailsAsRetryableWhenItsConnectionEnds() throws IOException {
         byte[] emptySettings = {0, 0, 0, 4, 0, 0, 0, 0, 0};
