@@ -84,6 +84,7 @@
     <rondo.test.groups/>
     <rondo.test.postponed>long</rondo.test.postponed>
     <rondo.test.left-out>contract | exhaustive</rondo.test.left-out>
+    <rondo.test.thorough>nothing</rondo.test.thorough>
     <rondo.test.excludedGroups>process | faults | contract | exhaustive</rondo.test.excludedGroups>
     <!-- JVMs with tests at once; two in modules whose tests wait much, as for clusters, or use one core. -->
     <rondo.test.forks>1</rondo.test.forks>
@@ -129,6 +130,7 @@
     <orc.version>2.3.1</orc.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
     <parquet.version>1.18.2</parquet.version>
+    <plexus-compiler.version>2.15.0</plexus-compiler.version> <!-- that of maven-compiler-plugin -->
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.32.1</protobuf.version>
     <scala.version>2.13.18</scala.version>
@@ -998,7 +1000,7 @@
           <executions>
             <execution>
               <id>formatting</id>
-              <phase>verify</phase>
+              <phase>validate</phase>
               <goals>
                 <goal>check</goal>
               </goals>
@@ -1026,23 +1028,57 @@
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
+                <!-- Loads Error Prone once. As a plugin of javac it would be loaded and warmed up again for each compilation. -->
+                <compilerId>javac-with-errorprone</compilerId>
                 <showWarnings>true</showWarnings>
                 <compilerArgs combine.children="append">
                   <arg>-Xlint:all,-processing,-serial,-classfile</arg>
                   <arg>-Werror</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
                   <!-- All checks that are on by default, as errors, but those that this code breaks on purpose. -->
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:ByteBufferBackingArray:OFF -Xep:CanonicalDuration:OFF -Xep:ClassCanBeStatic:OFF -Xep:ClassInitializationDeadlock:OFF -Xep:CollectionUndefinedEquality:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InputStreamSlowMultibyteRead:OFF -Xep:IterableAndIterator:OFF -Xep:JavaTimeDefaultTimeZone:OFF -Xep:JdkObsolete:OFF -Xep:MissingSummary:OFF -Xep:ModifiedButNotUsed:OFF -Xep:NonApiType:OFF -Xep:NonAtomicVolatileUpdate:OFF -Xep:ObjectToString:OFF -Xep:OperatorPrecedence:OFF -Xep:OverrideThrowableToString:OFF -Xep:RedundantControlFlow:OFF -Xep:ShortCircuitBoolean:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StreamToIterable:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryStringBuilder:OFF -Xep:WaitNotInLoop:OFF</arg>
+                  <arg>-XepDisableWarningsInGeneratedCode</arg>
+                  <arg>-Xep:AddressSelection:OFF</arg>
+                  <arg>-Xep:ArrayRecordComponent:OFF</arg>
+                  <arg>-Xep:ByteBufferBackingArray:OFF</arg>
+                  <arg>-Xep:CanonicalDuration:OFF</arg>
+                  <arg>-Xep:ClassCanBeStatic:OFF</arg>
+                  <arg>-Xep:ClassInitializationDeadlock:OFF</arg>
+                  <arg>-Xep:CollectionUndefinedEquality:OFF</arg>
+                  <arg>-Xep:EnumOrdinal:OFF</arg>
+                  <arg>-Xep:FutureReturnValueIgnored:OFF</arg>
+                  <arg>-Xep:IdentityHashMapUsage:OFF</arg>
+                  <arg>-Xep:ImmutableEnumChecker:OFF</arg>
+                  <arg>-Xep:InputStreamSlowMultibyteRead:OFF</arg>
+                  <arg>-Xep:IterableAndIterator:OFF</arg>
+                  <arg>-Xep:JavaTimeDefaultTimeZone:OFF</arg>
+                  <arg>-Xep:JdkObsolete:OFF</arg>
+                  <arg>-Xep:MissingSummary:OFF</arg>
+                  <arg>-Xep:ModifiedButNotUsed:OFF</arg>
+                  <arg>-Xep:NonApiType:OFF</arg>
+                  <arg>-Xep:NonAtomicVolatileUpdate:OFF</arg>
+                  <arg>-Xep:ObjectToString:OFF</arg>
+                  <arg>-Xep:OperatorPrecedence:OFF</arg>
+                  <arg>-Xep:OverrideThrowableToString:OFF</arg>
+                  <arg>-Xep:RedundantControlFlow:OFF</arg>
+                  <arg>-Xep:ShortCircuitBoolean:OFF</arg>
+                  <arg>-Xep:StaticAssignmentOfThrowable:OFF</arg>
+                  <arg>-Xep:StreamToIterable:OFF</arg>
+                  <arg>-Xep:StringSplitter:OFF</arg>
+                  <arg>-Xep:UnnecessaryStringBuilder:OFF</arg>
+                  <arg>-Xep:WaitNotInLoop:OFF</arg>
                 </compilerArgs>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${error-prone.version}</version>
-                  </path>
-                </annotationProcessorPaths>
               </configuration>
+              <dependencies>
+                <dependency>
+                  <groupId>org.codehaus.plexus</groupId>
+                  <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                  <version>${plexus-compiler.version}</version>
+                </dependency>
+                <dependency>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </dependency>
+              </dependencies>
               <executions>
                 <execution>
                   <!-- What the profile javadoc would refuse. -->
@@ -1083,11 +1119,12 @@
     <profile>
       <!--
         What a plain build leaves out, with fresh seeds: the tests against Hadoop's own code (tag "contract"), the longest
-        tests ("exhaustive"), and all tests of the modules that only a profile adds, which empty rondo.test.left-out.
+        tests ("exhaustive"), and all tests of the modules that only a profile adds, which say so in rondo.test.left-out.
       -->
       <id>thorough</id>
       <properties>
-        <rondo.test.groups>${rondo.test.left-out}</rondo.test.groups>
+        <rondo.test.thorough>${rondo.test.left-out}</rondo.test.thorough>
+        <rondo.test.groups>${rondo.test.thorough}</rondo.test.groups>
         <rondo.test.excludedGroups>process | faults | ${rondo.test.postponed}</rondo.test.excludedGroups>
         <rondo.test.seconds>2400</rondo.test.seconds>
         <rondo.seed/>
@@ -1325,12 +1362,15 @@
       </build>
     </profile>
     <profile>
-      <!-- Runs the tests tagged "process", which start and kill JVMs, and those tagged "database" on servers. -->
+      <!--
+        Runs the tests tagged "process", which start and kill JVMs, and those tagged "database" on servers. With the profile
+        thorough, it runs the tests of both.
+      -->
       <id>processes</id>
       <properties>
         <rondo.test.quiet>false</rondo.test.quiet>
         <rondo.seed/>
-        <rondo.test.groups>process | database</rondo.test.groups>
+        <rondo.test.groups>process | database | ${rondo.test.thorough}</rondo.test.groups>
         <rondo.test.servers>true</rondo.test.servers>
         <rondo.test.seconds>7200</rondo.test.seconds>
         <rondo.test.method.timeout>20 m</rondo.test.method.timeout>

@@ -12,7 +12,7 @@
   <name>rondo-distribution</name>
   <description>The archive that runs with a JRE alone.</description>
   <properties>
-    <rondo.test.left-out/>
+    <rondo.test.left-out>!faults</rondo.test.left-out>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The list of libraries takes a minute, for eight checksums of each. .ci/release and the profile long make it. -->

@@ -227,13 +227,11 @@
   </dependencies>
 
   <profiles>
-    <!--
-      Each class gets its own JVM: a Hadoop job leaves its store and file systems in static fields, where later tests would find them.
-    -->
     <profile>
       <id>processes</id>
       <properties>
-        <reuseForks>false</reuseForks>
+        <!-- Much of the time goes by in waiting for sessions and leases to end. -->
+        <rondo.test.forks>3</rondo.test.forks>
         <!-- Hundreds of JVMs live for seconds. They compile as late as those of tasks; see JvmFlags. -->
         <rondo.test.children>
           -XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000
@@ -245,6 +243,8 @@
           <plugin>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
+              <!-- Puts the slowest packages first, so that no JVM is left to finish alone. -->
+              <runOrder>reversealphabetical</runOrder>
               <!-- See SharedClassArchive. -->
               <systemPropertyVariables>
                 <rondo.test.archive>true</rondo.test.archive>
@@ -253,6 +253,25 @@
                 <RONDO_CLASS_ARCHIVE>${project.build.directory}/children.jsa</RONDO_CLASS_ARCHIVE>
               </environmentVariables>
             </configuration>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <excludedGroups>own-jvm | ${rondo.test.excludedGroups}</excludedGroups>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Hadoop leaves a job's store and file systems in static fields, where later tests would find them. -->
+                <id>own-jvm</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>own-jvm &amp; (${rondo.test.groups})</groups>
+                  <reuseForks>false</reuseForks>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -16,7 +16,7 @@
   <description>The one jar with which a Hadoop installation submits its jobs to a cluster.</description>
 
   <properties>
-    <rondo.test.left-out/>
+    <rondo.test.left-out>!faults</rondo.test.left-out>
     <maven.deploy.skip>true</maven.deploy.skip>
     <older.hadoop.version>${hadoop-tools.version}</older.hadoop.version>
   </properties>
@@ -48,6 +48,7 @@
             <!-- Older Java loads the provider too. -->
             <id>default-compile</id>
             <configuration>
+              <compilerId>javac</compilerId>
               <release>8</release>
               <compilerArgs combine.self="override">
                 <arg>-Xlint:-options</arg>

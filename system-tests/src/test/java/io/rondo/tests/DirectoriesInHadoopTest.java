@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Outputs with a directory for each value, as Hadoop's file systems show them. */
 @Tag("process")
+@Tag("own-jvm")
 class DirectoriesInHadoopTest {
     @TempDir
     File directory;

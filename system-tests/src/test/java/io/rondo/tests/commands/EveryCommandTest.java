@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Finds the commands in {@code bin/} and their actions in their help, so that a new one is tested or fails here. */
+@Tag("own-jvm")
 class EveryCommandTest {
     /** An option at the start of a line of a help, or in a line of usage; and its value. */
     private static final Pattern OPTION =

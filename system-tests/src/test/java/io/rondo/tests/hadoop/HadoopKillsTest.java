@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends {@code kill -9} to each kind of process while a Hadoop job stands at each step of its commit. */
+@Tag("own-jvm")
 class HadoopKillsTest {
     /** In the order in which a job reaches them. {@code -Drondo.points=N} takes only every Nth. */
     private static final List<FaultPoint> POINTS = List.of(

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs a Hadoop job with its input, cache and output in the store, on HDFS and in a bucket. */
 @Tag("process")
 @Timeout(300)
+@Tag("own-jvm")
 class HadoopPathsTest {
     private static final Closer CLOSER = new Closer();
 

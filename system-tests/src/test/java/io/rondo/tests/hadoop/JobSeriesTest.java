@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The jobs that one program submits in a row use one process of a worker, and meet nothing of each other there. */
 @Tag("process")
+@Tag("own-jvm")
 class JobSeriesTest {
     /** Each argument after the directory is a job, and names what its task does besides telling what it finds. */
     private static final String DRIVER = """

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Hadoop's own programs by their command lines, on its local runner and by the class of {@code bin/submit}. */
+@Tag("own-jvm")
 class HadoopExamplesTest {
     private static final String TEXT = "org.apache.hadoop.io.Text";
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Ann runs a Streaming job on a cluster whose jobs have system users of their own, who have no account. */
 @Tag("process")
+@Tag("own-jvm")
 class HadoopTaskUsersTest {
     private static final String REDUCER = """
             import org.apache.hadoop.io.Text;
