@@ -15,6 +15,10 @@
   <name>rondo-engine</name>
   <description>Plans jobs and runs their tasks. It knows no daemon.</description>
 
+  <properties>
+    <rondo.test.forks>${rondo.test.forksOfClusters}</rondo.test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rondo</groupId>

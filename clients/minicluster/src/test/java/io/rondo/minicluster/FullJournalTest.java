@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class FullJournalTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theStoreGoesOnOnceTheNodesAreBack() throws IOException {
         MiniClusterSettings shape = new MiniClusterSettings(data, false, 1, 3, 1, Settings.of(Map.of()));
         try (MiniCluster cluster = MiniCluster.start(shape)) {

@@ -584,6 +584,7 @@ class RecoveryTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aChangedPasswordMakesNoOtherWork() {
         for (String word : List.of("jdbc:x://h/db?password=%s&schema=%s", "postgres://me:%s@h/%s")) {
             String first = work(List.of(word.formatted("old", "a")), Map.of());

@@ -129,6 +129,7 @@ class ClosedServerTest {
 
     /** Each connection may announce a packet of 1 MB, for which a server reserves memory. */
     @Test
+    @Tag("exhaustive")
     void manyConnectionsWithoutSecretDoNotLockOutMembers() throws Exception {
         List<Socket> held = new ArrayList<>();
         try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(directory, 0, SECRET)) {

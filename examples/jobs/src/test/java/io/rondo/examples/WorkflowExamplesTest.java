@@ -106,6 +106,7 @@ class WorkflowExamplesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void componentsAreThoseOfMergedSets(Rondo rondo) throws Exception {
         int[][] edges = graph(30);
         int[] least = IntStream.range(0, NODES).toArray();

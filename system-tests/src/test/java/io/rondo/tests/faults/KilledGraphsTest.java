@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class KilledGraphsTest {
     Path directory;
 
     @Test
+    @Tag("exhaustive")
     void resultsAndCountersAreExactWhateverIsKilled() throws Exception {
         try (FaultCluster cluster = new FaultCluster(directory.resolve("cluster"))) {
             for (long seed = SEED; seed < SEED + Integer.getInteger("rondo.programs", 2); seed++) {

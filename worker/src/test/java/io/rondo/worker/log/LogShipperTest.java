@@ -17,6 +17,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -112,6 +113,7 @@ class LogShipperTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aLogThatAloneCannotBeStoredIsGivenUp() throws InterruptedException {
         Consumer<LogBatch> master = batch -> {
             if (batch.job().equals("j1-1")) {

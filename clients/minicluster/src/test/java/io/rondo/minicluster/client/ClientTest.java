@@ -37,6 +37,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -213,6 +214,7 @@ class ClientTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aClosedEmbeddedEngineLeavesNoThreadsAndNoPartialOutput() throws Exception {
         ThreadGroup group = new ThreadGroup("embedded");
         FutureTask<Job> run = new FutureTask<>(() -> {

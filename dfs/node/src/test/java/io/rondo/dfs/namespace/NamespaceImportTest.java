@@ -227,6 +227,7 @@ class NamespaceImportTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void anImportRestoresFilesThatWereRemovedAfterTheExport() throws Exception {
         makeLarge();
         write("/stays");

@@ -10,11 +10,13 @@ import io.rondo.dfs.protocol.NamespaceRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotListTest {
     @Test
+    @Tag("exhaustive")
     void manySnapshotsWithLongNamesAreListedInSeveralReplies(@TempDir Path directory) {
         try (SingleNode node = new SingleNode(directory, new MemoryService())) {
             node.files.mkdirs("/d", 0755);

@@ -21,6 +21,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -41,6 +42,7 @@ class StoreFailureTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aJobFailsIfTheMasterLacksMemoryForItsOutputs() {
         String id = "s-1";
         JobSubmission submission = new JobSubmission(

@@ -85,6 +85,7 @@ class DeleteOrderLogTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theOrdersOfOneReplyFitIntoAMessage() {
         List<ChunkRef> manifest = Collections.nCopies(1_000, new ChunkRef(new ChunkId("tj1", 0, 1, 0), 1, 1));
         for (int i = 0; i < 1_000; i++) {

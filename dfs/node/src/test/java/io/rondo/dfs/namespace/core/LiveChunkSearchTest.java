@@ -10,6 +10,7 @@ import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node asks which of its chunks are live. */
@@ -32,6 +33,7 @@ class LiveChunkSearchTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theAnswerAboutALargeFileIsNotLargerThanTheQuestion() {
         NamespaceReply.File file =
                 (NamespaceReply.File) ask(new NamespaceRequest.Create("c", "/large", false, "me", 3, 64));

@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -119,6 +120,7 @@ class OrderCrashTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aPromiseThatAKilledProcessLeftUnforcedIsKept() throws IOException {
         long states = 0;
         boolean killed = true;
