@@ -64,7 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
  * correctly, its outputs must always have been complete or absent, no finished task may have run again, and no
  * temporary data may be left.
  *
- * <p>By default a few random cases run, chosen by {@code -Drondo.seed=N}. {@code -Pprocesses} runs all of them, or
+ * <p>By default a few random cases run, chosen by {@code -Drondo.seed=N}. {@code -Pfaults} runs all of them, or
  * those of some rows with {@code -Drondo.row=J5|G.}, and writes the page given by {@code -Drondo.faults.page=FILE}.
  */
 class FaultMatrixTest {
