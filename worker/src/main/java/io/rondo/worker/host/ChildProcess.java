@@ -184,7 +184,12 @@ final class ChildProcess {
         threads.newThread(child.log).start();
         threads.newThread(child::listen).start();
         child.certificate = begin.certificate().orElse(null);
-        child.pipe.write(begin);
+        try {
+            child.pipe.write(begin);
+        } catch (IOException e) { // it may have ended already; run() reports why, from its exit code and its log
+            LOG.debug("the process of {} accepts no messages: {}", begin.job(), e.toString());
+            child.kill();
+        }
         return child;
     }
 
