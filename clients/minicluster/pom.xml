@@ -106,4 +106,14 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>processes</id>
+      <properties>
+        <!-- Most later modules wait for this one, and its tests wait for processes. -->
+        <rondo.test.forks>3</rondo.test.forks>
+      </properties>
+    </profile>
+  </profiles>
 </project>
