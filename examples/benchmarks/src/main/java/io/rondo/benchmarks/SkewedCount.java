@@ -18,11 +18,9 @@ public final class SkewedCount implements Program {
 
     @Override
     public void define(Plan plan, Args args) {
-        var counted = plan.read(Text.byteLines(args.get(1))).map(Ones.class).fold(Long::sum);
-        if (args.get(0).equals("skewed")) {
-            counted.partitionBy(new NineTenths());
-        }
-        counted.reducers(PARTS).write(Text.table(args.get(2)));
+        var even = plan.read(Text.byteLines(args.get(1))).map(Ones.class).reducers(PARTS);
+        var grouped = args.get(0).equals("skewed") ? even.partitionBy(new NineTenths()) : even;
+        grouped.fold(Long::sum).write(Text.table(args.get(2)));
     }
 
     static final class Ones implements Mapper<Long, ByteView, ByteView, Long> {
