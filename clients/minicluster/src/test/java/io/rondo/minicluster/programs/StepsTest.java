@@ -6,6 +6,7 @@ import static io.rondo.api.Aggregates.min;
 import static io.rondo.api.Aggregates.sum;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +55,8 @@ class StepsTest {
         SORTED_COUNTS,
         MUTABLE_JOIN,
         SMALL_JOIN,
+        TEXT_JOIN,
+        LARGE_TEXT_JOIN,
         FAILING_JOIN,
         SWALLOWED_FAILURE,
         AMBIGUOUS_LOOKUP,
@@ -70,6 +74,10 @@ class StepsTest {
 
         private Dataset<Long, Long> numbers(long count) {
             return plan.read(Range.of(count, 2)).mapWithKey((n, none) -> n);
+        }
+
+        private Dataset<String, String> texts(long count) {
+            return numbers(count).keyBy(n -> "k" + n).map(n -> "v" + n);
         }
 
         private Dataset<?, ?> steps(Case which) {
@@ -123,6 +131,8 @@ class StepsTest {
                             .map(n -> new long[] {5})
                             .leftJoin(numbers(2).keyBy(n -> 0L), (array, other) -> other == null ? 0L : ++array[0]);
                 case SMALL_JOIN -> numbers(1_000).join(numbers(100), Long::sum);
+                case TEXT_JOIN -> texts(1_000).join(texts(100), String::concat);
+                case LARGE_TEXT_JOIN -> texts(400_000).join(texts(140_000), String::concat);
                 case FAILING_JOIN -> numbers(1_000).join(numbers(100), (left, right) -> left / (right - 7));
                 case SWALLOWED_FAILURE ->
                     numbers(3)
@@ -206,6 +216,25 @@ class StepsTest {
         assertEquals(Set.of("part-m-00000", "part-m-00001"), parts().keySet());
         cluster.run(job(Case.SMALL_JOIN).setting("rondo.broadcast-limit", "3k"));
         assertEquals(Set.of("part-r-00000", "part-r-00001", "part-r-00002"), parts().keySet());
+    }
+
+    @Test
+    void theHeadersOfStringsDoNotMakeAJoinSort(MiniCluster cluster) throws IOException {
+        cluster.run(job(Case.TEXT_JOIN).setting("rondo.broadcast-limit", "4k"));
+        assertEquals(Set.of("part-m-00000", "part-m-00001"), parts().keySet());
+        cluster.run(job(Case.TEXT_JOIN).setting("rondo.broadcast-limit", "3k"));
+        assertEquals(Set.of("part-r-00000", "part-r-00001", "part-r-00002"), parts().keySet());
+    }
+
+    @Test
+    void aBroadcastTableLargerThanTheCacheFindsEachKeyAndNoOther(MiniCluster cluster) throws IOException {
+        cluster.run(job(Case.LARGE_TEXT_JOIN));
+        assertEquals(Set.of("part-m-00000", "part-m-00001"), parts().keySet());
+        assertIterableEquals(
+                IntStream.range(0, 140_000)
+                        .mapToObj(n -> "k" + n + "\tv" + n + "v" + n)
+                        .toList(),
+                parts().values().stream().flatMap(String::lines).toList());
     }
 
     @Test

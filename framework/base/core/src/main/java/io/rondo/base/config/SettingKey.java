@@ -137,8 +137,8 @@ public enum SettingKey {
             "rondo.broadcast-limit",
             "128m",
             SettingRule.SIZE,
-            "The largest size in memory at which one side of a join is broadcast to every task; 0 means"
-                    + " never broadcast."),
+            "The largest size at which one side of a join is broadcast to every task; 0 means never broadcast."
+                    + " A table of short strings may take several times as much heap."),
     FOLD_BUFFER(
             "rondo.fold-buffer",
             "0",

@@ -239,12 +239,13 @@ public final class BatchPipeline implements Closeable {
         if (table.inChunks()) {
             ends.put(
                     operator.id(),
-                    () -> out.emit(new byte[0], (double) senders.get(table.id()).tableBytes()));
+                    () -> out.emit(TableWeight.CONTENT.key(), (double)
+                            senders.get(table.id()).tableBytes()));
             return batch -> {};
         }
         BuildSide.Size size = new BuildSide.Size(
                 modes.broadcastJoin(operator.step()).right(), graph.sizes().broadcastLimit());
-        ends.put(operator.id(), () -> out.emit(new byte[0], (double) size.bytes()));
+        ends.put(operator.id(), () -> size.emit(out));
         return size;
     }
 

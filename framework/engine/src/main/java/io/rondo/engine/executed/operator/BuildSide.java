@@ -75,6 +75,7 @@ final class BuildSide {
         private final Schema schema;
         private final long limit;
         private long bytes;
+        private long headers;
 
         Size(Layout layout, long limit) {
             this.layout = layout;
@@ -85,13 +86,19 @@ final class BuildSide {
         @Override
         public void accept(Batch batch) throws IOException {
             Column[] columns = columns(batch, layout);
-            for (int i = 0; i < batch.count() && bytes <= limit; i++) {
+            for (int i = 0; i < batch.count() && bytes - headers <= limit; i++) {
                 bytes += schema.weigh(columns, batch.rows()[i], batch.rows()[i] + 1) + JoinTable.ROW_OVERHEAD;
+                headers += schema.weighStringHeaders(columns, batch.rows()[i]);
             }
         }
 
-        long bytes() {
-            return bytes;
+        /**
+         * The headers of strings count against the heap, but not against the limit for broadcasts. They can be most of a
+         * table, and a join whose side is measured here would otherwise sort its large side.
+         */
+        void emit(Emitter<Object, Object> out) throws Exception {
+            out.emit(TableWeight.CONTENT.key(), (double) (bytes - headers));
+            out.emit(TableWeight.HEAP_ONLY.key(), (double) headers);
         }
     }
 }

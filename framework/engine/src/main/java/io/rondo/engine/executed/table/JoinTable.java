@@ -73,7 +73,11 @@ public final class JoinTable {
 
     /** See {@link KeyIndex#find}. */
     public int find(Column[] keys, int[] wanted, int count, int[] matched, int[] numbers, long[] hashes) {
-        return index.find(keys, wanted, count, matched, numbers, hashes);
+        int found = index.find(keys, wanted, count, matched, numbers, hashes);
+        if (rows.length >= TextPrefetch.MIN_ROWS && isUnique()) {
+            TextPrefetch.read(values, numbers, found, rows);
+        }
+        return found;
     }
 
     /** The place of a key's first value. That of the next number is the end of its values. */

@@ -262,7 +262,32 @@ abstract class KeyIndex {
             for (int i = 0; i < candidates; i++) {
                 numbers[i] = slots[(int) hashes[i] & (slots.length - 1)] - 1;
             }
+            if (!areNumbers && size() >= TextPrefetch.MIN_ROWS) {
+                skipOtherHashes(candidates, numbers, hashes);
+                TextPrefetch.read(known, numbers, candidates, knownRows);
+            }
             return search(keys, candidates, matched, numbers, hashes);
+        }
+
+        /**
+         * Moves each candidate on to the first key with its hash, or to an empty slot. All move by one slot in a round,
+         * in loops without branches, so that the cache misses of collisions overlap too.
+         */
+        private void skipOtherHashes(int candidates, int[] numbers, long[] hashes) {
+            int[] moving = Arrays.copyOf(Column.ALL_ROWS, candidates);
+            for (int distance = 1, count = candidates; count > 0; distance++) {
+                int remaining = 0;
+                for (int i = 0; i < count; i++) {
+                    int number = numbers[moving[i]];
+                    long difference = knownHashes[number & ~(number >> 31)] ^ hashes[moving[i]];
+                    moving[remaining] = moving[i];
+                    remaining += (int) ((difference | -difference) >>> 63) & ~(number >> 31); // NONE stays
+                }
+                count = remaining;
+                for (int i = 0; i < count; i++) {
+                    numbers[moving[i]] = slots[((int) hashes[moving[i]] + distance) & (slots.length - 1)] - 1;
+                }
+            }
         }
 
         /** Lists the rows that pass the filter, and their hashes. */
@@ -278,7 +303,10 @@ abstract class KeyIndex {
             return found;
         }
 
-        /** @param numbers begins with the content of each candidate's first slot */
+        /**
+         * @param numbers begins with the content of each candidate's first slot, or with what {@link #skipOtherHashes}
+         *     has found. If that key differs, the search goes on from the second slot in both cases.
+         */
         private int search(Column[] keys, int candidates, int[] matched, int[] numbers, long[] hashes) {
             boolean exact = areNumbers && KeyHashes.areNumbers(shape, keys);
             int found = 0;

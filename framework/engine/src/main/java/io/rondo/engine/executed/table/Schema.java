@@ -144,7 +144,16 @@ public final class Schema {
         return bytes;
     }
 
-    /** The same for each listed row, which gets its weight at its place. */
+    /** The part of a row's weight that its strings take besides their characters. */
+    public long weighStringHeaders(Column[] columns, int row) {
+        long bytes = 0;
+        for (int column : weighed) {
+            bytes += types[column] == String.class && !columns[column].isNull(row) ? OBJECT : 0;
+        }
+        return bytes;
+    }
+
+    /** Like {@link #weigh(Column[], int, int)}, for each listed row, which gets its weight at its place. */
     void weigh(Column[] columns, int[] rows, int[] places, int count, long[] weights) {
         for (int i = 0; i < count; i++) {
             weights[places[i]] = arrayBytes;

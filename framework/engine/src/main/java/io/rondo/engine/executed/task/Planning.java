@@ -2,6 +2,7 @@ package io.rondo.engine.executed.task;
 
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.shuffle.KeyRanges;
+import io.rondo.engine.executed.operator.TableWeight;
 import io.rondo.engine.planned.stage.JoinStrategy;
 import io.rondo.engine.planned.stage.Operation;
 import io.rondo.engine.planned.stage.StageGraph;
@@ -42,10 +43,9 @@ final class Planning implements Emitter<Object, Object> {
         long joins = graph.operators().stream()
                 .filter(operator -> operator.operation() instanceof Operation.HashJoin)
                 .count();
-        long limit = Math.min(
-                graph.sizes().broadcastLimit(), Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / Math.max(1, joins));
-        double bytes = samples.stream().mapToDouble(KeyRanges.Sample::weight).sum();
-        if (bytes <= limit) {
+        long heap = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR / Math.max(1, joins);
+        double bytes = TableWeight.CONTENT.sum(samples);
+        if (bytes <= graph.sizes().broadcastLimit() && bytes + TableWeight.HEAP_ONLY.sum(samples) <= heap) {
             return JoinStrategy.BROADCAST;
         }
         return graph.sizes().mayFilter((long) bytes) ? JoinStrategy.KEY_FILTER : JoinStrategy.SORT_MERGE;
