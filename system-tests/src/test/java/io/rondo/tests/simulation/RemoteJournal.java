@@ -71,12 +71,19 @@ final class RemoteJournal implements Journal {
         boolean recognised = entry.written != null && !world.plants(PlantedMistake.LOST_REPLIES_ARE_WRITTEN_AGAIN);
         if (!recognised) {
             entry.written = session.isExpired()
-                    ? CompletableFuture.failedFuture(
-                            RondoException.retryable(ErrorCode.NOT_LEADER, "the session is over"))
+                    ? CompletableFuture.failedFuture(sessionOver())
                     : term.journal().append(entry.batch, entry.guard);
             entry.written.thenAccept(outcome -> world.invariants.appended(session, term, outcome, entry.batch));
         }
         return entry.written;
+    }
+
+    /**
+     * No write of an expired session may reach the in-memory service. It would refuse the write and let the candidate
+     * stand for election again, which ZooKeeper allows only in a new session.
+     */
+    private static RondoException sessionOver() {
+        return RondoException.retryable(ErrorCode.NOT_LEADER, "the session is over");
     }
 
     private void settle(CompletableFuture<Outcome> told, Outcome outcome, Throwable failure) {
@@ -100,6 +107,9 @@ final class RemoteJournal implements Journal {
 
     @Override
     public void compact(SnapshotContent snapshot, long end) {
+        if (session.isExpired()) {
+            throw sessionOver();
+        }
         term.journal().compact(snapshot, end);
     }
 
