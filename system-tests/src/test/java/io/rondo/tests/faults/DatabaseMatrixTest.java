@@ -164,7 +164,8 @@ class DatabaseMatrixTest {
                 |---|---|---|---|---|---|
                 """);
         int cases = strikeStatements(1, report);
-        FaultsPage.publish("sql-matrix", cases + " cases", cases + " passed", report.toString());
+        String count = String.format(Locale.ROOT, "%,d", cases);
+        FaultsPage.publish("sql-matrix", count + " cases", count + " passed", report.toString());
     }
 
     /** Returns the number of cases, of which each is run with a chance of one in this many. */
