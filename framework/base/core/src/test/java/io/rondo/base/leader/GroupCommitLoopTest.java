@@ -450,9 +450,11 @@ class GroupCommitLoopTest {
     void aSnapshotIsTakenUnderConstantLoad() throws Exception {
         start(5, 100);
         add(1);
-        for (int appends = 1; journal.snapshots.isEmpty(); appends++) {
+        boolean captured = false;
+        for (int appends = 1; !captured; appends++) {
             assertTrue(appends < 50, "no snapshot under load");
             Append append = journal.next();
+            captured = core.captured.get() > 0; // it is stored when this append is durable
             add(1);
             int before = appends; // so some decision is always in flight
             Await.until("the next decision", () -> core.decided.get() > before);

@@ -48,6 +48,9 @@ final class SumCore implements Core<SumCore.Command, SumCore.Added, String> {
     /** The number of commands decided so far. */
     final AtomicInteger decided = new AtomicInteger();
 
+    /** The number of snapshots begun so far. They reach the journal later, on another thread. */
+    final AtomicInteger captured = new AtomicInteger();
+
     private final UndoLog log = new UndoLog();
     private final UndoValue<Long> sum = new UndoValue<>(log, 0L);
     private final UndoValue<Integer> setAside = new UndoValue<>(log, 0);
@@ -146,6 +149,7 @@ final class SumCore implements Core<SumCore.Command, SumCore.Added, String> {
 
     @Override
     public SnapshotPages capture() {
+        captured.incrementAndGet();
         String now = sum.get() + " " + setAside.get();
         return pages -> pages.accept(now.getBytes(StandardCharsets.UTF_8));
     }
