@@ -135,18 +135,20 @@ class ShownCopiesTest {
             assertEquals(table.numeric().size(), cells.size(), context);
             for (int column = 0; column < cells.size(); column++) {
                 String written = table.rows().get(row + lost).get(column);
+                boolean sameDate = cells.get(column).equals("2024-04-04") && holdsOnlyAprilFourth(table, lost, column);
                 assertTrue(
                         table.numeric().get(column)
                                 ? new BigDecimal(written).compareTo(new BigDecimal(cells.get(column))) == 0
-                                : written.equals(cells.get(column)) || isTheSameDate(written, cells.get(column)),
+                                : written.equals(cells.get(column)) || sameDate,
                         written + " became " + cells.get(column) + " with " + context);
             }
         }
     }
 
     /** A column of this date alone is read as dates, since the order of day and month makes no difference. */
-    private static boolean isTheSameDate(String written, String copied) {
-        return written.equals("04/04/2024") && copied.equals("2024-04-04");
+    private static boolean holdsOnlyAprilFourth(Table table, int firstRow, int column) {
+        List<List<String>> rows = table.rows().subList(firstRow, table.rows().size());
+        return rows.stream().allMatch(row -> row.get(column).equals("04/04/2024"));
     }
 
     private static String show(Path file) {
