@@ -198,10 +198,14 @@ class DailyLoadTest {
     private boolean runAndKill(Engine engine, List<String> load, String when) throws Exception {
         double moment = 1 - random.nextDouble() * (random.nextBoolean() ? LAST_PART : 1);
         boolean all = random.nextBoolean();
+        long began = System.nanoTime();
         Process run = start(engine, load);
         boolean ended = run.waitFor((long) (moment * runMillis), TimeUnit.MILLISECONDS);
         if (ended) {
             assertTrue(run.exitValue() == 0 || wasRefused(engine), when + "\n" + log());
+            if (run.exitValue() == 0) {
+                noteDuration(began); // or the next kills would come too late as well
+            }
             count("runs that ended before their kill");
         } else {
             run.destroyForcibly().waitFor();
@@ -219,14 +223,18 @@ class DailyLoadTest {
         for (int refusals = 0; ; refusals++) {
             long began = System.nanoTime();
             if (start(engine, load).waitFor() == 0) {
-                if (!log().contains("\"nothingNew\":true")) {
-                    runMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-                }
+                noteDuration(began);
                 countRecoveries();
                 return;
             }
             assertTrue(wasRefused(engine) && refusals < MAX_REFUSALS, when + "\n" + log());
             count("refusals");
+        }
+    }
+
+    private void noteDuration(long began) throws IOException {
+        if (!log().contains("\"nothingNew\":true")) {
+            runMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
         }
     }
 
