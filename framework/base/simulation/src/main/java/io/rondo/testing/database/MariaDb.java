@@ -42,6 +42,8 @@ public final class MariaDb implements AutoCloseable {
                 name.toString(),
                 "--no-defaults",
                 "--datadir=" + home.file("data"),
+                // A server that starts deletes all temporary tables in this directory, whoever made them.
+                "--tmpdir=" + home.file("."),
                 "--innodb-buffer-pool-size=32M",
                 "--innodb-log-file-size=16M",
                 "--innodb-flush-log-at-trx-commit=2",
