@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rondo.base.net.ReservedPorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -53,7 +54,7 @@ final class Browser implements AutoCloseable {
                 Map.of("binary", program("chromium"), "args", flags),
                 "timeouts",
                 Map.of("implicit", TIMEOUT_MILLIS));
-        driver = new ProcessBuilder(program("chromedriver"), "--port=0")
+        driver = new ProcessBuilder(program("chromedriver"), "--port=" + ReservedPorts.next())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.net.ReservedPorts;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcNetwork;
@@ -15,7 +16,6 @@ import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.rpc.grpc.GrpcNetwork;
 import io.rondo.base.security.Secrets;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -77,10 +77,7 @@ class RemoteStoreTest {
 
     @Test
     void theCauseOfAMissingClusterIsKept() throws IOException {
-        int unused;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            unused = socket.getLocalPort();
-        }
+        int unused = ReservedPorts.next();
         RemoteStore store = RemoteStore.open(PeerRole.CLIENT, "127.0.0.1:" + unused, Settings.of(Map.of()));
         RondoException missing = assertThrows(RondoException.class, store::mustAnswer);
         assertEquals("no-cluster", missing.code());

@@ -1,8 +1,7 @@
 package io.rondo.tests.spark;
 
+import io.rondo.base.net.ReservedPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,9 +22,7 @@ final class StandaloneCluster implements AutoCloseable {
     StandaloneCluster(Path directory, Map<String, String> environment) throws IOException {
         this.directory = directory;
         this.environment = environment;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
-            port = free.getLocalPort();
-        }
+        port = ReservedPorts.next();
     }
 
     String url() {
