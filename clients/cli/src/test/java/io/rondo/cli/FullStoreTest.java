@@ -13,10 +13,12 @@ import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -82,6 +84,20 @@ class FullStoreTest {
         }
     }
 
+    /** The bytes of the replicas on the disk. Free space does not show these, since reserves come and go. */
+    private long replicaBytes() {
+        return bytesIn(disk.resolve("cluster/storage-0/chunks").toFile())
+                + bytesIn(disk.resolve("cluster/storage-1/chunks").toFile());
+    }
+
+    /** A file that is deleted meanwhile counts as empty. */
+    private static long bytesIn(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? file.length()
+                : Arrays.stream(children).mapToLong(FullStoreTest::bytesIn).sum();
+    }
+
     @Test
     void deletingFilesFreesSpaceAndTheStoreAcceptsFilesAgain() throws Exception {
         byte[] content = new byte[20 << 20];
@@ -94,9 +110,10 @@ class FullStoreTest {
                 assertThrows(RondoException.class, () -> write("/refused", content))
                         .code());
         fill("more-of-others"); // ZooKeeper's log has freed some space in the meantime
+        assertEquals(4, replicaBytes() / content.length, "two replicas of each file");
         store.delete("/gone", false);
         long timeout = System.nanoTime() + TIMEOUT;
-        while (Files.getFileStore(disk).getUsableSpace() < content.length) {
+        while (replicaBytes() / content.length > 2) {
             assertTrue(System.nanoTime() < timeout, "the chunks of a deleted file are still there");
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
         }
