@@ -13,6 +13,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,8 +78,7 @@ final class DaemonProcesses implements AutoCloseable {
         for (Starting one : all) {
             try {
                 BufferedReader out = one.process().inputReader();
-                String line = out.readLine();
-                if (line == null || !line.startsWith("ready ")) {
+                if (!readUntilReady(out, one.log())) {
                     throw new RondoException(
                             ErrorKind.RESOURCE,
                             "daemon-failed",
@@ -92,6 +92,20 @@ final class DaemonProcesses implements AutoCloseable {
                 throw new UncheckedIOException(one.name() + " cannot be started", e);
             }
         }
+    }
+
+    /**
+     * Returns whether the daemon printed {@code ready} before its output ended. Earlier lines go to its log: they are the
+     * JVM's warnings, or its reason not to start.
+     */
+    private static boolean readUntilReady(BufferedReader out, Path log) throws IOException {
+        for (String line = out.readLine(); line != null; line = out.readLine()) {
+            if (line.startsWith("ready ")) {
+                return true;
+            }
+            Files.writeString(log, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        }
+        return false;
     }
 
     /** Reads the rest of a process's output, since the process would block otherwise. */

@@ -210,7 +210,11 @@ final class SecureCluster implements AutoCloseable {
             process.destroy();
             process.waitFor();
         });
-        String line = process.inputReader().readLine();
+        String line = process.inputReader()
+                .lines()
+                .filter(printed -> printed.startsWith("ready "))
+                .findFirst()
+                .orElse(null);
         assertTrue(line != null, Files.readString(log));
         return line.substring("ready ".length());
     }
