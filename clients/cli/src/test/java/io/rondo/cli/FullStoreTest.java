@@ -90,6 +90,12 @@ class FullStoreTest {
                 + bytesIn(disk.resolve("cluster/storage-1/chunks").toFile());
     }
 
+    /** The space of files that are deleted, but still open. */
+    private long unnamedBytes() {
+        File root = disk.toFile();
+        return root.getTotalSpace() - root.getFreeSpace() - bytesIn(root);
+    }
+
     /** A file that is deleted meanwhile counts as empty. */
     private static long bytesIn(File file) {
         File[] children = file.listFiles();
@@ -113,7 +119,7 @@ class FullStoreTest {
         assertEquals(4, replicaBytes() / content.length, "two replicas of each file");
         store.delete("/gone", false);
         long timeout = System.nanoTime() + TIMEOUT;
-        while (replicaBytes() / content.length > 2) {
+        while (replicaBytes() / content.length > 2 || unnamedBytes() > content.length / 2) {
             assertTrue(System.nanoTime() < timeout, "the chunks of a deleted file are still there");
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
         }
