@@ -7,7 +7,7 @@
 
   <groupId>io.rondo</groupId>
   <artifactId>rondo-parent</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>Rondo</name>
@@ -837,7 +837,7 @@
           <configuration>
             <archive>
               <manifest>
-                <!-- The web UI shows the version. -->
+                <!-- Daemons report the version. -->
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
             </archive>
