@@ -209,6 +209,16 @@ class FsShellTest {
     }
 
     @Test
+    void aDirectoryWithASnapshotIsNotMovedToTheTrash() throws Exception {
+        run("-mkdir", "-p", "/saved/below");
+        run("-createSnapshot", "/saved/below", "s");
+        Result refused = shell(cluster, "-rm", "-r", "/saved");
+        assertEquals(1, refused.code());
+        assertTrue(refused.err().contains("there are snapshots of /saved/below"), refused.err());
+        run("-deleteSnapshot", "/saved/below", "s");
+    }
+
+    @Test
     void aTruncatedFileIsUnchangedInASnapshot() throws Exception {
         byte[] content = new byte[300_000]; // five chunks
         new Random(2).nextBytes(content);

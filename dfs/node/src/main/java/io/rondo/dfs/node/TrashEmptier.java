@@ -15,7 +15,9 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -150,16 +152,25 @@ final class TrashEmptier implements AutoCloseable {
         return LocalDateTime.ofInstant(Instant.ofEpochMilli(clock.millis()), ZoneId.systemDefault());
     }
 
+    /** A directory with a snapshot cannot be deleted, so what is in it and around it is deleted piece by piece. */
     private void remove(PathStatus entry) {
-        ask(new NamespaceRequest.Delete(UUID.randomUUID().toString(), entry.path(), true));
+        Deque<PathStatus> left = new ArrayDeque<>(List.of(entry));
+        while (!left.isEmpty()) {
+            String path = left.pop().path();
+            ask(new NamespaceRequest.Delete(UUID.randomUUID().toString(), path, true))
+                    .filter(refusal -> refusal.code().equals("has-snapshots"))
+                    .ifPresent(refusal -> left.addAll(children(path)));
+        }
     }
 
-    /** Ignores refusals, as in safe mode or because of a snapshot: the next run tries again. */
-    private void ask(NamespaceRequest request) {
+    /** Returns a refusal, as in safe mode, instead of throwing it: the next run tries again. */
+    private Optional<RondoException> ask(NamespaceRequest request) {
         try {
             namespace.call(request);
+            return Optional.empty();
         } catch (RondoException e) {
             LOG.debug("{} is refused: {}", request, e.toString());
+            return Optional.of(e);
         }
     }
 

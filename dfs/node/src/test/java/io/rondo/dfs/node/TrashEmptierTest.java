@@ -1,6 +1,7 @@
 package io.rondo.dfs.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.CommandResult;
@@ -106,5 +107,25 @@ class TrashEmptierTest {
             assertEquals(List.of("mine"), names("/.rondo/trash"));
             assertEquals(List.of("Current"), names("/user/ann/.Trash"));
         }
+    }
+
+    @Test
+    void aSnapshotInACheckpointKeepsNothingElse() {
+        create("/home/.Trash/200101000000/data/kept/a");
+        create("/home/.Trash/200101000000/data/other/b");
+        create("/user/file");
+        ask(new NamespaceRequest.TakeSnapshot("s", "/home/.Trash/200101000000/data/kept", "s"));
+        ask(new NamespaceRequest.Rename("m", "/home", "/user/ann"));
+        emptier.empty();
+        assertEquals(List.of("kept"), names("/user/ann/.Trash/200101000000/data"));
+        assertEquals(List.of("a"), names("/user/ann/.Trash/200101000000/data/kept/.snapshot/s"));
+    }
+
+    @Test
+    void noSnapshotIsTakenInTheTrash() {
+        create("/user/ann/.Trash/Current/a");
+        var take = new NamespaceRequest.TakeSnapshot("s", "/user/ann/.Trash/Current", "s");
+        assertEquals(
+                "bad-path", assertThrows(RondoException.class, () -> ask(take)).code());
     }
 }

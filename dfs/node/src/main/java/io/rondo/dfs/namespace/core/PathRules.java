@@ -123,6 +123,9 @@ final class PathRules {
                             + ": a path in it would become too long. A path has at most "
                             + StorePath.LIMITS + ".");
         }
+        if (SnapshotRules.isInTrash(to) && !SnapshotRules.isInTrash(from)) {
+            SnapshotRules.requireNoneBelow(state.tree, inode, rename.from());
+        }
         List<DirectoryInode> into = new ArrayList<>(Quotas.existingAncestors(state.tree, to));
         // the totals of directories above both places do not change
         into.removeAll(state.tree.ancestors(inode.number()));

@@ -61,6 +61,12 @@ final class SnapshotRules {
     CommandResult<NamespaceRecord, NamespaceEffect> take(NamespaceRequest.TakeSnapshot take, long now) {
         return once(take.request(), () -> {
             requireSnapshotLimit(MAX);
+            if (isInTrash(StorePath.of(take.path()))) {
+                throw RondoException.user(
+                        ErrorCode.BAD_PATH,
+                        take.path()
+                                + " is in the trash, which a snapshot would keep from being emptied. Move it out first.");
+            }
             return new SnapshotTaken(take.request(), directoryWithout(take.path(), take.name()), take.name(), now);
         });
     }
@@ -155,6 +161,12 @@ final class SnapshotRules {
                     ErrorCode.NOT_A_DIRECTORY, path + " is a file, and snapshots are taken of directories.");
         }
         return inode.number();
+    }
+
+    /** Whether the path is below {@code /user/NAME/.Trash}. */
+    static boolean isInTrash(StorePath path) {
+        List<String> names = path.names();
+        return names.size() > 3 && names.get(0).equals("user") && names.get(2).equals(".Trash");
     }
 
     static void requireNoneBelow(NamespaceTree tree, Inode inode, String path) {
