@@ -33,6 +33,10 @@ sealed interface Inode extends Keyed<String> permits FileInode, DirectoryInode, 
 
     Inode withAttributes(InodeAttributes newAttributes, long newModified, long newAccessed);
 
+    default Quota quota() {
+        return Quota.NONE;
+    }
+
     default boolean directory() {
         return !(this instanceof FileInode);
     }

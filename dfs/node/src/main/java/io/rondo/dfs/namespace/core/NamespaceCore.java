@@ -120,7 +120,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
         this.paths = new PathRules(state);
         this.writers = new WriterRules(state);
         this.attributes = new AttributeRules(state);
-        this.transactions = new TransactionRules(state);
+        this.transactions = new TransactionRules(state, settings.superuser());
         this.sealedDirectories = new SealedRules(state, heapBytes);
         this.memory = new NamespaceMemory(state, heapBytes);
         this.handlers = handlers();
@@ -379,7 +379,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
             return sealed(place);
         }
         SubtreeTotals totals = place.inode().totals();
-        Quota quota = place.inode() instanceof DirectoryInode directory ? directory.quota() : Quota.NONE;
+        Quota quota = place.inode().quota();
         return new NamespaceReply.Summary(
                 totals.files(), totals.directories(), totals.bytes(), totals.space(), quota.names(), quota.space());
     }

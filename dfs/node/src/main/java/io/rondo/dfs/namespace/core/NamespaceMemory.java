@@ -95,7 +95,9 @@ final class NamespaceMemory {
     /** Throws RESOURCE {@code namespace-full} if there is no room for what these records add. */
     void requireRoom(List<NamespaceRecord> records, long now) {
         for (NamespaceRecord record : records) {
-            if (NEW_NAMES.contains(record.getClass())) {
+            if (record instanceof NamespaceRecord.Published) {
+                return; // the records after it belong to the commit
+            } else if (NEW_NAMES.contains(record.getClass())) {
                 requireRoomForNames(now);
             } else if (CHANGES.contains(record.getClass())) {
                 requireBelow(share(PERCENT_FOR_CHANGES), now);

@@ -104,8 +104,17 @@ public sealed interface NamespaceRecord
     @Since(4)
     record OutputListed(String transaction, long number) implements NamespaceRecord {}
 
-    /** @param atOnce as in {@link Removed}, if a directory has to be removed for an output */
-    record Published(String transaction, long time, long first, int atOnce) implements NamespaceRecord {}
+    /**
+     * @param atOnce as in {@link Removed}, if a directory has to be removed for an output
+     * @param keepsQuotas whether an output gets the quota of the directory that it replaces. False in records of
+     *     earlier versions. A leader of those can skip it, since no record is applied differently under a quota
+     */
+    record Published(String transaction, long time, long first, int atOnce, boolean keepsQuotas)
+            implements NamespaceRecord {
+        public Published(String transaction, long time, long first, int atOnce) {
+            this(transaction, time, first, atOnce, false);
+        }
+    }
 
     record Finished(String transaction) implements NamespaceRecord {}
 

@@ -52,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * The state of the namespace leader. Only records change it, live and in recovery. A record that does not fit the state
@@ -200,6 +201,14 @@ final class NamespaceState {
                 old = deleteOrders.purgeOldest()) {
             finishPurged(old);
         }
+    }
+
+    /** Answers a question about the state that a record would lead to, and leaves the state as it is. */
+    <T> T after(NamespaceRecord record, Supplier<T> question) {
+        return log.tryOut(() -> {
+            apply(record);
+            return question.get();
+        });
     }
 
     void commit() {

@@ -56,22 +56,28 @@ final class Quotas {
     /** Throws if {@code more} does not fit into the quotas of these directories. */
     static void require(NamespaceTree tree, List<DirectoryInode> above, SubtreeTotals more) {
         for (DirectoryInode directory : above) {
-            Quota quota = directory.quota();
-            require(tree, directory, "name", quota.names(), directory.totals().names(), more.names());
-            require(tree, directory, "space", quota.space(), directory.totals().space(), more.space());
+            require(tree, directory, SubtreeTotals.NOTHING, more);
         }
     }
 
-    private static void require(
-            NamespaceTree tree, DirectoryInode directory, String what, long quota, long present, long more) {
+    /** Throws if {@code more} does not fit into a directory's quota once {@code replaced} has left the directory. */
+    static void require(NamespaceTree tree, Inode directory, SubtreeTotals replaced, SubtreeTotals more) {
+        SubtreeTotals staying = directory.totals().minus(replaced);
+        require(tree, directory, "name", directory.quota().names(), staying.names(), more.names());
+        require(tree, directory, "space", directory.quota().space(), staying.space(), more.space());
+    }
+
+    private static void require(NamespaceTree tree, Inode directory, String what, long quota, long present, long more) {
         long limit = quota < 0 ? MAX_TOTAL : Math.min(quota, MAX_TOTAL);
         if (more > 0 && (more > MAX_TOTAL || present + more > limit)) {
             throw RondoException.user(
                     what.equals("name") ? ErrorCode.NAME_QUOTA_EXCEEDED : ErrorCode.SPACE_QUOTA_EXCEEDED,
                     "The directory " + tree.path(directory.number()) + " may hold " + limit
                             + (what.equals("name") ? " names" : " bytes, replicas included,")
-                            + " and holds "
-                            + present + ", so there is no room for " + more + " more. Remove something, or raise the"
+                            + (present == 0
+                                    ? " and has no room for " + more
+                                    : " and holds " + present + ", so there is no room for " + more + " more")
+                            + ". Remove something, or raise the"
                             + " quota with bin/ring quota.");
         }
     }

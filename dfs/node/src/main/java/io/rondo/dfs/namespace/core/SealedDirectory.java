@@ -8,6 +8,7 @@ import java.util.List;
  * {@code manifest}.
  *
  * @param directories those that the paths of its files go through
+ * @param quota that of the directory which it has replaced; null if an earlier version stored it
  */
 record SealedDirectory(
         long number,
@@ -20,10 +21,12 @@ record SealedDirectory(
         List<ChunkRef> manifest,
         int files,
         long bytes,
-        int directories)
+        int directories,
+        Quota quota)
         implements Inode {
     SealedDirectory {
         manifest = List.copyOf(manifest);
+        quota = quota == null || quota.equals(Quota.NONE) ? Quota.NONE : quota; // one object for all
     }
 
     @Override
@@ -44,7 +47,8 @@ record SealedDirectory(
                 manifest,
                 files,
                 bytes,
-                directories);
+                directories,
+                quota);
     }
 
     @Override
@@ -60,6 +64,7 @@ record SealedDirectory(
                 manifest,
                 files,
                 bytes,
-                directories);
+                directories,
+                quota);
     }
 }

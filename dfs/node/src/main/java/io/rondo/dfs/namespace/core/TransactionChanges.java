@@ -93,18 +93,21 @@ final class TransactionChanges {
         present.ifPresent(old -> replace(old, time, published.atOnce()));
         DirectoryInode parent = tree.makeDirectories(path.parent(), transaction.owner(), time);
         if (output.kind() == OutputKind.FILE) {
-            Inode file = singleFile(sealed(transaction, vote, vote.number(), parent, time), tree::takeNumber);
+            Inode file = singleFile(written(transaction, vote, parent, time), tree::takeNumber);
             tree.attach(file, parent.number(), time);
             state.chunkRetention.added(vote.manifest(), transaction.id());
         } else {
-            tree.attach(sealed(transaction, vote, tree.takeNumber(), parent, time), parent.number(), time);
+            Quota quota = present.isPresent() && published.keepsQuotas()
+                    ? present.get().quota()
+                    : Quota.NONE;
+            tree.attach(sealed(transaction, vote, tree.takeNumber(), parent, time, quota), parent.number(), time);
         }
     }
 
     /** Throws {@link NeedsUnsealing} until the journal has the output's manifest, and USER unless that lists one file. */
     void requireSingleFile(Transaction transaction, Target output) {
         PreparedOutput vote = transaction.vote(StorePath.known(output.path())).orElseThrow();
-        SealedDirectory written = sealed(transaction, vote, vote.number(), state.tree.root(), 0);
+        SealedDirectory written = written(transaction, vote, state.tree.root(), 0);
         if (!vote.listed()) {
             throw new NeedsUnsealing(written);
         }
@@ -123,8 +126,14 @@ final class TransactionChanges {
         return children.get(0).movedTo(written.name(), written.history());
     }
 
+    /** An output whose files get their inodes before they enter the tree. */
+    private SealedDirectory written(Transaction transaction, PreparedOutput vote, Inode above, long time) {
+        return sealed(transaction, vote, vote.number(), above, time, Quota.NONE);
+    }
+
     /** @param above gives the group */
-    private SealedDirectory sealed(Transaction transaction, PreparedOutput vote, long number, Inode above, long time) {
+    private SealedDirectory sealed(
+            Transaction transaction, PreparedOutput vote, long number, Inode above, long time, Quota quota) {
         return new SealedDirectory(
                 number,
                 vote.place().name(),
@@ -141,7 +150,8 @@ final class TransactionChanges {
                 vote.manifest(),
                 vote.files(),
                 vote.bytes(),
-                vote.directories());
+                vote.directories(),
+                quota);
     }
 
     /**
@@ -152,7 +162,7 @@ final class TransactionChanges {
         StorePath path = StorePath.known(output.path());
         Inode present = state.tree.inode(path).orElseThrow();
         PreparedOutput vote = transaction.vote(path).orElseThrow();
-        SealedDirectory written = sealed(transaction, vote, vote.number(), present, time);
+        SealedDirectory written = written(transaction, vote, present, time);
         if (!vote.listed()) {
             throw new NeedsUnsealing(written);
         }

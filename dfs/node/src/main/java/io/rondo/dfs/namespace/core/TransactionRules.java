@@ -3,8 +3,10 @@ package io.rondo.dfs.namespace.core;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.CommandResult;
+import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.model.StorePath;
+import io.rondo.dfs.namespace.core.NamespaceRecord.AttributesSet;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Finished;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Prepared;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Published;
@@ -12,15 +14,20 @@ import io.rondo.dfs.namespace.core.NamespaceRecord.Reserved;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.dfs.protocol.NamespaceRequest.Target;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The store's part in a job's commit: reserve, prepare, publish, finish. Each step can be repeated. */
 final class TransactionRules {
     private final NamespaceState state;
+    private final String superuser;
 
-    TransactionRules(NamespaceState state) {
+    TransactionRules(NamespaceState state, String superuser) {
+        this.superuser = superuser;
         this.state = state;
     }
 
@@ -53,7 +60,20 @@ final class TransactionRules {
                 .toList();
         outputs().require(outputs, reserve.owner());
         outputs().requireNotReserved(outputs);
+        outputs.forEach(this::requireAnyRoom);
         return done(new Reserved(reserve.transaction(), outputs, reserve.owner()));
+    }
+
+    /** Refuses a job before its tasks run if not even a file of one byte would fit beside what the job cannot replace. */
+    private void requireAnyRoom(Target output) {
+        StorePath path = StorePath.known(output.path());
+        Optional<Inode> present = state.tree.inode(path);
+        List<Inode> limiting = new ArrayList<>(Quotas.existingAncestors(state.tree, path));
+        present.ifPresent(limiting::add);
+        SubtreeTotals replaced = present.filter(old -> output.kept() != Kept.ALL)
+                .map(Inode::totals)
+                .orElse(SubtreeTotals.NOTHING);
+        limiting.forEach(directory -> Quotas.require(state.tree, directory, replaced, new SubtreeTotals(1, 0, 1, 1)));
     }
 
     private OutputRules outputs() {
@@ -124,6 +144,9 @@ final class TransactionRules {
                 prepare.files(), directories, prepare.bytes(), prepare.bytes() * state.nodes.replication());
         Inode old = state.tree.inode(path).orElse(null);
         Quotas.require(state.tree, above, old == null ? output : output.minus(old.totals()));
+        if (old != null) {
+            Quotas.require(state.tree, old, old.totals(), output);
+        }
     }
 
     /** What a transaction would change in existing directories if it were published now. Empty unless it can be. */
@@ -165,12 +188,38 @@ final class TransactionRules {
         transaction.outputs().stream()
                 .filter(output -> output.kind() == OutputKind.FILE)
                 .forEach(output -> state.transactionChanges.requireSingleFile(transaction, output));
+        Published published =
+                new Published(transaction.id(), now, state.tree.nextNumber(), RemovedTrees.BATCH_SIZE, true);
+        List<NamespaceRecord> records = new ArrayList<>(List.of(published));
+        records.addAll(keptAttributes(transaction, published));
         return CommandResult.guarded(
-                List.of(new Published(publish.transaction(), now, state.tree.nextNumber(), RemovedTrees.BATCH_SIZE)),
-                List.of(),
-                new NamespaceReply.Done(true),
-                publish.guard(),
-                new NamespaceReply.Done(false));
+                records, List.of(), new NamespaceReply.Done(true), publish.guard(), new NamespaceReply.Done(false));
+    }
+
+    /**
+     * The records that give outputs the mode and group of what they replace. They share the publication's journal entry,
+     * and leaders of all releases apply them, so that no failover opens a private output.
+     */
+    private List<AttributesSet> keptAttributes(Transaction transaction, Published published) {
+        Map<StorePath, InodeAttributes> replaced = new LinkedHashMap<>();
+        for (Target output : transaction.outputs()) {
+            StorePath path = StorePath.known(output.path());
+            if (!output.kept().any()) {
+                state.tree.inode(path).ifPresent(old -> replaced.put(path, old.attributes()));
+            }
+        }
+        if (replaced.isEmpty()) {
+            return List.of();
+        }
+        boolean mayGiveAway = transaction.owner().equals(superuser);
+        return state.after(published, () -> {
+            List<AttributesSet> records = new ArrayList<>();
+            replaced.forEach((path, old) -> {
+                long inode = state.tree.inode(path).orElseThrow().number();
+                records.add(new AttributesSet(inode, old.mode(), mayGiveAway ? old.owner() : "", old.group(), -1, -1));
+            });
+            return records;
+        });
     }
 
     /** Also notes a transaction that is not known: its reservation may be delayed. */

@@ -90,7 +90,7 @@ final class Unsealing {
                 sealed.history(),
                 SortedTree.empty(),
                 SubtreeTotals.NOTHING,
-                Quota.NONE,
+                sealed.quota(),
                 0,
                 LongestPath.NONE);
         InodeAttributes ofFiles = new InodeAttributes(

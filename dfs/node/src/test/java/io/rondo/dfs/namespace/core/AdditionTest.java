@@ -10,6 +10,7 @@ import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.model.SealedFile;
+import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.protocol.Manifest;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
@@ -21,8 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Jobs that add to a directory, or write one file. The leader is replaced, from its journal and its snapshot, after every request. */
+/** Jobs that replace a directory, add to one, or write one file. The leader is replaced, from its journal and its snapshot, after every request. */
 class AdditionTest {
     private static final NamespaceSettings SETTINGS = new NamespaceSettings(3, 60_000);
 
@@ -47,8 +50,12 @@ class AdditionTest {
         return decision.effects().isEmpty() ? (NamespaceReply) decision.reply() : ask(request);
     }
 
+    private static NamespaceRequest reserve(String job, Kept kept, String user) {
+        return new NamespaceRequest.Reserve(job, List.of(new Target("/out", !kept.any(), kept)), user);
+    }
+
     private void prepare(String job, Kept kept, String... names) {
-        ask(new NamespaceRequest.Reserve(job, List.of(new Target("/out", false, kept)), "ann"));
+        ask(reserve(job, kept, "ann"));
         List<ChunkRef> manifest = List.of(new ChunkRef(new ChunkId("t" + job, 1, journal.size(), 1), 1, 1));
         manifests.put(
                 manifest,
@@ -196,5 +203,92 @@ class AdditionTest {
             prepareFile("a", 1, names);
             assertRefused("output-unusable", publish("a"));
         }
+    }
+
+    private void protect(String path, String owner, int mode) {
+        ask(new NamespaceRequest.SetAttributes(path, mode, owner, "finance", -1, -1, "p" + journal.size()));
+    }
+
+    private String protection(String path) {
+        InodeAttributes of =
+                core.state().tree.inode(StorePath.of(path)).orElseThrow().attributes();
+        var summary = (NamespaceReply.Summary)
+                core.decide(new NamespaceRequest.Summarize(path), 1_000).reply();
+        return of.owner() + ":" + of.group() + " " + Integer.toOctalString(of.mode()) + " " + summary.nameQuota();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aDirectoryKeepsTheModeGroupAndQuotaThatItHasAtTheDecision(Kept kept) {
+        run("a", Kept.NONE, "d=1/a");
+        prepare("b", kept, "d=1/b");
+        protect("/out", "ann", 01750);
+        ask(new NamespaceRequest.SetQuota("/out", 9, -1, "q"));
+        ask(publish("b"));
+        assertEquals("ann:finance 1750 9", protection("/out"));
+        run("c", kept, "d=1/c");
+        ask(new NamespaceRequest.Create("unseals", "/out/more", false, "ann", 3, 64));
+        assertEquals("ann:finance 1750 9", protection("/out"));
+        assertEquals("ann:finance 644 -1", protection("/out/d=1/c"));
+    }
+
+    @Test
+    void aSingleFileKeepsItsModeAndGroup() {
+        ask(new NamespaceRequest.Create("c", "/out/a.csv", false, "ann", 3, 64));
+        protect("/out/a.csv", "ann", 0640);
+        prepareFile("a", 3, "part-r-00000.csv");
+        ask(publish("a"));
+        assertEquals("ann:finance 640 -1", protection("/out/a.csv"));
+    }
+
+    @Test
+    void onlyTheSuperusersJobLeavesAnOutputToAnotherOwner() {
+        run("a", Kept.NONE, "a");
+        protect("/out", "bob", 0770);
+        ask(reserve("b", Kept.NONE, SETTINGS.superuser()));
+        run("b", Kept.NONE, "b");
+        assertEquals("bob:finance 770 -1", protection("/out"));
+        run("c", Kept.NONE, "c");
+        assertEquals("ann:finance 770 -1", protection("/out"));
+    }
+
+    @Test
+    void anOutputMustFitIntoTheQuotaOfTheDirectoryThatItReplaces() {
+        run("a", Kept.NONE, "a", "b", "c");
+        ask(new NamespaceRequest.SetQuota("/out", 3, -1, "q"));
+        assertEquals(
+                "name-quota-exceeded",
+                assertThrows(RondoException.class, () -> prepare("b", Kept.NONE, "a", "b"))
+                        .code());
+        run("b", Kept.NONE, "a");
+        assertEquals(
+                "name-quota-exceeded",
+                assertThrows(RondoException.class, () -> prepare("c", Kept.NONE, "a", "b"))
+                        .code());
+    }
+
+    @Test
+    void aReservationIsRefusedIfWhatStaysFillsAQuota() {
+        prepareFile("a", 10, "part-r-00000.csv");
+        ask(publish("a"));
+        ask(new NamespaceRequest.SetQuota("/out", -1, 20, "q"));
+        assertRefused("space-quota-exceeded", reserve("b", Kept.ALL, "ann"));
+        assertRefused("space-quota-exceeded", reserveFile("b", "/out/b.csv", true));
+        assertRefused(
+                "space-quota-exceeded",
+                new NamespaceRequest.Reserve("b", List.of(new Target("/out/x/y", false)), "ann"));
+        ask(reserveFile("c", "/out/a.csv", true));
+        ask(new NamespaceRequest.Finish("c"));
+        run("d", Kept.OTHER_PARTITIONS, "d");
+    }
+
+    @Test
+    void thePublicationOfAnEarlierReleaseIsReplayedAsItWasApplied() {
+        run("a", Kept.NONE, "a");
+        protect("/out", "ann", 0700);
+        ask(new NamespaceRequest.SetQuota("/out", 9, -1, "q"));
+        prepare("b", Kept.NONE, "b");
+        core.apply(new NamespaceRecord.Published("b", 1_000, 0, 0));
+        assertEquals("ann:supergroup 755 -1", protection("/out"));
     }
 }

@@ -3,6 +3,7 @@ package io.rondo.base.undo;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Collects the steps that undo the changes since the last commit. Code that changes a value adds a step that restores
@@ -61,5 +62,20 @@ public final class UndoLog {
             steps.remove(steps.size() - 1).run();
         }
         clear();
+    }
+
+    /** Returns the result of a trial, and undoes its changes. Earlier changes stay as they are. */
+    public <T> T tryOut(Supplier<T> trial) {
+        ArrayList<Runnable> earlierSteps = steps;
+        Set<Object> earlierKept = kept;
+        steps = new ArrayList<>();
+        kept = new HashSet<>();
+        try {
+            return trial.get();
+        } finally {
+            rollback();
+            steps = earlierSteps;
+            kept = earlierKept;
+        }
     }
 }
