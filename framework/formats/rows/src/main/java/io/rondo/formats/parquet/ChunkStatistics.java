@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.apache.parquet.CorruptStatistics;
 import org.apache.parquet.format.Type;
@@ -27,13 +28,16 @@ record ChunkStatistics(SchemaNode column, long values, long nulls, byte[] min, b
     private static final Pattern OLD_ARROW =
             Pattern.compile("parquet-cpp version|parquet-cpp-arrow version (\\d|1[01])\\.");
 
+    /** The format leaves bounds undefined unless the footer names their order. These writers use that of the type. */
+    private static final Pattern RIGHT_WITHOUT_ORDERS = Pattern.compile("parquet-mr version|parquet-cpp|DuckDB");
+
     static ChunkStatistics of(Footer footer, Footer.Chunk chunk, SchemaNode column) throws IOException {
         long nulls = -1;
         byte[] min = null;
         byte[] max = null;
         byte[] oldMin = null;
         byte[] oldMax = null;
-        if (chunk.statisticsAt > 0 && !isKnownToErr(footer.createdBy, column)) {
+        if (chunk.statisticsAt > 0 && areTrusted(footer, column)) {
             var in = new ThriftReader(footer.bytes, chunk.statisticsAt, footer.bytes.length);
             for (int id = in.field(0); id != END; id = in.field(id)) {
                 switch (id) {
@@ -60,10 +64,16 @@ record ChunkStatistics(SchemaNode column, long values, long nulls, byte[] min, b
         return new ChunkStatistics(column, values, nulls, known ? min : null, known ? max : null);
     }
 
+    static boolean areTrusted(Footer footer, SchemaNode column) {
+        String writer = Objects.requireNonNullElse(footer.createdBy, "");
+        return (column.leaf < footer.orderedLeaves
+                        || RIGHT_WITHOUT_ORDERS.matcher(writer).lookingAt())
+                && !isKnownToErr(writer, column);
+    }
+
     /** Polars may merge the bounds of a decimal's pages as unsigned bytes. */
-    static boolean isKnownToErr(String writer, SchemaNode column) {
-        return writer != null
-                && column.holdsBytes()
+    private static boolean isKnownToErr(String writer, SchemaNode column) {
+        return column.holdsBytes()
                 && (OLD_ARROW.matcher(writer).lookingAt()
                         || (column.meaning == Meaning.DECIMAL && writer.startsWith("Polars")));
     }

@@ -78,6 +78,9 @@ final class Footer {
     SchemaNode schema;
     String createdBy;
 
+    /** How many leaves, from the first on, have their order named. */
+    int orderedLeaves;
+
     /** @param keep whether other tasks will read the file too */
     static Footer of(InputFile file, boolean keep) throws IOException {
         byte[] bytes = bytes(file);
@@ -174,7 +177,8 @@ final class Footer {
                 }
                 case 6 -> createdBy = in.string();
                 case 7 -> {
-                    for (int leaf = 0, count = in.list(); leaf < count; leaf++) {
+                    orderedLeaves = in.list();
+                    for (int leaf = 0; leaf < orderedLeaves; leaf++) {
                         unknownOrders.set(leaf, in.choice() != 1); // 1 is the order of the type
                     }
                 }

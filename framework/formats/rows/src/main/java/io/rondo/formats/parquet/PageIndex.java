@@ -41,7 +41,7 @@ final class PageIndex {
         if (chunk.encrypted
                 || !isIn(file, chunk.columnIndexAt, chunk.columnIndexBytes)
                 || !isIn(file, chunk.offsetIndexAt, chunk.offsetIndexBytes)
-                || ChunkStatistics.isKnownToErr(footer.createdBy, column)) {
+                || !ChunkStatistics.areTrusted(footer, column)) {
             return List.of();
         }
         return List.of(

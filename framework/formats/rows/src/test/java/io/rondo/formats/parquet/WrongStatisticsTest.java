@@ -33,10 +33,18 @@ class WrongStatisticsTest {
 
     record Name(String value) {}
 
+    record Whole(Long value) {}
+
     record Real(Double value) {}
 
     /** One row group of one column, whose footer has the given writer and statistics. */
     private static byte[] file(String writer, String column, Statistics statistics, Object... values)
+            throws IOException {
+        return file(writer, true, column, statistics, values);
+    }
+
+    private static byte[] file(
+            String writer, boolean namesOrders, String column, Statistics statistics, Object... values)
             throws IOException {
         byte[] right = RandomFile.write(
                 MessageTypeParser.parseMessageType("message m { optional " + column + "; }"),
@@ -48,6 +56,7 @@ class WrongStatisticsTest {
         int start = end - ByteBuffer.wrap(right).order(ByteOrder.LITTLE_ENDIAN).getInt(end);
         FileMetaData footer = Util.readFileMetaData(new ByteArrayInputStream(right, start, end - start));
         footer.setCreated_by(writer);
+        footer.setColumn_ordersIsSet(namesOrders);
         footer.row_groups.get(0).columns.get(0).meta_data.setStatistics(statistics);
 
         var out = new ByteArrayOutputStream();
@@ -135,5 +144,24 @@ class WrongStatisticsTest {
         Statistics old = new Statistics().setMin(real(1)).setMax(real(2)).setNull_count(0);
         byte[] file = file("parquet-mr version 1.8.3 (build a)", "double value", old, 1.0, 2.0, Double.NaN, 9.0);
         assertFinds(1, file, Real.class, row -> row.value() == 9, Where.equalTo("value", 9.0));
+    }
+
+    @Test
+    void withoutColumnOrdersOnlyKnownWritersAreBelieved() throws Exception {
+        byte[] one = littleEndian(Long.BYTES).putLong(1).array();
+        byte[] two = littleEndian(Long.BYTES).putLong(2).array();
+        for (Statistics wrong : List.of(
+                between(one, two),
+                between(one, one),
+                new Statistics().setMin(one).setMax(two))) {
+            for (String writer : new String[] {"Parquet.Net version 6.1.0 (build 0)", "Polars", null, "DuckDB"}) {
+                assertFinds(
+                        "DuckDB".equals(writer) ? 0 : 1,
+                        file(writer, false, "int64 value", wrong.setNull_count(0), 1000L, 2000L),
+                        Whole.class,
+                        row -> row.value() == 2000,
+                        Where.equalTo("value", 2000L));
+            }
+        }
     }
 }
