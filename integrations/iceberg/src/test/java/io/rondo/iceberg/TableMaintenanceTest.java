@@ -36,7 +36,11 @@ import org.apache.iceberg.DataFile;
 import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.MetadataColumns;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.expressions.Expressions;
+import org.apache.iceberg.mapping.MappingUtil;
+import org.apache.iceberg.mapping.NameMappingParser;
+import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -328,5 +332,70 @@ class TableMaintenanceTest {
                 () -> rows(Iceberg.metadata(directory + "/v1.metadata.json").read(Row.class)));
         Path damaged = Files.writeString(directory.resolve("v2.metadata.json"), "{}");
         refused("Cannot parse", () -> rows(Iceberg.metadata(damaged.toString()).read(Row.class)));
+    }
+
+    record Part(String partname) {}
+
+    record Product(long id, String productname, List<Part> parts) {}
+
+    record HivePart(String partName) {}
+
+    record HiveProduct(long id, String productName, List<HivePart> parts) {}
+
+    record WidePart(String partName, String colour) {}
+
+    record WideProduct(long id, String productName, List<WidePart> parts) {}
+
+    record Renewed(String productNAME) {}
+
+    private static final HiveProduct TEAPOT = new HiveProduct(1, "teapot", List.of(new HivePart("lid")));
+
+    /** A table with names in lower case, and with a file without ids for each row. */
+    private Table migrate(Record... rows) throws Exception {
+        new Job<>(table.append(Product.class).creatingTable(), List.of()).run();
+        Table migrated = lake.load("t");
+        migrated.updateProperties()
+                .set(
+                        TableProperties.DEFAULT_NAME_MAPPING,
+                        NameMappingParser.toJson(MappingUtil.create(migrated.schema())))
+                .commit();
+        for (Record row : rows) {
+            migrated.newAppend()
+                    .appendFile(new ForeignFiles(migrated)
+                            .dataWithoutIds(List.of(row))
+                            .build())
+                    .commit();
+        }
+        return migrated;
+    }
+
+    @Test
+    void mappedNamesMatchInAnyCaseAndAFileWithAnUnknownColumnStays() throws Exception {
+        migrate(TEAPOT, TEAPOT, new WideProduct(1, "teapot", List.of(new WidePart("lid", "red"))));
+        assertEquals(List.of(TEAPOT, TEAPOT, TEAPOT), rows(table.read(HiveProduct.class)));
+        Report report = maintain();
+        assertEquals(2, report.compactedFiles());
+        assertTrue(report.warnings().get(0).contains("parts.element.colour"), report.warnings()::toString);
+        assertEquals(List.of(TEAPOT, TEAPOT, TEAPOT), rows(table.read(HiveProduct.class)));
+
+        lake.load("t")
+                .updateSchema()
+                .addColumn("parts", "colour", Types.StringType.get())
+                .commit();
+        assertEquals(2, maintain().compactedFiles());
+        assertTrue(rows(table.read(WideProduct.class)).toString().contains("colour=red"));
+    }
+
+    @Test
+    void aDroppedColumnKeepsNoFileAndDoesNotReturnInAnotherCase() throws Exception {
+        Product teapot = new Product(1, "teapot", List.of());
+        Table migrated = migrate(teapot, teapot);
+        migrated.updateSchema()
+                .deleteColumn("productname")
+                .deleteColumn("parts")
+                .commit();
+        migrated.updateSchema().addColumn("productNAME", Types.StringType.get()).commit();
+        assertEquals(2, maintain().compactedFiles());
+        assertEquals(List.of(new Renewed(null), new Renewed(null)), rows(table.read(Renewed.class)));
     }
 }

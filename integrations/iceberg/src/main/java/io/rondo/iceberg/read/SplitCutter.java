@@ -24,9 +24,6 @@ import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.PartitionField;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
-import org.apache.iceberg.TableProperties;
-import org.apache.iceberg.mapping.NameMapping;
-import org.apache.iceberg.mapping.NameMappingParser;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
 
@@ -41,7 +38,7 @@ final class SplitCutter {
     private final Table table;
     private final StorageIo storages;
     private final long splitLength;
-    private final Optional<NameMapping> mapping;
+    private final Optional<MappedNames> mapping;
     private final List<Field> fields = new ArrayList<>();
     private final Map<Integer, Type> types = new HashMap<>();
     private final Map<Integer, KeyColumn> keyColumns = new HashMap<>();
@@ -55,8 +52,7 @@ final class SplitCutter {
         this.table = table;
         this.storages = StorageIo.of(table);
         this.splitLength = splitLength;
-        this.mapping = Optional.ofNullable(table.properties().get(TableProperties.DEFAULT_NAME_MAPPING))
-                .map(NameMappingParser::fromJson);
+        this.mapping = MappedNames.of(table);
         columns.forEach(this::addField);
     }
 
@@ -73,9 +69,7 @@ final class SplitCutter {
         return new Field(
                 column.fieldId(),
                 name,
-                mapping.map(names -> names.find(column.fieldId()))
-                        .map(mapped -> mapped.names().stream().sorted().toList())
-                        .orElse(List.of()),
+                mapping.map(names -> names.storedNames(column.fieldId())).orElse(List.of()),
                 Value.of(type, column.initialDefault()),
                 type.isNestedType() ? type.asNestedType().fields().size() : 0);
     }

@@ -5,6 +5,7 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.read.LiveFile;
+import io.rondo.iceberg.read.MappedNames;
 import io.rondo.iceberg.read.StoredBatch;
 import io.rondo.iceberg.read.StoredRows;
 import java.io.Closeable;
@@ -14,11 +15,15 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
+import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.ManifestReader;
@@ -26,6 +31,7 @@ import org.apache.iceberg.MetadataColumns;
 import org.apache.iceberg.RewriteFiles;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.TableUtil;
 import org.apache.iceberg.Transaction;
 import org.apache.iceberg.exceptions.ValidationException;
@@ -60,7 +66,7 @@ final class Compaction {
     private final AtomicInteger begun = new AtomicInteger();
 
     /** Chooses the files, and changes nothing. The table must have a snapshot. */
-    Compaction(Table table, ManifestThreads threads) throws IOException {
+    Compaction(Table table, ManifestThreads threads, List<String> warnings) throws IOException {
         this.table = table;
         this.start = table.currentSnapshot();
         this.threads = threads;
@@ -77,9 +83,14 @@ final class Compaction {
         }
         long small = OpenFile.Format.of(table, List.of()).fileBytes() / SMALL;
         List<LiveFile> kept = new ArrayList<>();
-        PartitionMap<List<LiveFile>> partitions = PartitionMap.create(table.specs());
+        List<LiveFile> candidates = new ArrayList<>();
         for (LiveFile file : LiveFile.in(table.newScan(), threads)) {
-            if (file.file().fileSizeInBytes() < small || hasManyDeletes(file)) {
+            (file.file().fileSizeInBytes() < small || hasManyDeletes(file) ? candidates : kept).add(file);
+        }
+        Set<String> spared = withUnknownColumns(candidates, warnings);
+        PartitionMap<List<LiveFile>> partitions = PartitionMap.create(table.specs());
+        for (LiveFile file : candidates) {
+            if (!spared.contains(file.file().location())) {
                 partitions
                         .computeIfAbsent(file.file().specId(), file.file().partition(), ArrayList::new)
                         .add(file);
@@ -96,6 +107,29 @@ final class Compaction {
             }
         }
         kept.forEach(file -> file.deletes().forEach(deletes::remove));
+    }
+
+    /** The locations of the files that have values which a copy would lack, and which other engines may read. */
+    private Set<String> withUnknownColumns(List<LiveFile> files, List<String> warnings) throws IOException {
+        Optional<MappedNames> mapping = MappedNames.of(table);
+        SortedMap<String, String> unknown = new ConcurrentSkipListMap<>();
+        if (mapping.isPresent()) {
+            threads.forEach(
+                    files.stream()
+                            .map(LiveFile::file)
+                            .filter(file -> file.format() == FileFormat.PARQUET)
+                            .toList(),
+                    file -> mapping.get()
+                            .unknownColumn(file)
+                            .ifPresent(column -> unknown.put(file.location(), column)));
+        }
+        if (!unknown.isEmpty()) {
+            warnings.add("Files with a column that the table's name mapping does not explain are not compacted ("
+                    + unknown.size() + " of them), such as " + unknown.firstKey() + " with "
+                    + unknown.get(unknown.firstKey()) + ". Add the column to the table, or its name to the property "
+                    + TableProperties.DEFAULT_NAME_MAPPING + ".");
+        }
+        return unknown.keySet();
     }
 
     /** One delete of its own costs a reader little. */

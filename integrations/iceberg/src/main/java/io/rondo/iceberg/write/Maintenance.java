@@ -56,7 +56,7 @@ public final class Maintenance implements TableMaintenance {
         try {
             if (table.currentSnapshot() != null) {
                 StorageIo.of(table).requireWritesAsAsked();
-                Compaction compaction = new Compaction(table, threads);
+                Compaction compaction = new Compaction(table, threads, warnings);
                 if (!request.dryRun()) {
                     compaction.run(load);
                 }
