@@ -93,8 +93,12 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         }
         String snapshot = Snapshot.forJob(all.database(), true);
         try (Link link = new Link(all.database())) {
-            return link.call(session -> cut(key(session, snapshot), last, greatest.get(), length, snapshot))
-                    .orElse(nothing);
+            return link.call(session -> {
+                Optional<Increment<Split>> increment =
+                        cut(key(session, snapshot), last, greatest.get(), length, snapshot);
+                Rewrites.check(session, !snapshot.isEmpty()); // a function locks its tables only when it runs
+                return increment.orElse(nothing);
+            });
         }
     }
 
@@ -146,6 +150,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
 
     private Key key(Session session, String snapshot) throws SQLException {
         Relation relation = all.begin(session, snapshot);
+        Rewrites.check(session, !snapshot.isEmpty());
         return new Key(relation, relation.columns(List.of(column)));
     }
 
@@ -162,6 +167,8 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         DatabaseClock clock = DatabaseClock.of(key, zone);
         Clause due = clock.reached();
         Optional<List<String>> greatest = key.greatest(due, 0);
+        Rewrites.check(relation.session(), false);
+        RowSecurity.of(relation).check(false);
         if (greatest.isEmpty() && relation.has(due)) {
             throw new IllegalPlan("The type of " + column + " cannot be a position. Name a number, a date or a text.");
         }

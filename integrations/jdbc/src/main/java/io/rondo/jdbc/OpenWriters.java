@@ -2,6 +2,7 @@ package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
 import java.sql.SQLException;
+import java.sql.SQLRecoverableException;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -72,6 +73,21 @@ final class OpenWriters {
                         ? List.of()
                         : List.of("uncommitted rows: at least " + unsettled.cardinality());
             });
+        }
+    }
+
+    /**
+     * MariaDB commits a TRUNCATE at once, so a table looks empty until its reload commits. Fails so that a {@link Link}
+     * tries again if an empty relation has uncommitted rows. Ends the session's transaction.
+     */
+    static void requireNoLoad(Relation empty) throws SQLException {
+        Session session = empty.session();
+        if (session.dialect() == Dialect.MARIADB) {
+            session.rollBack();
+            session.execute("SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED");
+            if (empty.has(Clause.ALWAYS)) {
+                throw new SQLRecoverableException(empty.sql() + " is being loaded, and has no committed rows yet.");
+            }
         }
     }
 

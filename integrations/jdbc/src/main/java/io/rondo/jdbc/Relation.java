@@ -36,6 +36,13 @@ record Relation(Session session, String sql) {
         }
     }
 
+    /** Waits for the transactions that hold a table of these rows in PostgreSQL. Only a plan locks partitions. */
+    void lock(Clause rows) throws SQLException {
+        if (session.dialect() == Dialect.POSTGRES) {
+            limited(select(Clause.of("1"), rows), 0).open(session, 0).close();
+        }
+    }
+
     List<SourceColumn> columns() throws SQLException {
         return describe("*", List.of());
     }

@@ -18,12 +18,20 @@ final class RowStream implements Closeable {
     private static final int FETCH_BYTES = 4 << 20;
 
     /** A statement, and the columns of its rows. */
-    record Query(Clause sql, List<SourceColumn> columns) {}
+    record Query(Clause sql, List<SourceColumn> columns, Check check) {}
+
+    /** Runs after the last row, in the same transaction, and throws if the query has missed rows. */
+    interface Check {
+        /** @param empty whether the query has ended without a row */
+        void run(boolean empty) throws SQLException;
+    }
 
     private final Database database;
     private final Link link;
     private final Link.Work<Query> beginning;
     private List<SourceColumn> columns;
+    private Check check;
+    private boolean empty;
     private Session session;
     private ResultSet rows;
     private Spool spool;
@@ -79,6 +87,8 @@ final class RowStream implements Closeable {
             throw new IOException("The connection broke, and the columns have changed since.");
         }
         columns = query.columns();
+        check = query.check();
+        empty = true;
         Object[] row = new Object[columns.size()];
         fetchRows = FIRST_FETCH_ROWS;
         fetchedRows = 0;
@@ -101,8 +111,10 @@ final class RowStream implements Closeable {
 
     private boolean fetch(Object[] row) throws SQLException {
         if (!rows.next()) {
+            check.run(empty);
             return false;
         }
+        empty = false;
         long bytes = 1;
         for (int i = 0; i < row.length; i++) {
             row[i] = columns.get(i).fetch(rows, i + 1);

@@ -21,7 +21,7 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
      */
     private static final Pattern LASTING = Pattern.compile("(0A|22|23|28|3D|3F|42|44|P0)...");
 
-    private static final String NO_PRIVILEGE = "42501";
+    static final String NO_PRIVILEGE = "42501";
 
     /** Reads the current row of a result. */
     interface RowReader<T> {

@@ -73,13 +73,30 @@ final class TableReader<R> implements RecordReader<Long, R> {
         boolean inSnapshot = Snapshot.begin(session, database, range.snapshot());
         Relation relation = new Relation(session, table);
         Clause query = query(relation);
-        // TRUNCATE and some forms of ALTER TABLE leave older snapshots an empty table.
-        if (inSnapshot && range.rows() > 0 && relation.isTable() && !relation.has(Clause.ALWAYS)) {
-            throw new ConnectorRefusal(
-                    "The table was truncated or rewritten after the job's snapshot was taken, which has"
-                            + " lost its rows. Run the job again.");
+        relation.lock(range.where());
+        Rewrites.check(session, inSnapshot);
+        return new RowStream.Query(query, List.copyOf(fetched), empty -> check(relation, inSnapshot, empty));
+    }
+
+    private void check(Relation relation, boolean inSnapshot, boolean empty) throws SQLException {
+        Rewrites.check(relation.session(), inSnapshot); // a function locks its tables only when it runs
+        boolean lost = empty && hasLostRows(relation);
+        RowSecurity security = RowSecurity.of(relation);
+        if (lost || security.bindsUser()) { // the policies may have changed since the submission
+            security.check(lost);
         }
-        return new RowStream.Query(query, List.copyOf(fetched));
+        if (lost && (!inSnapshot || relation.isTable())) { // a query's rows may also depend on the clock
+            throw new ConnectorRefusal("All rows that this task was to read have gone since the job was submitted, as"
+                    + " when a table is truncated for a reload. Run the job again.");
+        }
+    }
+
+    /**
+     * Whether an empty range shows that the table was emptied. The first range of a whole table had rows, and a reload
+     * with new keys leaves it empty. Updates may move all rows out of an increment.
+     */
+    private boolean hasLostRows(Relation relation) throws SQLException {
+        return range.rows() > 0 && ((range.number() == 0 && range.edges().isEmpty()) || !relation.has(Clause.ALWAYS));
     }
 
     private Clause query(Relation relation) throws SQLException {

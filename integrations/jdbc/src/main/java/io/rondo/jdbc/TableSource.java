@@ -52,9 +52,29 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
 
     private List<Split> findSplits(long length) throws Exception {
         requireReachable();
+        awaitMigration();
         String snapshot = Snapshot.forJob(database, false);
         try (Link link = new Link(database)) {
-            return link.call(session -> List.copyOf(cut(begin(session, snapshot), length, snapshot)));
+            return link.call(session -> {
+                Relation relation = begin(session, snapshot);
+                List<RowRange> ranges = cut(relation, length, snapshot);
+                boolean empty = ranges.stream().allMatch(range -> range.rows() == 0);
+                Rewrites.check(session, !snapshot.isEmpty());
+                RowSecurity.of(relation).check(empty);
+                if (empty) {
+                    OpenWriters.requireNoLoad(relation);
+                }
+                return List.copyOf(ranges);
+            });
+        }
+    }
+
+    /** A snapshot that is taken during a {@linkplain Rewrites rewrite} is of no use afterwards. */
+    private void awaitMigration() throws Exception {
+        if (database.dialect() == Dialect.POSTGRES) {
+            try (Link link = new Link(database)) {
+                link.call(session -> begin(session, ""));
+            }
         }
     }
 
@@ -69,6 +89,7 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
         Snapshot.begin(session, database, snapshot);
         Relation relation = new Relation(session, table);
         TableReader.positions(type, relation.columns());
+        relation.lock(Clause.ALWAYS);
         return relation;
     }
 
@@ -146,7 +167,7 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
         return new RowRange(
                 0,
                 Clause.of(column.get(0) + " BETWEEN " + keys.first + " AND " + keys.last),
-                keys.rows,
+                0, // such a range may well be empty
                 new RowRange.Order(column, true, true),
                 database.snapshot().orElse(""),
                 Optional.empty());
