@@ -16,15 +16,6 @@ import java.util.Optional;
  * @param assumed whether neither the column's type nor the program tells that
  */
 record DatabaseClock(Key key, int offset, boolean assumed) {
-    /**
-     * The driver replaces the server's zone with the JVM's. The log's zone is left to tell it, since initdb sets both
-     * alike.
-     */
-    private static final String SET_POSTGRES_ZONE = "SELECT set_config('TimeZone', coalesce((SELECT substr(setting, 10)"
-            + " FROM pg_db_role_setting, unnest(setconfig) setting WHERE setrole = 0 AND setting ILIKE 'TimeZone=%'"
-            + " AND setdatabase IN (0, (SELECT oid FROM pg_database WHERE datname = current_database()))"
-            + " ORDER BY setdatabase DESC LIMIT 1), current_setting('log_timezone')), true)";
-
     /** @param zone that of values which have none; empty for the database's */
     static DatabaseClock of(Key key, Optional<ZoneId> zone) throws SQLException {
         SourceColumn column = key.columns().get(0);
@@ -50,9 +41,9 @@ record DatabaseClock(Key key, int offset, boolean assumed) {
     private static int offsetOf(Session session) throws SQLException {
         return switch (session.dialect()) {
             case POSTGRES -> {
-                session.texts(SET_POSTGRES_ZONE);
+                SessionZone.DATABASE.set(session);
                 int seconds = number(session, "extract(timezone FROM statement_timestamp())::int");
-                session.execute("SET LOCAL TimeZone = 'UTC'");
+                SessionZone.UTC.set(session);
                 yield seconds;
             }
             case MARIADB ->

@@ -203,11 +203,19 @@ final class Load {
                 : "DELETE FROM " + table() + " WHERE " + condition();
     }
 
-    /** Evidence: as many rows are deleted as met the condition, unless nothing can keep a row from it. */
+    /** The condition must mean what it meant when the new rows were checked against it, in UTC. */
     void deleteOldRows() throws SQLException {
-        if (!deletes()) {
-            return;
+        if (SessionZone.mayAffect(change.replaced(), types)) {
+            SessionZone.UTC.set(server.session);
+            runDelete();
+            SessionZone.USER.set(server.session);
+        } else if (deletes()) {
+            runDelete();
         }
+    }
+
+    /** Evidence: as many rows are deleted as met the condition, unless nothing can keep a row from it. */
+    private void runDelete() throws SQLException {
         if (staging.mode().allowsSkippedRows() || !server.mayDivert(table())) {
             server.run(delete());
             return;

@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -25,6 +26,7 @@ final class MariaDbServer extends Server {
     private static final Pattern NAME = Pattern.compile("\\s*(?:" + PART + "\\s*\\.\\s*)?" + PART + "\\s*");
 
     private static final int NO_SUCH_SESSION = 1094;
+    private static final int COMMAND_DENIED = 1142;
     private static final int WAIT_SECONDS = 30;
     private static final int POLL_MILLIS = 10;
 
@@ -47,6 +49,9 @@ final class MariaDbServer extends Server {
                 session.connection().getMetaData().getDatabaseProductVersion().contains("MariaDB");
         run("SET @rondo_sql_mode = @@sql_mode, sql_mode = CONCAT(REPLACE(@@sql_mode, 'EMPTY_STRING_IS_NULL', ''),"
                 + " ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION')");
+        if (isMariaDb) { // MySQL limits only the time of queries
+            run("SET @rondo_time_limit = @@max_statement_time, max_statement_time = 0");
+        }
     }
 
     @Override
@@ -73,6 +78,7 @@ final class MariaDbServer extends Server {
 
     @Override
     void begin() throws SQLException {
+        SessionZone.UTC.set(session); // a load leaves it in another
         isolate();
         run("START TRANSACTION");
     }
@@ -129,15 +135,26 @@ final class MariaDbServer extends Server {
 
     /** The outer join lets all columns be null. */
     @Override
-    void createStaging(String staging, String table, List<String> columns) throws SQLException {
-        run("CREATE TABLE IF NOT EXISTS " + staging + " (" + OWN_COLUMNS + ") ENGINE = InnoDB SELECT "
+    void createStaging(String staging, String table, List<String> columns, Optional<String> mark) throws SQLException {
+        run("CREATE TABLE IF NOT EXISTS " + staging + " (" + OWN_COLUMNS
+                + mark.map(", "::concat).orElse("") + ") ENGINE = InnoDB SELECT "
                 + Load.each(columns, column -> "rondo_old." + column, ", ") + " FROM (SELECT 1) AS rondo_new LEFT JOIN "
                 + table + " AS rondo_old ON 1 = 0 LIMIT 0");
     }
 
     @Override
-    void dropStaging(String staging) throws SQLException {
-        run("DROP TABLE IF EXISTS " + staging);
+    boolean dropStaging(String staging) throws SQLException {
+        try {
+            run("DROP TABLE IF EXISTS " + staging);
+        } catch (ConnectorRefusal e) {
+            if (!(e.getCause() instanceof SQLException cause) || cause.getErrorCode() != COMMAND_DENIED) {
+                throw e;
+            } else if (exists(staging)) {
+                run("DELETE FROM " + staging);
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override
@@ -321,6 +338,9 @@ final class MariaDbServer extends Server {
         }
         if (hadSnapshotIsolation) {
             quietly("SET innodb_snapshot_isolation = ON");
+        }
+        if (isMariaDb) {
+            quietly("SET max_statement_time = @rondo_time_limit, @rondo_time_limit = NULL");
         }
         quietly("SET sql_mode = @rondo_sql_mode, @rondo_sql_mode = NULL");
     }

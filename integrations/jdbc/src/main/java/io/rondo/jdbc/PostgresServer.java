@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -96,12 +97,17 @@ final class PostgresServer extends Server {
         return "55000".equals(e.getSQLState()) || "54000".equals(e.getSQLState());
     }
 
-    /** The name lets a later call end the transaction. Its commit is durable whatever the server's default is. */
+    /**
+     * The name lets a later call end the transaction. Its commit is durable whatever the server's default is. A time
+     * limit would cancel each try to publish, after the decision.
+     */
     @Override
     void begin() throws SQLException {
         run("BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL TimeZone = 'UTC'; SET LOCAL application_name = "
                 + literal(name) + "; SELECT set_config('synchronous_commit', 'on', true)"
-                + " WHERE current_setting('synchronous_commit') = 'off'");
+                + " WHERE current_setting('synchronous_commit') = 'off'; SET LOCAL statement_timeout = 0;"
+                + " SELECT set_config('transaction_timeout', '0', true)" // since version 17
+                + " WHERE current_setting('transaction_timeout', true) <> '0'");
     }
 
     @Override
@@ -203,9 +209,10 @@ final class PostgresServer extends Server {
     }
 
     @Override
-    void createStaging(String staging, String table, List<String> columns) throws SQLException {
+    void createStaging(String staging, String table, List<String> columns, Optional<String> mark) throws SQLException {
         run(createStagingTable(staging) + " WITH (autovacuum_enabled = false) AS SELECT 0::bigint AS rondo_attempt, "
                 + String.join(", ", columns) + " FROM " + table + " WITH NO DATA");
+        addMark(staging, mark);
         revokeGrants(staging, "true");
     }
 
@@ -241,12 +248,13 @@ final class PostgresServer extends Server {
     }
 
     @Override
-    void dropStaging(String staging) throws SQLException {
+    boolean dropStaging(String staging) throws SQLException {
         endSessions(staging, staging); // a stopped writer would keep the table from being dropped
         transaction(() -> {
             run("DROP MATERIALIZED VIEW IF EXISTS " + kept(staging));
             run("DROP TABLE IF EXISTS " + staging);
         });
+        return true;
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -175,10 +176,19 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     /** Creates a staging table with the declared columns, unless it exists. */
     abstract void createStaging(String name, String declarations) throws SQLException;
 
-    /** Creates a staging table with some columns of a table, unless it exists. */
-    abstract void createStaging(String name, String table, List<String> columns) throws SQLException;
+    /** Creates a staging table with some columns of a table, and perhaps a declared mark, unless it exists. */
+    abstract void createStaging(String name, String table, List<String> columns, Optional<String> mark)
+            throws SQLException;
 
-    abstract void dropStaging(String name) throws SQLException;
+    /** For databases in which a table that is made by a query can declare no column. */
+    void addMark(String name, Optional<String> mark) throws SQLException {
+        if (mark.isPresent() && !columns(staging(name)).containsKey(StagingTable.MARKED)) {
+            run("ALTER TABLE " + staging(name) + " ADD COLUMN " + mark.get());
+        }
+    }
+
+    /** Returns false if the user may only empty the table, and has done that. */
+    abstract boolean dropStaging(String name) throws SQLException;
 
     /** Turns a value that is not null into what {@link #newBatch} takes for the column, or throws a BadValue. */
     abstract UnaryOperator<Object> encoder(SqlType column, ColumnType component) throws SQLException;

@@ -19,6 +19,7 @@ import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
@@ -164,16 +165,18 @@ final class SqliteServer extends Server {
     }
 
     @Override
-    void createStaging(String name, String table, List<String> columns) throws SQLException {
+    void createStaging(String name, String table, List<String> columns, Optional<String> mark) throws SQLException {
         run(createStagingTable(name) + " AS SELECT 0 AS rondo_attempt, " + String.join(", ", columns) + " FROM " + table
                 + " WHERE 0");
+        addMark(name, mark);
     }
 
     @Override
-    void dropStaging(String name) throws SQLException {
+    boolean dropStaging(String name) throws SQLException {
         try {
             Files.deleteIfExists(Path.of(stagingFile + "-journal"));
             Files.deleteIfExists(stagingFile);
+            return true;
         } catch (IOException e) {
             throw new SQLException("The staging file " + stagingFile + " cannot be removed: " + e.getMessage(), e);
         }

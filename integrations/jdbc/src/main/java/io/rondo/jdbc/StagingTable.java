@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -58,8 +59,9 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
     /** Creates the table, and fails early if the job's statements will not be accepted. */
     void create(Server server) throws SQLException {
         if (mode.createsTable() && !server.exists(table)) {
-            server.createStaging(name, declarations(server, false));
-            addMark(server);
+            server.createStaging(
+                    name,
+                    declarations(server, false) + mark(server).map(", "::concat).orElse(""));
             Load load = load(server, List.of());
             server.requireCreatable(table, load.change().definition());
             load.checkRows();
@@ -69,8 +71,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
                 addColumns(server);
             }
             List<Column> columns = match(server, server.columns(table));
-            server.createStaging(name, table, names(columns));
-            addMark(server);
+            server.createStaging(name, table, names(columns), mark(server));
             load(server, List.of()).explain();
         }
     }
@@ -94,13 +95,12 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
         }
     }
 
-    private void addMark(Server server) throws SQLException {
-        for (int field : fields(type, mode.mark())) {
-            if (!server.columns(server.staging(name)).containsKey(MARKED)) {
-                server.run("ALTER TABLE " + server.staging(name) + " ADD COLUMN " + MARKED + " "
-                        + server.declare(type.fields().get(field).type(), 0));
-            }
-        }
+    /** The declaration of {@link #MARKED}. */
+    private Optional<String> mark(Server server) {
+        return fields(type, mode.mark()).stream()
+                .findFirst()
+                .map(field ->
+                        MARKED + " " + server.declare(type.fields().get(field).type(), 0));
     }
 
     /** The staged columns, in the order of the components, and then {@link #MARKED} if there is a mark. */

@@ -186,8 +186,9 @@ final class TableCommitter implements Committer {
         return false;
     }
 
-    /** All jobs take their locks in one order. */
+    /** Defaults and triggers get the time zone that other clients give them. All jobs take their locks in one order. */
     private static void enter(Server server, List<Load> loads) throws SQLException {
+        SessionZone.USER.set(server.session);
         for (Load load :
                 loads.stream().sorted(Comparator.comparing(Load::table)).toList()) {
             server.enter(load);
@@ -314,8 +315,11 @@ final class TableCommitter implements Committer {
                 }
                 throw refused;
             }
+            List<String> kept = new ArrayList<>();
             for (StagingTable table : tables) {
-                server.dropStaging(table.name());
+                if (!server.dropStaging(table.name())) {
+                    kept.add(table.name());
+                }
             }
             server.transaction(marker::end);
             if (marker.get(Marker.Field.ENDED) == null) {
@@ -324,6 +328,11 @@ final class TableCommitter implements Committer {
             marker.removeOld();
             if (published.isEmpty() && marker.is(Marker.PUBLISHED)) {
                 throw committedByHand();
+            } else if (!kept.isEmpty()) {
+                throw new ConnectorRefusal(
+                        "The user may not drop tables, so the job's staging tables stay behind, empty."
+                                + " Ask for GRANT DROP on the database, and run DROP TABLE " + String.join(", ", kept)
+                                + ".");
             }
         };
         if (published.isPresent()) {

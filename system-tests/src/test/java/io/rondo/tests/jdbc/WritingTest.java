@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.RecordReader;
+import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.api.local.LocalJobRunner;
@@ -17,6 +18,7 @@ import io.rondo.formats.row.Column;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jdbc.WriteMode;
 import io.rondo.testing.database.Clients;
+import io.rondo.testing.database.MariaDb;
 import io.rondo.testing.postgres.PgBouncer;
 import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.jdbc.WrittenDatabases.Kind;
@@ -32,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.TimeZone;
@@ -91,9 +94,7 @@ class WritingTest {
     }
 
     private <R extends Record> void write(String table, Class<R> type, WriteMode mode, List<R> rows) throws Exception {
-        try (Job<R> job = new Job<>(Jdbc.database(schema.url()).table(table, type, mode))) {
-            job.prepare(rows).publish();
-        }
+        publish(Jdbc.database(schema.url()).table(table, type, mode), rows);
     }
 
     private void write(WriteMode mode, Sale... rows) throws Exception {
@@ -173,6 +174,135 @@ class WritingTest {
                 ConnectorRefusal.class,
                 "each subscriber.*ADD COLUMN",
                 () -> write("sales", Couponed.class, APPEND.addingColumns(), List.of()));
+    }
+
+    record Visit(long id, Instant moment) {}
+
+    /** A user of PostgreSQL with a setting, or one of MariaDB with a limit and the least rights. */
+    private Jdbc asNewUser(String setting, String limit) throws Exception {
+        String user = schema.name();
+        if (schema.kind().isPostgres()) {
+            Clients.sql(
+                    (schema.kind().prepares() ? databases.preparing() : databases.plain()).adminUrl(),
+                    "CREATE USER %1$s PASSWORD '%2$s' IN ROLE etl; ALTER USER %1$s SET %3$s"
+                            .formatted(user, Postgres.PASSWORD, setting));
+        } else {
+            schema.sql(
+                    "GRANT SELECT, INSERT, UPDATE, DELETE, CREATE, DROP ON %1$s.* TO %1$s@'127.0.0.1' IDENTIFIED BY '%2$s' %3$s"
+                            .formatted(user, MariaDb.PASSWORD, limit));
+        }
+        return Jdbc.database(schema.url().replace("user=etl", "user=" + user));
+    }
+
+    private static <R> void publish(Sink<Object, R> sink, List<R> rows) throws Exception {
+        try (Job<R> job = new Job<>(sink)) {
+            job.prepare(rows).publish();
+        }
+    }
+
+    @OnDatabases(except = {"POSTGRES_PUBLISHED", "SQLITE"})
+    void defaultsAndTriggersRunInTheDatabasesZoneAndConditionsInUtc(Kind kind) throws Exception {
+        use(kind);
+        schema.sql(kind.isPostgres() ? """
+                CREATE TABLE visits (id bigint, moment timestamptz, stamp timestamp DEFAULT to_timestamp(0));
+                CREATE TABLE gone (id bigint, stamp timestamp DEFAULT to_timestamp(0));
+                CREATE RULE audit AS ON DELETE TO visits DO ALSO INSERT INTO gone VALUES (old.id)""" : """
+                CREATE TABLE visits (id bigint, moment timestamp NULL, stamp datetime DEFAULT from_unixtime(id * 0));
+                CREATE TABLE gone (id bigint, stamp datetime);
+                CREATE TRIGGER audit AFTER DELETE ON visits FOR EACH ROW INSERT INTO gone VALUES (old.id, from_unixtime(0))""");
+        Jdbc nepal = asNewUser("TimeZone = '<+0545>-05:45'", "");
+        Instant late = Instant.parse("2024-05-01T23:00:00Z");
+        Instant dayBefore = late.minus(Duration.ofDays(1));
+        publish(nepal.table("visits", Visit.class), List.of(new Visit(1, dayBefore), new Visit(2, late)));
+        publish(
+                nepal.table("visits", Visit.class, WriteMode.replaceWhere("CAST(moment AS date) = '2024-05-01'")),
+                List.of(new Visit(3, late)));
+        publish(
+                nepal.table("visits", Visit.class, WriteMode.upsert("id")),
+                List.of(new Visit(4, late), new Visit(5, late)));
+        publish(nepal.table("visits", Visit.class, WriteMode.replaceWhere("id IN (5, 6)")), List.of());
+
+        assertEquals(
+                List.of(List.of(new Visit(1, dayBefore), new Visit(3, late), new Visit(4, late))),
+                Databases.bySplit(nepal.rows("visits", "id", Visit.class), 10));
+        assertEquals(
+                Collections.nCopies(4, "1970-01-01 05:45:00"),
+                schema.sql("SELECT concat(stamp) FROM visits UNION ALL SELECT concat(stamp) FROM gone WHERE id = 5"));
+    }
+
+    @OnDatabases("MARIADB")
+    void theRepeatedHourOfTheDatabasesZoneKeepsItsTwoInstants(Kind kind) throws Exception {
+        use(kind);
+        schema.sql("""
+                INSERT INTO mysql.time_zone VALUES (1, 'N');
+                INSERT INTO mysql.time_zone_name VALUES ('West', 1);
+                INSERT INTO mysql.time_zone_transition_type VALUES (1, 0, -12600, 0, 'W'), (1, 1, -9000, 1, 'S');
+                INSERT INTO mysql.time_zone_transition VALUES (1, 100000, 1), (1, 900000, 0);
+                CREATE TABLE visits (id bigint, moment timestamp NULL UNIQUE,
+                  stamp datetime DEFAULT now(), utc datetime DEFAULT utc_timestamp())""");
+        String usual = schema.sql("SELECT @@global.time_zone; SET GLOBAL time_zone = 'West'")
+                .get(0);
+        try {
+            for (long second : List.of(898_200L, 901_800L)) {
+                write(
+                        "visits",
+                        Visit.class,
+                        WriteMode.upsert("moment"),
+                        List.of(new Visit(1, Instant.ofEpochSecond(second))));
+            }
+        } finally {
+            schema.sql("SET GLOBAL time_zone = '" + usual + "'");
+        }
+        assertEquals(
+                List.of("898200 -03:30:00", "901800 -03:30:00"),
+                schema.sql("SELECT concat(unix_timestamp(moment), ' ', timediff(stamp, utc)) FROM visits ORDER BY 1"));
+    }
+
+    @Test
+    @Tag("process")
+    void theZoneInTheServersConfigurationCountsIfTheUserMayReadIt() throws Exception {
+        use(Kind.POSTGRES);
+        String administrator = databases.plain().adminUrl() + "&currentSchema=" + schema.name();
+        schema.sql("ALTER TABLE sales ALTER note SET DEFAULT current_setting('TimeZone')");
+        Clients.sql(administrator, "ALTER SYSTEM SET TimeZone = 'Asia/Baku'");
+        try {
+            publish(Jdbc.database(administrator).table("sales", Sale.class), List.of(sale(3, "NL", 30)));
+        } finally {
+            Clients.sql(administrator, "ALTER SYSTEM RESET TimeZone");
+        }
+        assertSales("1 NL 10 old", "2 BE 20 old", "3 NL 30 Asia/Baku");
+    }
+
+    @OnDatabases({"POSTGRES", "MARIADB_AS_MYSQL"})
+    void aUsersTimeLimitDoesNotApplyToTheLoad(Kind kind) throws Exception {
+        use(kind);
+        schema.sql(
+                kind.isPostgres()
+                        ? "ALTER TABLE sales ALTER note SET DEFAULT current_setting('statement_timeout')"
+                        : "CREATE TRIGGER noting BEFORE INSERT ON sales FOR EACH ROW SET new.note = round(@@max_statement_time)");
+        Jdbc limited = asNewUser("statement_timeout = '1h'", "WITH MAX_STATEMENT_TIME 3600");
+        publish(limited.table("sales", Sale.class), List.of(sale(3, "NL", 30)));
+        assertSales("1 NL 10 old", "2 BE 20 old", "3 NL 30 0");
+    }
+
+    @OnDatabases({"MARIADB", "MARIADB_AS_MYSQL"})
+    void aUserNeedsNoRightToAlterAndLeavesNoRowsWithoutThatToDrop(Kind kind) throws Exception {
+        use(kind);
+        Jdbc modest = asNewUser("", "");
+        WriteMode deleting = WriteMode.upsert("id").deletingMarked("gone").creatingTable();
+        for (String table : List.of("sales", "created")) {
+            publish(modest.table(table, Event.class, deleting), List.of(new Event(1, null, null, true)));
+        }
+        assertSales("2 BE 20 old");
+
+        schema.sql("REVOKE DROP ON %1$s.* FROM %1$s@'127.0.0.1'".formatted(schema.name()));
+        Job<Sale> job = new Job<>(modest.table("sales", Sale.class));
+        job.prepare(List.of(sale(3, "NL", 30))).publish();
+        String notice = assertThrows(AssertionError.class, job::close).getMessage();
+        assertTrue(notice.contains("GRANT DROP"), notice);
+        assertSales("2 BE 20 old", "3 NL 30 new");
+        String left = schema.leftovers().get(0);
+        assertEquals(List.of(), schema.sql("SELECT id FROM " + left + "; DROP TABLE " + left));
     }
 
     record Event(long id, String country, Integer amount, Boolean gone) {}
