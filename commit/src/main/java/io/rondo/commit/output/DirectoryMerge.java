@@ -4,6 +4,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage.Entry;
+import io.rondo.engine.data.storage.Usage;
 import io.rondo.jobmaster.client.protocol.SuccessFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -97,11 +98,31 @@ final class DirectoryMerge {
         return storage.stat(uri(destination, SuccessFile.NAME)).isPresent();
     }
 
-    /** Throws USER {@code output-unusable} if a rename is known to fail. */
+    /** Throws a USER error if a rename is known to fail. */
     void requirePossible() throws IOException {
         for (String directory : changed) {
             requireMovable(storage, uri(destination, directory), ready);
+            Optional<Usage> now =
+                    storage.protection().usage(uri(destination, directory)).filter(Usage::hasQuota);
+            if (now.isPresent()) {
+                now.get()
+                        .plus(usage(ready, added, directory))
+                        .minus(usage(destination, removed, directory))
+                        .requireWithinQuota(uri(destination, directory));
+            }
         }
+    }
+
+    /** What those of the paths take that are below a directory. */
+    private Usage usage(String top, List<String> paths, String directory) throws IOException {
+        String prefix = child(directory, "");
+        Usage sum = Usage.NOTHING;
+        for (String path : paths) {
+            if (path.startsWith(prefix)) {
+                sum = sum.plus(storage.protection().usage(uri(top, path)).orElse(Usage.NOTHING));
+            }
+        }
+        return sum;
     }
 
     /** @param own a directory of the job */

@@ -73,6 +73,7 @@ final class FilePublication {
         Optional<Entry> present = storage.stat(destination);
         FaultPoint.OUTPUT_PUBLISHING.reached();
         if (present.filter(mayReplace).isPresent()) {
+            new OutputProtection(storage, destination).passOn(destination, source);
             storage.replace(source, destination);
         } else if (present.isPresent()) {
             throw prepared.blockedAt(destination, null);

@@ -98,6 +98,7 @@ public final class ForeignOutput implements DirectoryOutput {
     private final String adding;
     private final Guard guard;
     private final PreparedDirectory prepared;
+    private final OutputProtection protection;
 
     /**
      * The job that owns an output.
@@ -143,6 +144,7 @@ public final class ForeignOutput implements DirectoryOutput {
         this.adding = sibling + HiddenNames.ADDING + owner.submission();
         this.guard = new Guard();
         this.prepared = new PreparedDirectory(storage, hidden, owner);
+        this.protection = new OutputProtection(storage, destination);
     }
 
     @Override
@@ -172,29 +174,31 @@ public final class ForeignOutput implements DirectoryOutput {
         takeReservation();
         FaultPoint.OUTPUT_RESERVED.reached();
         Optional<Entry> present = storage.stat(destination);
-        if (kept.any() && present.filter(Entry::directory).isPresent()) {
-            try {
-                DirectoryMerge.requireMovable(storage, destination, reserved);
-            } catch (RondoException e) {
-                guard.release();
-                throw e;
+        try {
+            if (present.isPresent()) {
+                requireUsable(present.get());
             }
-            storage.makeDirectories(attempts());
-            return;
-        }
-        if (present.isPresent() && !mayOverwrite(present.get())) {
+        } catch (RondoException e) {
             guard.release();
+            throw e;
+        }
+        protection.makeDirectory(hidden, attempts());
+    }
+
+    private void requireUsable(Entry present) throws IOException {
+        if (kept.any() && present.directory()) {
+            DirectoryMerge.requireMovable(storage, destination, reserved);
+        } else if (!mayOverwrite(present)) {
             throw RondoException.user(
                     "output-exists",
-                    "The output " + destination
-                            + " exists already and nothing in it was touched. "
-                            + adviceOn(present.get()));
-        }
-        if (present.isPresent() && !singleFile && !looksLikeOutput()) {
-            guard.release();
+                    "The output " + destination + " exists already and nothing in it was touched. "
+                            + adviceOn(present));
+        } else if (!singleFile && !looksLikeOutput()) {
             throw notWrittenByJob(destination);
+        } else {
+            protection.requireReplaceable(reserved);
         }
-        storage.makeDirectories(attempts());
+        protection.requireAnyRoom(kept);
     }
 
     static RondoException notWrittenByJob(String destination) {
@@ -209,15 +213,11 @@ public final class ForeignOutput implements DirectoryOutput {
         if (present.directory() == singleFile) {
             return "It is a " + (singleFile ? "directory" : "file") + ": choose another, or remove it.";
         }
-        return storage.scheme().equals("hdfs")
-                ? "Choose another or remove it: nothing is overwritten on HDFS."
-                : "Choose another, remove it, or give --overwrite.";
+        return "Choose another, remove it, or give --overwrite.";
     }
 
     private boolean mayOverwrite(Entry present) {
-        return overwrite
-                && present.directory() != singleFile
-                && !storage.scheme().equals("hdfs");
+        return overwrite && present.directory() != singleFile;
     }
 
     public void makeParent() throws IOException {
@@ -353,11 +353,15 @@ public final class ForeignOutput implements DirectoryOutput {
         if (singleFile && chosen.size() != 1) {
             throw prepared.damaged("would have " + chosen.size() + " files in place of one");
         }
+        protection.makeDirectory(hidden, ready());
         prepared.fill(chosen, counters);
         if (kept.any()) {
             storage.makeDirectories(adding + BIN);
             storage.makePrivate(adding + BIN);
             requireCanAdd();
+        } else if (storage.stat(destination).filter(this::mayOverwrite).isPresent()) {
+            protection.requireReplaceable(hidden);
+            protection.requireRoomFor(ready());
         }
         FaultPoint.OUTPUT_READY.reached();
         return "";
@@ -418,13 +422,8 @@ public final class ForeignOutput implements DirectoryOutput {
             return;
         }
         prepared.requireWhole(this::preparedFile);
-        Optional<Entry> present = overwrite ? storage.stat(destination) : Optional.empty();
-        if (present.isPresent() && storage.stat(old).isEmpty()) {
-            if (!mayOverwrite(present.get())
-                    || !looksLikeOutput()) { // it has appeared or changed since the reservation
-                throw prepared.blockedAt(destination, null);
-            }
-            storage.move(destination, old);
+        if (overwrite) {
+            setOldAside();
         }
         FaultPoint.OUTPUT_PUBLISHING.reached();
         try {
@@ -434,6 +433,26 @@ public final class ForeignOutput implements DirectoryOutput {
         }
         requireInPlace();
         FaultPoint.OUTPUT_PUBLISHED.reached();
+    }
+
+    /** Leaves the destination free, and the prepared directory with the protection of the old one. */
+    private void setOldAside() throws IOException {
+        Optional<Entry> present = storage.stat(destination);
+        if (storage.stat(ready()).isEmpty()) {
+            throw new NoSuchFileException(ready()); // another call has just published what is present
+        } else if (storage.stat(old).isPresent()) {
+            protection.passOn(old, ready());
+        } else if (present.isPresent()) {
+            if (!mayOverwrite(present.get()) || !looksLikeOutput()) { // it has changed since the reservation
+                throw prepared.blockedAt(destination, null);
+            }
+            protection.passOn(destination, ready());
+            storage.move(destination, old);
+            if (storage.stat(attempts()).isEmpty() && storage.stat(ready()).isEmpty()) {
+                storage.move(old, destination); // this call came after the cleaning, and has taken a newer output
+                throw new NoSuchFileException(ready());
+            }
+        }
     }
 
     /**
@@ -556,7 +575,9 @@ public final class ForeignOutput implements DirectoryOutput {
     private void emptySuccessOfTable() throws IOException {
         String success = destination + "/" + SuccessFile.NAME;
         Optional<Entry> entry =
-                storage.replaces() && storage.stat(hidden).isPresent() ? storage.stat(success) : Optional.empty();
+                storage.scheme().equals("file") && storage.stat(hidden).isPresent()
+                        ? storage.stat(success)
+                        : Optional.empty();
         String start =
                 entry.isEmpty() || entry.get().directory() ? "" : PreparedDirectory.readStart(storage, entry.get());
         if (SuccessFile.isOf(owner.submission(), start)
@@ -564,6 +585,7 @@ public final class ForeignOutput implements DirectoryOutput {
             String empty = hidden + "/" + SuccessFile.NAME;
             storage.deleteTree(empty);
             write(empty, new byte[0]);
+            storage.protection().copy(success, empty);
             // What is deleted must not return after a power cut, when the marker no longer tells whose output this is.
             storage.syncDirectory(hidden);
             storage.syncDirectory(destination.substring(0, destination.lastIndexOf('/') + 1));

@@ -145,7 +145,8 @@ public final class OutputActionRunner {
                     ErrorKind.USER,
                     "output-unusable",
                     "The output " + target.uri() + " may not be written: " + e.getMessage()
-                            + " is closed to this user.");
+                            + (e.getReason() == null ? " is closed to this user." : ".")
+                            + " A job prepares its files beside the output, in the parent directory.");
         } catch (IOException | UncheckedIOException e) {
             return failed(work, target, ErrorKind.RETRYABLE, "io-failed", e.toString());
         } catch (RuntimeException | Error e) {

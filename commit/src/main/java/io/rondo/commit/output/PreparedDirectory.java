@@ -64,7 +64,6 @@ final class PreparedDirectory {
 
     /** Moves exactly these files in, and adds _SUCCESS. Evidence: the number of files there, and the length of each. */
     void fill(List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
-        storage.makeDirectories(uri);
         Map<String, PrivateFile> files = new TreeMap<>();
         chosen.forEach(file -> files.put(file.name(), file));
         List<SuccessFile.Part> parts = new ArrayList<>();

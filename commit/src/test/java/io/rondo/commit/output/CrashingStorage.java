@@ -5,6 +5,7 @@ import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.OutputStorage;
+import io.rondo.engine.data.storage.Protection;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -97,8 +98,8 @@ final class CrashingStorage implements OutputStorage {
     }
 
     @Override
-    public boolean replaces() {
-        return storage.replaces();
+    public Protection protection() {
+        return storage.protection();
     }
 
     @Override

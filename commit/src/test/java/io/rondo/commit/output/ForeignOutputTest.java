@@ -18,6 +18,7 @@ import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
@@ -633,5 +635,97 @@ class ForeignOutputTest {
         assertEquals(
                 "output-exists",
                 assertThrows(RondoException.class, overwriting::reserve).code());
+    }
+
+    private static String mode(Path path) throws IOException {
+        return Integer.toOctalString((int) Files.getAttribute(path, "unix:mode") & 07777);
+    }
+
+    /** Only root can count on being allowed a second group. */
+    private Map<String, Object> protect(int mode) throws IOException {
+        if (Files.getAttribute(destination, "unix:uid").equals(0)) {
+            Files.setAttribute(destination, "unix:uid", 4711);
+            Files.setAttribute(destination, "unix:gid", 4712);
+        }
+        Files.setAttribute(destination, "unix:mode", mode);
+        return protection();
+    }
+
+    private Map<String, Object> protection() throws IOException {
+        return Files.readAttributes(destination, "unix:mode,uid,gid");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aDirectoryKeepsItsProtectionThroughCrashesAndIsPreparedInPrivate(Kept kept) throws IOException {
+        Files.createDirectories(destination);
+        protect(02750);
+        OutputTarget target = new OutputTarget("out", destination.toUri().toString(), !kept.any(), kept);
+        ForeignOutput.Owner owner = new ForeignOutput.Owner(SUBMISSION, JOB);
+        crashThrough(on -> new ForeignOutput(on, target, owner).reserve(), on -> {});
+        assertEquals("700", mode(LocalStorage.path(output().attempts()).getParent()));
+        List<PrivateFile> files = write(output()).subList(0, 1);
+        crashThrough(on -> new ForeignOutput(on, target, owner).prepare(files, COUNTERS), on -> {});
+        Map<String, Object> latest = protect(03710);
+        crashThrough(
+                on -> new ForeignOutput(on, target, owner).publish(),
+                on -> assertTrue(!Files.exists(destination) || protection().equals(latest)));
+        assertEquals(latest, protection());
+        assertEquals(latest.get("gid"), Files.getAttribute(destination.resolve(PARTS.get(0)), "unix:gid"));
+    }
+
+    @Test
+    void aRecoveryTakesTheProtectionFromTheOutputThatWasSetAside() throws IOException {
+        ForeignOutput second = preparedOverAnOutput(storage, Kept.NONE);
+        Map<String, Object> before = protect(0700);
+        Files.move(destination, aside());
+        second.publish();
+        assertEquals(before, protection());
+    }
+
+    @Test
+    void aSingleFileKeepsItsProtection() throws IOException {
+        ForeignOutput output = preparedFile(true);
+        assertEquals("700", mode(LocalStorage.path(output.ready()).getParent()));
+        Map<String, Object> before = protect(0640);
+        output.publish();
+        assertEquals(before, protection());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void anOverwriteThatPausesAtAnyCallIsOvertakenAndThenDoesNoHarm(boolean existing, boolean cleaned)
+            throws IOException {
+        AtomicInteger left = new AtomicInteger(-1);
+        for (int calls = 0; left.get() < 0; calls++) {
+            destination = parent.resolve(calls + "/out");
+            Files.createDirectories(existing ? destination : parent);
+            ForeignOutput other = output(storage, SUBMISSION, true);
+            other.reserve();
+            other.prepare(write(other), COUNTERS);
+            left.set(calls);
+            OutputStorage pausing = (OutputStorage) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {OutputStorage.class}, (proxy, method, arguments) -> {
+                        if (left.getAndDecrement() == 0) {
+                            other.publish();
+                            if (cleaned) {
+                                other.clean();
+                            }
+                        }
+                        try {
+                            return method.invoke(storage, arguments);
+                        } catch (InvocationTargetException e) {
+                            throw e.getCause();
+                        }
+                    });
+            try {
+                output(pausing, SUBMISSION, true).publish();
+            } catch (IOException | RondoException overtaken) {
+                assertTrue(left.get() < 0, overtaken::toString);
+            }
+            other.clean();
+            assertTrue(whole(), "after " + calls);
+            assertEquals(List.of("out"), names(destination.getParent()));
+        }
     }
 }

@@ -3,7 +3,9 @@ package io.rondo.dfs.hadoop;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.OutputFile;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.engine.data.storage.OutputStorage;
+import io.rondo.engine.data.storage.Protection;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.lang.ref.Reference;
@@ -29,18 +31,25 @@ import org.apache.hadoop.fs.Options;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsAction;
 import org.apache.hadoop.fs.permission.FsPermission;
+import org.apache.hadoop.hdfs.DistributedFileSystem;
+import org.apache.hadoop.hdfs.client.HdfsDataInputStream;
 import org.apache.hadoop.hdfs.protocol.HdfsFileStatus;
+import org.apache.hadoop.hdfs.protocol.HdfsLocatedFileStatus;
 import org.apache.hadoop.ipc.RemoteException;
 import org.apache.hadoop.security.AccessControlException;
 import org.apache.hadoop.security.UserGroupInformation;
+import org.slf4j.LoggerFactory;
 
 /**
  * Inputs and outputs of jobs on HDFS, scheme {@code hdfs}. Files are created and renamed with {@link FileContext},
- * whose rename never overwrites: {@code FileSystem.rename} would move a directory into an existing target.
+ * whose rename overwrites only on request: {@code FileSystem.rename} would move a directory into an existing target.
  *
  * <p>Loaded by {@link java.util.ServiceLoader}. Hadoop's classes are loaded when the first path is used.
  */
 public final class HadoopStorage implements OutputStorage {
+    /** Marks the identity of a file that a writer has open. */
+    private static final String OPEN = "/open/";
+
     private final String scheme;
     private final Configuration configuration;
     private final Systems systems;
@@ -124,9 +133,12 @@ public final class HadoopStorage implements OutputStorage {
         Path path = new Path(uri);
         FileSystem system = system(path);
         try {
-            return Optional.of(entry(system.getFileStatus(path)));
+            FileStatus status = system.getFileStatus(path);
+            return Optional.of(entry(system, status));
         } catch (FileNotFoundException | IllegalArgumentException e) { // HDFS allows no colons, as in a list of URIs
             return Optional.empty();
+        } catch (IOException e) {
+            throw HdfsRefusal.translate(e);
         }
     }
 
@@ -134,37 +146,89 @@ public final class HadoopStorage implements OutputStorage {
     public List<Entry> list(String uri) throws IOException {
         Path path = new Path(uri);
         List<Entry> entries = new ArrayList<>();
-        for (FileStatus status : system(path).listStatus(path)) {
-            entries.add(entry(status));
+        FileSystem system = system(path);
+        try {
+            for (FileStatus status : children(system, path)) {
+                entries.add(entry(system, status));
+            }
+        } catch (IOException e) {
+            throw HdfsRefusal.translate(e);
         }
         entries.sort(Comparator.comparing(Entry::uri));
         return entries;
     }
 
-    private static Entry entry(FileStatus status) {
+    /** With their blocks, the files of HDFS tell whether they are open, which saves a call for each. */
+    private static List<FileStatus> children(FileSystem system, Path directory) throws IOException {
+        if (!(system instanceof DistributedFileSystem)) {
+            return List.of(system.listStatus(directory));
+        }
+        List<FileStatus> children = new ArrayList<>();
+        for (var located = system.listLocatedStatus(directory); located.hasNext(); ) {
+            children.add(located.next());
+        }
+        return children;
+    }
+
+    private static Entry entry(FileSystem system, FileStatus status) throws IOException {
+        boolean open = isOpen(system, status);
+        long length = open ? flushedLength(system, status) : status.getLen();
         return new Entry(
                 status.getPath().toString(),
                 status.isDirectory(),
-                status.getLen(),
-                identity(status),
+                length,
+                identity(status, length, open),
                 status.getModificationTime());
     }
 
-    /** The number of an HDFS file is never reused; length and time change when the file is appended to. */
-    private static String identity(FileStatus status) {
-        String content = status.getLen() + "@" + status.getModificationTime();
-        return status instanceof HdfsFileStatus file ? file.getFileId() + "/" + content : content;
+    private static boolean isOpen(FileSystem system, FileStatus status) throws IOException {
+        if (status instanceof HdfsLocatedFileStatus located && located.getLocatedBlocks() != null) {
+            return located.getLocatedBlocks().isUnderConstruction();
+        }
+        return status.isFile() && system instanceof DistributedFileSystem hdfs && !hdfs.isFileClosed(status.getPath());
     }
 
+    /** Only the data nodes know it. A failure must not stop a listing, whose caller may not want this file. */
+    private static long flushedLength(FileSystem system, FileStatus open) {
+        try (FSDataInputStream stream = system.open(open.getPath())) {
+            return visibleLength(stream, open);
+        } catch (FileNotFoundException | AccessControlException e) {
+            return open.getLen(); // a reader will be told
+        } catch (IOException e) {
+            LoggerFactory.getLogger(ProcessLog.NOTICES)
+                    .warn(
+                            "{} is open for writing, and its length cannot be found, so at most its first {} bytes are"
+                                    + " read. If its writer has died, close it with hdfs debug recoverLease.",
+                            open.getPath(),
+                            open.getLen());
+            return open.getLen();
+        }
+    }
+
+    private static long visibleLength(FSDataInputStream stream, FileStatus status) {
+        return stream instanceof HdfsDataInputStream hdfs ? hdfs.getVisibleLength() : status.getLen();
+    }
+
+    /** The number of an HDFS file is never reused; length and time change when the file is appended to. */
+    private static String identity(FileStatus status, long length, boolean open) {
+        String content = length + "@" + status.getModificationTime();
+        return status instanceof HdfsFileStatus file ? file.getFileId() + (open ? OPEN : "/") + content : content;
+    }
+
+    /** The last slice ends with the file, since the name node does not know the length of an open block. */
     @Override
     public List<FileSlice> blocks(Entry file) throws IOException {
         Path path = new Path(file.uri());
         FileSystem system = system(path);
+        BlockLocation[] blocks =
+                HdfsRefusal.translate(() -> system.getFileBlockLocations(system.getFileStatus(path), 0, file.length()));
         List<FileSlice> slices = new ArrayList<>();
-        for (BlockLocation block : system.getFileBlockLocations(system.getFileStatus(path), 0, file.length())) {
-            long length = Math.min(block.getLength(), file.length() - block.getOffset());
-            slices.add(new FileSlice(
-                    file.uri(), file.identity(), block.getOffset(), length, file.length(), List.of(block.getHosts())));
+        long start = 0;
+        for (int i = 0; start < file.length(); i++) {
+            long end = i + 1 < blocks.length ? Math.min(blocks[i + 1].getOffset(), file.length()) : file.length();
+            List<String> hosts = i < blocks.length ? List.of(blocks[i].getHosts()) : List.of();
+            slices.add(new FileSlice(file.uri(), file.identity(), start, end - start, file.length(), hosts));
+            start = end;
         }
         return slices;
     }
@@ -173,20 +237,23 @@ public final class HadoopStorage implements OutputStorage {
     public InputFile open(FileSlice slice) throws IOException {
         Path path = new Path(slice.uri());
         FileSystem system = system(path);
-        FileStatus status = system.getFileStatus(path);
-        if (!slice.identity().isEmpty() && !isSame(status, slice)) {
+        FileStatus status = HdfsRefusal.translate(() -> system.getFileStatus(path));
+        FSDataInputStream stream = HdfsRefusal.translate(() -> system.open(path));
+        long length = visibleLength(stream, status);
+        if (!slice.identity().isEmpty() && !isSame(status, length, slice)) {
+            stream.close();
             throw new IOException("the input " + slice.uri() + " was replaced after the job was submitted");
         }
-        return new HadoopInputFile(
-                system.open(path), slice.identity().isEmpty() ? status.getLen() : slice.fileLength());
+        return new HadoopInputFile(stream, slice.identity().isEmpty() ? length : slice.fileLength());
     }
 
-    /** Whether a file still has the listed content: it is unchanged or was only appended to. */
-    private static boolean isSame(FileStatus now, FileSlice listed) {
-        String identity = identity(now);
+    /** Whether a file still has the listed content: it is unchanged, or was only appended to or closed. */
+    private static boolean isSame(FileStatus now, long length, FileSlice listed) {
+        String identity = identity(now, length, false);
         String file = listed.identity().substring(0, listed.identity().indexOf('/') + 1);
-        return identity.equals(listed.identity())
-                || !file.isEmpty() && identity.startsWith(file) && now.getLen() > listed.fileLength();
+        boolean continued =
+                listed.identity().contains(OPEN) ? length >= listed.fileLength() : length > listed.fileLength();
+        return identity.equals(listed.identity()) || !file.isEmpty() && identity.startsWith(file) && continued;
     }
 
     private record HadoopInputFile(FSDataInputStream stream, long length) implements InputFile {
@@ -213,11 +280,11 @@ public final class HadoopStorage implements OutputStorage {
         Path path = new Path(uri);
         FileSystem system = system(path);
         try {
-            if (system.getFileStatus(path).isDirectory()) {
+            if (HdfsRefusal.translate(() -> system.getFileStatus(path)).isDirectory()) {
                 return false;
             }
         } catch (FileNotFoundException e) {
-            return system.mkdirs(path);
+            return HdfsRefusal.translate(() -> system.mkdirs(path));
         }
         throw new FileAlreadyExistsException(uri);
     }
@@ -231,6 +298,8 @@ public final class HadoopStorage implements OutputStorage {
             return new HadoopOutputFile(context.create(path, flags, Options.CreateOpts.donotCreateParent()), context);
         } catch (org.apache.hadoop.fs.FileAlreadyExistsException e) {
             throw new FileAlreadyExistsException(uri);
+        } catch (IOException e) {
+            throw HdfsRefusal.translate(e);
         }
     }
 
@@ -247,7 +316,22 @@ public final class HadoopStorage implements OutputStorage {
 
         @Override
         public void write(byte[] source, int offset, int length) throws IOException {
-            stream.write(source, offset, length);
+            try {
+                stream.write(source, offset, length);
+            } catch (IOException e) {
+                throw HdfsRefusal.translate(e);
+            }
+        }
+
+        /** Throws an exception of its own: {@code close} throws the stream's again, which cannot suppress itself. */
+        private void sync() throws IOException {
+            try {
+                stream.hsync();
+            } catch (IOException e) {
+                throw HdfsRefusal.translate(e) instanceof HdfsRefusal refusal
+                        ? refusal
+                        : new IOException(e.getMessage(), e);
+            }
         }
 
         @Override
@@ -255,7 +339,9 @@ public final class HadoopStorage implements OutputStorage {
             if (!closed) {
                 closed = true;
                 try (stream) {
-                    stream.hsync();
+                    sync();
+                } catch (IOException e) {
+                    throw HdfsRefusal.translate(e);
                 } finally {
                     Reference.reachabilityFence(context);
                 }
@@ -265,21 +351,32 @@ public final class HadoopStorage implements OutputStorage {
 
     @Override
     public void move(String from, String to) throws IOException {
+        rename(from, to, Options.Rename.NONE);
+    }
+
+    @Override
+    public void replace(String from, String to) throws IOException {
+        rename(from, to, Options.Rename.OVERWRITE);
+    }
+
+    private void rename(String from, String to, Options.Rename option) throws IOException {
         Path source = qualified(from);
         Path target = qualified(to);
         FileContext context = context(source);
         // Without OVERWRITE the rename fails if the target exists, even as an empty directory.
         try {
-            context.rename(source, target, Options.Rename.NONE);
+            context.rename(source, target, option);
         } catch (org.apache.hadoop.fs.FileAlreadyExistsException e) {
             throw new FileAlreadyExistsException(to);
         } catch (RemoteException e) {
             // HDFS checks first whether one path is a file and the other a directory, and has no exception type for
             // that.
-            if (system(target).exists(target)) {
+            if (option == Options.Rename.NONE && system(target).exists(target)) {
                 throw new FileAlreadyExistsException(to, null, e.getMessage());
             }
-            throw e;
+            throw HdfsRefusal.translate(e);
+        } catch (IOException e) {
+            throw HdfsRefusal.translate(e);
         } finally {
             Reference.reachabilityFence(context);
         }
@@ -290,9 +387,17 @@ public final class HadoopStorage implements OutputStorage {
         Path path = new Path(directory);
         try {
             system(path).access(path, FsAction.ALL);
-            return Optional.empty();
+            if (!(system(path) instanceof DistributedFileSystem hdfs)) {
+                return Optional.empty();
+            } else if (HadoopProtection.isEncryptionZone(hdfs, path)) {
+                return Optional.of("is an encryption zone");
+            }
+            return hdfs.getFileStatus(path).isSnapshotEnabled()
+                            && hdfs.listStatus(new Path(path, ".snapshot")).length > 0
+                    ? Optional.of("has snapshots")
+                    : Optional.empty();
         } catch (AccessControlException e) {
-            return Optional.of("may not be written");
+            return Optional.of("may not be written. " + HdfsRefusal.translate(e));
         }
     }
 
@@ -300,7 +405,7 @@ public final class HadoopStorage implements OutputStorage {
     public void deleteTree(String uri) throws IOException {
         Path path = new Path(uri);
         FileSystem system = system(path);
-        if (!system.delete(path, true) && system.exists(path)) {
+        if (!HdfsRefusal.translate(() -> system.delete(path, true)) && system.exists(path)) {
             throw new IOException("could not delete " + uri);
         }
     }
@@ -320,6 +425,11 @@ public final class HadoopStorage implements OutputStorage {
     public void makePrivate(String uri) throws IOException {
         Path path = new Path(uri);
         system(path).setPermission(path, new FsPermission(FsAction.ALL, FsAction.NONE, FsAction.NONE));
+    }
+
+    @Override
+    public Protection protection() {
+        return new HadoopProtection(this::system);
     }
 
     /** Gives {@code hdfs:/path} the host of the default file system, which a FileContext does not do. */

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code hdfs:} on a real HDFS with one name node and one data node. */
 @Tag("contract")
@@ -106,5 +108,29 @@ class HadoopStorageTest extends StorageContract {
 
         assertTrue(storage.stat("hdfs://ns1/moved-by-nameservice").isPresent());
         assertTrue(storage().stat(root() + "/moved-by-nameservice").isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 1 << 20, (1 << 20) + 10})
+    void anOpenFileIsReadAsItWasListedAlsoAfterItHasGrownOrIsClosed(int length) throws IOException {
+        String uri = root() + "/open-" + length;
+        Entry last;
+        try (var out = SharedHdfs.client().create(new Path(uri))) {
+            for (int piece : new int[] {length - 5, 5}) {
+                out.write(new byte[piece]);
+                out.hflush();
+            }
+            Entry listed = storage().stat(uri).orElseThrow();
+            out.write(1);
+            out.hflush();
+            assertEquals(
+                    length,
+                    storage().blocks(listed).stream()
+                            .mapToLong(FileSlice::length)
+                            .sum());
+            assertEquals(length, storage().readStart(listed, Integer.MAX_VALUE).length);
+            last = storage().stat(uri).orElseThrow();
+        }
+        assertEquals(1, storage().readStart(last, Integer.MAX_VALUE)[length]);
     }
 }

@@ -28,6 +28,9 @@ import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.permission.AclEntry;
+import org.apache.hadoop.fs.permission.AclStatus;
+import org.apache.hadoop.fs.permission.FsPermission;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -125,7 +128,7 @@ class HdfsJobsTest {
     }
 
     @Test
-    void anExistingOutputIsRefusedEvenWithOverwrite() throws IOException {
+    void aDirectoryThatNoJobWroteIsRefusedEvenWithOverwrite() throws IOException {
         String input = write("/small", "a b\n");
         write("/there/precious", "mine");
         assertEquals(
@@ -172,5 +175,39 @@ class HdfsJobsTest {
         RondoException refused =
                 assertThrows(RondoException.class, () -> run(false, root + "/nowhere", root + "/nothing"));
         assertTrue(refused.getMessage().contains("/nowhere"), refused.getMessage());
+    }
+
+    @Test
+    void overwritingReplacesTheFilesAndKeepsTheProtection() throws IOException {
+        Path out = new Path("/kept/out");
+        write(out + "/part-00007", "old");
+        system.setOwner(out, "ann", "finance");
+        system.setPermission(out, new FsPermission("1710"));
+        system.modifyAclEntries(out, AclEntry.parseAclSpec("user:bob:r-x,default:user:bob:r-x", true));
+        system.modifyAclEntries(out.getParent(), AclEntry.parseAclSpec("default:user:eve:r-x", true));
+        system.setQuota(out, 4, 100_000);
+        AclStatus before = system.getAclStatus(out);
+        JobStatus end = run(true, write("/words", "a b\n"), root + out);
+        assertEquals(JobState.SUCCEEDED, end.state(), () -> String.valueOf(end.failure()));
+        assertEquals(List.of("_SUCCESS", "part-r-00000", "part-r-00001"), names("/kept/out"));
+        assertEquals(List.of("out"), names("/kept"));
+        assertEquals(before, system.getAclStatus(out));
+        assertEquals(before.getPermission(), system.getAclStatus(out).getPermission());
+        assertEquals(4, system.getQuotaUsage(out).getQuota());
+        assertEquals(100_000, system.getQuotaUsage(out).getSpaceQuota());
+        AclStatus ofFile = system.getAclStatus(new Path(out, "part-r-00000"));
+        assertEquals("finance [user:bob:r-x, group::--x]", ofFile.getGroup() + " " + ofFile.getEntries());
+    }
+
+    @Test
+    void theFlushedPartOfAnOpenFileIsRead() throws IOException {
+        try (FSDataOutputStream open = system.create(new Path("/logs/open"))) {
+            for (int line = 0; line < 100; line++) {
+                open.writeBytes("line\n");
+                open.hflush();
+            }
+            run(false, root + "/logs", root + "/lines");
+        }
+        assertEquals("line\t100\n", read("/lines/part-r-00000") + read("/lines/part-r-00001"));
     }
 }

@@ -7,6 +7,7 @@ import io.rondo.base.disk.Disk;
 import io.rondo.base.disk.ScratchDirectories;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.OutputStorage;
+import io.rondo.engine.data.storage.Protection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -311,8 +312,8 @@ public final class LocalStorage implements OutputStorage {
     }
 
     @Override
-    public boolean replaces() {
-        return true;
+    public Protection protection() {
+        return new LocalProtection();
     }
 
     @Override

@@ -23,11 +23,6 @@ public interface OutputStorage extends Storage {
     /** Renames atomically and durably. Never overwrites: throws FileAlreadyExistsException if the target exists. */
     void move(String from, String to) throws IOException;
 
-    /** Whether it has {@link #replace}. */
-    default boolean replaces() {
-        return false;
-    }
-
     /** Like {@link #move} for a file, which takes the place of the target in one step if that exists. */
     default void replace(String from, String to) throws IOException {
         throw new UnsupportedOperationException("no file is replaced on " + scheme());
@@ -79,4 +74,8 @@ public interface OutputStorage extends Storage {
 
     /** Closes a directory to all but its owner, if the file system has permissions. */
     void makePrivate(String uri) throws IOException;
+
+    default Protection protection() {
+        return (model, directory) -> makeDirectories(directory);
+    }
 }

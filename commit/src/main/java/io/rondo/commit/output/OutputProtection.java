@@ -1,0 +1,82 @@
+package io.rondo.commit.output;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.base.log.ProcessLog;
+import io.rondo.dfs.model.Kept;
+import io.rondo.engine.data.storage.OutputStorage;
+import io.rondo.engine.data.storage.Protection;
+import io.rondo.engine.data.storage.Storage.Entry;
+import io.rondo.engine.data.storage.Usage;
+import io.rondo.engine.planned.job.PositionDirectory;
+import java.io.IOException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the {@link Protection} of what is at the destination of a {@link ForeignOutput}. */
+final class OutputProtection {
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessLog.NOTICES);
+
+    private final OutputStorage storage;
+    private final String destination;
+
+    OutputProtection(OutputStorage storage, String destination) {
+        this.storage = storage;
+        this.destination = destination;
+    }
+
+    /**
+     * Makes a directory for the job's files, in its hidden directory. If the output exists, the hidden directory is
+     * private, since a partition may be less open than the output as a whole.
+     */
+    void makeDirectory(String hidden, String directory) throws IOException {
+        Optional<Entry> present = storage.stat(destination);
+        if (present.isPresent()) {
+            storage.makeDirectories(hidden);
+            storage.makePrivate(hidden);
+        }
+        if (present.filter(Entry::directory).isPresent()) {
+            storage.protection().makeLike(destination, directory);
+        } else {
+            storage.makeDirectories(directory);
+        }
+    }
+
+    /** Refuses a job before its tasks run, if what it cannot replace fills the output's quota. */
+    void requireAnyRoom(Kept kept) throws IOException {
+        storage.protection()
+                .usage(destination)
+                .map(now -> kept == Kept.ALL ? now : now.emptied())
+                .ifPresent(staying -> staying.plus(Usage.LEAST).requireWithinQuota(destination));
+    }
+
+    /** Refuses a replacement that exceeds the output's quota. */
+    void requireRoomFor(String replacement) throws IOException {
+        Optional<Usage> old = storage.protection().usage(destination).filter(Usage::hasQuota);
+        if (old.isPresent()) {
+            Usage needed = storage.protection().usage(replacement).orElse(Usage.NOTHING);
+            old.get().minus(old.get()).plus(needed).requireWithinQuota(destination);
+        }
+    }
+
+    /** @param own a directory of the job */
+    void requireReplaceable(String own) throws IOException {
+        Optional<String> obstacle = storage.protection().obstacleToReplacing(destination, own);
+        if (obstacle.isPresent()) {
+            throw RondoException.user(
+                    "output-unusable",
+                    "The output " + destination + " cannot be overwritten, since it " + obstacle.get() + ".");
+        }
+    }
+
+    /** Called just before the rename, so that what was set while the job ran counts too. */
+    void passOn(String old, String replacement) throws IOException {
+        storage.protection().copyQuota(old, replacement);
+        if (!storage.protection().copy(old, replacement)) {
+            LOG.warn(
+                    "The output {} cannot keep its group and mode, since this user may not set them. Check who can read"
+                            + " it, and run the job as a member of that group.",
+                    PositionDirectory.readable(destination));
+        }
+    }
+}
