@@ -30,6 +30,7 @@ import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.hdfs.MiniDFSCluster;
+import org.apache.hadoop.hdfs.protocol.HdfsConstants;
 import org.apache.hadoop.io.LongWritable;
 import org.apache.hadoop.io.Text;
 import org.apache.hadoop.mapreduce.Job;
@@ -107,6 +108,11 @@ class HadoopPathsTest {
             hdfs.waitActive();
             assertWritesOnlyItsOutput(job(embedded(), hdfs.getURI() + "/paths"), hdfs.getURI() + "/paths");
 
+            Job refused = job(embedded(), hdfs.getURI() + "/full");
+            hdfs.getFileSystem().setQuota(new Path("/full"), 1, HdfsConstants.QUOTA_DONT_SET);
+            assertFalse(refused.waitForCompletion(false));
+            String reason = refused.getStatus().getFailureInfo();
+            assertTrue(reason.contains("quota") && !reason.contains("namenode"), reason);
             // As a default file system, HDFS refuses local paths as the store does.
             Path local = new Path(directory.toUri());
             assertThrows(

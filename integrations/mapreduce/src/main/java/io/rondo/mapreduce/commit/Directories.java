@@ -1,6 +1,12 @@
 package io.rondo.mapreduce.commit;
 
+import io.rondo.base.error.RondoException;
+import io.rondo.dfs.hadoop.HadoopProtection;
+import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.data.storage.Protection;
+import io.rondo.engine.data.storage.Usage;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,6 +52,7 @@ final class Directories {
 
     private final FileSystem files;
     private final boolean local;
+    private final Protection protection;
 
     record Child(Path path, boolean directory) {
         boolean isHidden() {
@@ -62,6 +69,7 @@ final class Directories {
         FileSystem named = any.getFileSystem(conf);
         files = named instanceof LocalFileSystem checksummed ? checksummed.getRaw() : named;
         local = "file".equals(files.getUri().getScheme());
+        protection = local ? new LocalStorage().protection() : new HadoopProtection(files);
     }
 
     /** A name is not parsed, so it may have a colon. */
@@ -161,6 +169,60 @@ final class Directories {
             sync(directory.getParent());
         } else if (!local && !files.mkdirs(directory)) {
             throw new IOException("The directory " + directory + " cannot be made.");
+        }
+    }
+
+    /** Makes a directory that is no more open than its model, if that is a directory. */
+    void makeLike(Path model, Path directory) throws IOException {
+        if (exists(model) && !isFile(model)) {
+            protection.makeLike(uri(model), uri(directory));
+        } else {
+            make(directory);
+        }
+    }
+
+    private String uri(Path path) {
+        return local ? onDisk(path).toUri().toString() : path.toString();
+    }
+
+    /** Refuses the job if the directory exists and its quota is used up. */
+    void requireAnyRoom(Path directory) throws IOException {
+        requireRoom(directory, Usage.LEAST);
+    }
+
+    /** Refuses the job if a {@link #merge} would exceed a quota. */
+    void requireRoomToMerge(Path from, Path into) throws IOException {
+        if (!usage(into).equals(Usage.NOTHING)) {
+            checkedGrowth(from, into);
+        }
+    }
+
+    private Usage checkedGrowth(Path from, Path into) throws IOException {
+        Usage growth = Usage.NOTHING;
+        for (Child child : list(from)) {
+            Path target = child(into, child.path().getName());
+            growth = child.directory() && exists(target) && !isFile(target)
+                    ? growth.plus(checkedGrowth(child.path(), target))
+                    : growth.plus(usage(child.path())).minus(usage(target));
+        }
+        requireRoom(into, growth);
+        return growth;
+    }
+
+    private void requireRoom(Path directory, Usage growth) throws IOException {
+        Usage needed = usage(directory).plus(growth);
+        try {
+            needed.requireWithinQuota(directory.toString());
+        } catch (RondoException e) {
+            throw new ConnectorRefusal(e.getMessage());
+        }
+    }
+
+    private Usage usage(Path path) throws IOException {
+        try {
+            return protection.usage(uri(path)).orElse(Usage.NOTHING);
+        } catch (FileNotFoundException e) {
+            return Usage.NOTHING;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.rondo.mapreduce.commit;
 
 import io.rondo.api.io.Committer;
+import io.rondo.dfs.hadoop.HdfsRefusal;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.mapreduce.job.StagedJob;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.ipc.RemoteException;
 import org.apache.hadoop.mapred.JobConf;
 import org.apache.hadoop.mapreduce.MRJobConfig;
 import org.apache.hadoop.mapreduce.lib.output.FileOutputFormat;
@@ -75,6 +77,11 @@ final class OutputSteps implements Committer {
             if (callsCommitter()) {
                 committer().setUp();
             }
+        } catch (IOException e) {
+            if (e.getCause() instanceof RemoteException && HdfsRefusal.translate(e) instanceof HdfsRefusal refusal) {
+                throw new ConnectorRefusal(refusal.getMessage() + ".");
+            }
+            throw e;
         } finally {
             cleanIfLate();
         }

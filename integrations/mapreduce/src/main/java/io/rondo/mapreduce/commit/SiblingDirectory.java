@@ -112,8 +112,9 @@ final class SiblingDirectory implements Place {
     @Override
     public void open() throws IOException {
         if (!files.exists(closed)) {
+            files.requireAnyRoom(destination);
             files.make(open);
-            files.make(work);
+            files.makeLike(destination, work);
             requireOpen();
         }
     }
@@ -217,6 +218,7 @@ final class SiblingDirectory implements Place {
         if (files.isFile(destination)) {
             throw new ConnectorRefusal("The output " + destination + " is a file. Choose another, or remove it.");
         }
+        files.requireRoomToMerge(ready, destination);
         writeList(ready);
         boolean alone = otherOutput().isEmpty();
         Optional<Path> sample = files.anyFile(ready);
@@ -235,7 +237,7 @@ final class SiblingDirectory implements Place {
         if (!files.exists(list)) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             lengths.store(bytes, null);
-            files.make(list.getParent());
+            files.makeLike(destination, list.getParent());
             files.write(list, bytes.toByteArray());
         }
     }
@@ -390,8 +392,16 @@ final class SiblingDirectory implements Place {
     }
 
     private void putBack(Path aside) throws IOException {
-        if (files.exists(destination)) { // as when the program of a dead run is started again
+        // The program of a dead run may have been started again, and have made the directory without its protection.
+        if (files.exists(destination)
+                && files.exists(aside)
+                && !files.isFile(destination)
+                && files.list(destination).isEmpty()) {
+            files.deleteIfEmpty(destination);
+        }
+        if (files.exists(destination)) {
             refuse(files.clash(aside, destination));
+            files.makeLike(aside, destination);
             files.merge(aside, destination);
             files.delete(aside);
         } else {

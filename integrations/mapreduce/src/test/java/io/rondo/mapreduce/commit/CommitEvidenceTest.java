@@ -12,9 +12,12 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -185,6 +188,27 @@ class CommitEvidenceTest {
         }
         job.step().publish("ready");
         job.step().publish("ready");
+        assertEquals(WRITTEN, StruckJob.files(output));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPrivateDirectoryAndItsNewFilesStayPrivateThoughItIsMadeAgainAfterACrash(boolean filled) throws Exception {
+        Set<PosixFilePermission> closed = PosixFilePermissions.fromString("rwx------");
+        output = Files.setPosixFilePermissions(Files.createDirectories(directory.resolve("data/out")), closed);
+        job = new StruckJob(directory, new org.apache.hadoop.fs.Path("file:" + output), conf -> {});
+        job.step().reserve();
+        List<String> written = List.of(job.attempt(0, 0));
+        Path work = output.resolveSibling(
+                output.getParent().relativize(hidden("part-0")).getName(0));
+        assertEquals(closed, Files.getPosixFilePermissions(work));
+        String receipt = job.step().prepare(written);
+        assertEquals(closed, Files.getPosixFilePermissions(hidden("ready")));
+        assertEquals(closed, Files.getPosixFilePermissions(hidden("files").getParent()));
+        Files.move(output, hidden("closed").resolveSibling("aside"));
+        Files.createDirectories(filled ? output.resolve("_logs") : output);
+        job.step().publish(receipt);
+        assertEquals(closed, Files.getPosixFilePermissions(output));
         assertEquals(WRITTEN, StruckJob.files(output));
     }
 }
