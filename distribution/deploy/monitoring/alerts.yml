@@ -132,6 +132,36 @@ groups:
           description: >-
             Check bin/ring status, and that the node reaches the data ports of the others.
 
+      - alert: RondoChunksDamaged
+        expr: rondo_chunks_damaged > 0 unless on (cluster) rondo_store_chunks_lost > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value }} damaged replicas that it has not mended."
+          description: >-
+            Check its disks with dmesg, that they have room, and that the other storage nodes run.
+
+      - alert: RondoChunksLost
+        expr: rondo_store_chunks_lost > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No storage node has a whole replica of {{ $value }} chunks."
+          description: >-
+            Start the storage nodes that are down. If none is, bin/ring fsck names the files to write again or delete.
+
+      - alert: RondoNamespaceCopyLags
+        expr: |
+          rondo_namespace_copy_lag_seconds > 10
+          unless on (instance) (rondo:disk_full or rondo_healthy == 0)
+          unless on (cluster) (rondo:no_leader or rondo_store_journal_lost == 1)
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The copy of the namespace at {{ $labels.instance }} is {{ $value | humanizeDuration }} behind."
+          description: >-
+            The namespace leader's log has the reason. If all copies lag, losing ZooKeeper's data loses the later changes.
+
       - alert: RondoClockWrong
         expr: |
           abs(
@@ -200,7 +230,7 @@ groups:
         annotations:
           summary: "ZooKeeper's data is lost or an older copy, so the store refuses changes."
           description: >-
-            Put the latest data back, or import an export of the namespace, as docs/backup.md says.
+            Put the latest data back, or run bin/ring restore, as docs/backup.md says.
 
       - alert: RondoMemoryShort
         expr: sum by (cluster, job, instance) (rate(jvm_gc_collection_seconds_sum{job=~"rondo-.+"}[5m])) > 0.3

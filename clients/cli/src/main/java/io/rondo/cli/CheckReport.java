@@ -17,6 +17,8 @@ import io.rondo.dfs.client.CheckProtocol.Result;
 import io.rondo.dfs.client.CheckProtocol.Status;
 import io.rondo.dfs.client.CheckProtocol.Target;
 import io.rondo.dfs.client.SettingsAnnouncer;
+import io.rondo.dfs.protocol.NamespaceReply;
+import io.rondo.dfs.protocol.NamespaceRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -45,6 +48,7 @@ final class CheckReport {
 
     private final Set<Target> announced = new LinkedHashSet<>();
     private final Set<Target> shared = new LinkedHashSet<>();
+    private final List<Problem> ofStore = new ArrayList<>();
     private boolean anyMaster;
     private boolean anyLeads;
     private Result own;
@@ -78,6 +82,35 @@ final class CheckReport {
         clocks.put(HERE, 0L);
     }
 
+    void addStore(NamespaceReply.Ring ring) {
+        if (!ring.lostJournal().isEmpty()) {
+            ofStore.add(new Problem(Cause.REFUSED, "", List.of(), ring.lostJournal()));
+            return;
+        }
+        for (NamespaceReply.RingNode node : ring.nodes()) {
+            long lag = Objects.requireNonNullElse(node.health().copyLagMillis(), 0L) + node.sinceReport();
+            if (node.state() != NamespaceReply.NodeState.LOST
+                    && lag > NamespaceRequest.NodeHealth.MAX_COPY_LAG_MILLIS) {
+                String title = title(new Daemon(PeerRole.STORAGE, node.node().rpc()));
+                ofStore.add(
+                        new Problem(
+                                Cause.LAGGING_COPY,
+                                node.node().rpc(),
+                                List.of(title),
+                                "The copy of the namespace on " + title + " is " + Quantities.duration(lag)
+                                        + " behind.\n  Check that the node runs and can write to its disk. The namespace leader's log has the reason."));
+            }
+        }
+        if (ring.hasLostChunks()) {
+            ofStore.add(new Problem(
+                    Cause.LOST_CHUNKS,
+                    "",
+                    List.of(),
+                    "No storage node has a whole replica of " + Quantities.count(ring.lostChunks(), "chunk")
+                            + ".\n  bin/ring fsck names the files."));
+        }
+    }
+
     boolean awaitsResults() {
         return !silent().isEmpty();
     }
@@ -101,7 +134,8 @@ final class CheckReport {
         Map<String, Result> byTitle = new TreeMap<>();
         results.forEach((daemon, result) -> byTitle.put(title(daemon), result));
         byTitle.put(HERE, own);
-        List<Problem> problems = Stream.of(failedTries(byTitle), expiries(byTitle), wrongClocks(), missing())
+        List<Problem> problems = Stream.of(
+                        failedTries(byTitle), expiries(byTitle), wrongClocks(), missing(), ofStore.stream())
                 .flatMap(some -> some)
                 .toList();
         int tried = byTitle.values().stream().mapToInt(Result::tried).sum();

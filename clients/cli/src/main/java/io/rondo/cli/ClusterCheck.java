@@ -13,8 +13,11 @@ import io.rondo.dfs.client.CheckProtocol.Order;
 import io.rondo.dfs.client.CheckProtocol.Port;
 import io.rondo.dfs.client.CheckProtocol.Target;
 import io.rondo.dfs.client.ClusterProtocol;
+import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.client.SettingsAnnouncer;
+import io.rondo.dfs.protocol.NamespaceReply;
+import io.rondo.dfs.protocol.NamespaceRequest;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -71,7 +74,19 @@ final class ClusterCheck {
             LockSupport.parkNanos(report.awaitsResults() ? PAUSE.toNanos() : 0);
         }
         report.addOwn(own.join());
+        if (role == PeerRole.CLIENT && !masters.isEmpty()) {
+            askStore();
+        }
         return report;
+    }
+
+    private void askStore() {
+        try {
+            report.addStore((NamespaceReply.Ring) new NamespaceClient(List.copyOf(masters), remote.rpc(), Duration.ZERO)
+                    .call(new NamespaceRequest.DescribeRing(), CALL));
+        } catch (RondoException e) {
+            // The tries of the storage nodes' addresses tell why.
+        }
     }
 
     private void addMaster(Address master) {

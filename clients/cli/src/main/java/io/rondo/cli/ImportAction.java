@@ -9,10 +9,12 @@ import io.rondo.base.text.JsonObject;
 import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.command.DaemonCommand;
 import io.rondo.command.Printout;
+import io.rondo.command.SettingOptions;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.zookeeper.ZooKeeperCoordination;
 import io.rondo.coordination.zookeeper.ZooKeeperSettings;
 import io.rondo.dfs.namespace.NamespaceImport;
+import io.rondo.dfs.namespace.NamespaceRestore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +24,8 @@ import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /**
- * {@code bin/ring import}: restores a namespace. It writes to ZooKeeper directly, since there may be no namespace
- * leader.
+ * {@code bin/ring restore} and {@code import}: restore a namespace. They write to ZooKeeper directly, since there may be
+ * no namespace leader.
  */
 final class ImportAction {
     private static final String WITHOUT = "without";
@@ -39,26 +41,36 @@ final class ImportAction {
                         .longOpt(WITHOUT)
                         .hasArg()
                         .argName("NODE")
-                        .desc("with import: a storage node that is gone for good; may be given again")
+                        .desc("with restore or import: a storage node that is gone for good; may be given again")
                         .build())
                 .addOption(Option.builder()
                         .longOpt(REPLACE)
-                        .desc("with import: gives up the namespace that the store serves now")
+                        .desc("with restore or import: gives up the namespace that the store serves now")
                         .build());
     }
 
-    static Printout run(CommandLine line, Settings settings) {
-        String[] without = line.getOptionValues(WITHOUT);
-        NamespaceImport.Options options = new NamespaceImport.Options(
-                Path.of(line.getArgList().get(1)),
-                without == null ? Set.of() : Set.copyOf(List.of(without)),
-                line.hasOption(REPLACE));
+    /** @param arguments the file of an export, or none for the storage nodes' copies */
+    static Printout run(CommandLine line, List<String> arguments) {
+        Settings settings = SettingOptions.with(SettingOptions.given(line));
+        Set<String> without = line.hasOption(WITHOUT) ? Set.copyOf(List.of(line.getOptionValues(WITHOUT))) : Set.of();
+        int quorum = settings.number(SettingKey.WRITE_QUORUM);
         Secrets secrets = DaemonCommand.secrets(settings);
         try (Coordination coordination = ZooKeeperCoordination.connect(ZooKeeperSettings.of(settings, secrets));
                 GrpcNetwork rpc = new GrpcNetwork(PeerRole.STORAGE, secrets);
                 TcpBulkNetwork bulk = new TcpBulkNetwork(PeerRole.STORAGE, secrets)) {
-            long files = new NamespaceImport(coordination, rpc, bulk, settings.number(SettingKey.WRITE_QUORUM), TIMEOUT)
-                    .run(options);
+            if (arguments.isEmpty()) {
+                NamespaceRestore.Restored restored = new NamespaceRestore(coordination, rpc, bulk, quorum, TIMEOUT)
+                        .run(without::contains, line.hasOption(REPLACE));
+                return Printout.done(
+                        restored.describe(),
+                        new JsonObject()
+                                .with("files", restored.files())
+                                .with("time", restored.moment().toEpochMilli())
+                                .with("node", restored.source())
+                                .with("silentNodes", restored.without()));
+            }
+            long files = new NamespaceImport(coordination, rpc, bulk, quorum, TIMEOUT)
+                    .run(new NamespaceImport.Options(Path.of(arguments.get(0)), without, line.hasOption(REPLACE)));
             return Printout.done(
                     "The store serves the exported namespace with " + files
                             + " files. bin/ring fsck tells whether all their data is there.",

@@ -7,6 +7,7 @@ import io.rondo.base.rpc.FirstAnswer;
 import io.rondo.base.rpc.RpcClient;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.text.JsonObject;
+import io.rondo.base.text.Quantities;
 import io.rondo.cli.RingCommand.Ring;
 import io.rondo.command.Printout;
 import io.rondo.dfs.client.ClusterProtocol;
@@ -63,6 +64,16 @@ final class NodeActions {
         return Printout.done(
                 "Slots are getting new owners; bin/ring balance waits until that is done.",
                 new JsonObject().with("node", node).with("weight", weight < 0 ? null : weight));
+    }
+
+    static Printout replicate(Ring ring, int replicas) {
+        ring.namespace().call(new NamespaceRequest.SetReplication(replicas));
+        int possible = ring.describe().table().replicas();
+        return Printout.done(
+                "Each chunk gets " + Quantities.count(replicas, "replica")
+                        + (possible < replicas ? " when there are enough nodes, and " + possible + " until then" : "")
+                        + "; bin/ring balance waits for new replicas.",
+                new JsonObject().with("replication", replicas));
     }
 
     static Printout remove(Ring ring, String node) {

@@ -86,8 +86,8 @@ final class QuotaAction implements Action {
         long present = summary.files() + summary.directories();
         return Printout.done(
                 path + " holds " + summary.files() + " files and " + summary.directories() + " directories: " + present
-                        + " of " + shown(summary.nameQuota()) + " names\n" + summary.bytes() + " bytes, with replicas "
-                        + summary.space() + " of " + shown(summary.spaceQuota()),
+                        + shown(summary.nameQuota(), " names") + "\n" + summary.bytes() + " bytes, with replicas "
+                        + summary.space() + shown(summary.spaceQuota(), ""),
                 new JsonObject()
                         .with("path", path)
                         .with("files", summary.files())
@@ -98,7 +98,7 @@ final class QuotaAction implements Action {
                         .with("spaceQuota", summary.spaceQuota() < 0 ? null : summary.spaceQuota()));
     }
 
-    private static String shown(long quota) {
-        return quota < 0 ? "any number of" : Long.toString(quota);
+    private static String shown(long quota, String unit) {
+        return quota < 0 ? unit + ", no quota" : " of " + quota + unit;
     }
 }

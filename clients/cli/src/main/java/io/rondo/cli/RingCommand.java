@@ -1,9 +1,10 @@
 package io.rondo.cli;
 
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
 import io.rondo.command.Actions;
 import io.rondo.command.ExitCode;
 import io.rondo.command.Printout;
-import io.rondo.command.SettingOptions;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.protocol.NamespaceReply;
@@ -11,6 +12,7 @@ import io.rondo.dfs.protocol.NamespaceRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -26,6 +28,7 @@ final class RingCommand extends ClusterCommand {
             .plus("add NODE", "gives a node its own weight again", weigh(arguments -> -1))
             .plus("weight NODE NUMBER", "gives a node another weight", weigh(arguments -> number(arguments.get(1))))
             .plus("remove NODE", "forgets a node that is lost, or drained and stopped", RingCommand::remove)
+            .plus("replication NUMBER", "sets how many replicas each chunk has", RingCommand::replicate)
             .plus("balance", "waits until every node has the chunks that it owns", RingCommand::balance)
             .plus("fsck [PATH]", "looks for each replica of each chunk", RingCommand::fsck)
             .plus("scrub", "makes all nodes verify their chunks", plain(NodeActions::scrub))
@@ -50,7 +53,11 @@ final class RingCommand extends ClusterCommand {
                     "export FILE",
                     "writes the namespace to a file and keeps its data until the next export",
                     RingCommand::export)
-            .plus("import FILE", "restores an export after ZooKeeper's data was lost", RingCommand::restore);
+            .plus(
+                    "restore",
+                    "restores the namespace from the nodes' copies after ZooKeeper's data was lost",
+                    ImportAction::run)
+            .plus("import FILE", "restores the namespace from an export instead", ImportAction::run);
 
     RingCommand() {
         super("ring", ACTIONS, "Shows the store's nodes and maintains the store.");
@@ -75,8 +82,9 @@ final class RingCommand extends ClusterCommand {
     protected String more() {
         return """
 
-                import needs rondo.zookeeper and all secrets. status, fsck, orphans and skipped have exit code 1 if
-                they find a problem, scrub and sweep if a node does not answer, balance at its --timeout.""";
+                restore and import need rondo.zookeeper and all secrets.
+                status, fsck, orphans and skipped have exit code 1 if they find a problem,
+                scrub and sweep if a node does not answer, balance at its --timeout.""";
     }
 
     @Override
@@ -156,8 +164,10 @@ final class RingCommand extends ClusterCommand {
         return onStore(line, ring -> NamespaceActions.export(ring, file));
     }
 
-    private static Printout restore(CommandLine line, List<String> arguments) {
-        return ImportAction.run(line, SettingOptions.with(SettingOptions.given(line)));
+    private static Printout replicate(CommandLine line, List<String> arguments) {
+        int replicas = Settings.of(Map.of(SettingKey.REPLICATION.key(), arguments.get(0)))
+                .number(SettingKey.REPLICATION);
+        return onStore(line, ring -> NodeActions.replicate(ring, replicas));
     }
 
     private static Duration minutes(String word) {

@@ -2,6 +2,7 @@ package io.rondo.cli;
 
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
+import io.rondo.base.wire.Release;
 import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.NodeShares;
@@ -19,12 +20,17 @@ import java.util.Set;
 
 /** Formats the store's nodes, and the distribution of slots and bytes over them, as text and as JSON. */
 final class RingReport {
+    /** A node with more free space is hardly full, unless its rondo.disk-reserve is unusually high. */
+    private static final long NEARLY_FULL = 4L << 30;
+
     private RingReport() {}
 
     /** Whether nothing needs an administrator. Chunks that are being copied do not. */
     static boolean healthy(NamespaceReply.Ring ring) {
         return ring.lostJournal().isEmpty()
                 && ring.skipped() == 0
+                && !ring.hasLostChunks()
+                && ring.damagedReplicas() == 0
                 && ring.silentNodes().isEmpty()
                 && ring.nodes().stream()
                         .allMatch(node -> node.health().volumeFailures().isEmpty())
@@ -38,12 +44,13 @@ final class RingReport {
                 .toList();
         return lacking.stream()
                 .min(Comparator.comparingLong(node -> node.health().freeBytes()))
-                .map(fullest -> lacking.stream()
-                                .mapToLong(node -> node.health().missing())
-                                .sum() + " chunks are still to be copied, "
+                .map(fullest -> ring.missingReplicas() + " chunks are still to be copied, "
                         + fullest.health().missing() + " to " + fullest.node().id() + " with "
                         + Quantities.bytes(fullest.health().freeBytes())
-                        + " free. A full node needs a lower bin/ring weight.")
+                        + " free."
+                        + (fullest.health().freeBytes() < NEARLY_FULL
+                                ? " A full node needs a lower bin/ring weight."
+                                : ""))
                 .orElse("Waiting for all nodes to report.");
     }
 
@@ -66,6 +73,10 @@ final class RingReport {
                 .with("leadingMaster", view.leadingMaster())
                 .with("namespaceLeader", view.namespaceLeader())
                 .with("replicas", ring.table().replicas())
+                .with("replication", ring.replication())
+                .with("missing", ring.missingReplicas())
+                .with("damaged", ring.damagedReplicas())
+                .with("lost", ring.lostChunks())
                 .with("skipped", ring.skipped())
                 .with("lostJournal", ring.lostJournal())
                 .with("nodes", nodes);
@@ -83,6 +94,10 @@ final class RingReport {
                 .with("freeBytes", node.health().freeBytes())
                 .with("missing", node.health().missing())
                 .with("damaged", node.health().damaged())
+                .with(
+                        "version",
+                        node.health().version().isEmpty() ? null : node.health().version())
+                .with("copyLagMillis", node.health().copyLagMillis())
                 .with("volumeFailures", node.health().volumeFailures());
     }
 
@@ -104,7 +119,15 @@ final class RingReport {
         StringBuilder text = new StringBuilder();
         line(text, "masters: %s, leading: %s", view.masters(), view.leadingMaster());
         line(text, "leader:  %s, cluster %s", view.namespaceLeader(), ring.cluster());
-        line(text, "table:   version %d, %d slots, %d replicas", table.version(), SlotTable.SLOTS, table.replicas());
+        line(
+                text,
+                "table:   version %d, %d slots, %d replicas%s",
+                table.version(),
+                SlotTable.SLOTS,
+                table.replicas(),
+                ring.replication() > table.replicas()
+                        ? " (" + ring.replication() + " when there are enough nodes)"
+                        : "");
         long bytes = 0;
         for (RingNode node : ring.nodes()) {
             bytes += node.state() == NodeState.LOST ? 0 : node.health().bytes();
@@ -116,6 +139,14 @@ final class RingReport {
                 bytes,
                 peakSlots(table, places),
                 peakBytes(ring));
+        line(
+                text,
+                "health:  %s missing, %d damaged, %s",
+                Quantities.count(ring.missingReplicas(), "replica"),
+                ring.damagedReplicas(),
+                ring.lostChunks() == null
+                        ? "lost chunks not counted yet"
+                        : Quantities.count(ring.lostChunks(), "chunk") + " lost");
         ring.lastMoves()
                 .ifPresent(moves -> line(
                         text,
@@ -143,7 +174,12 @@ final class RingReport {
         if (!ring.takesChunks()) {
             return "No node takes chunks: nothing can be written until one does.";
         }
-        return ring.settled() ? "Every node has what it owns." : "Nodes are being repaired or filled.";
+        if (ring.hasLostChunks()) {
+            return "Some chunks have no whole replica; bin/ring fsck names their files.";
+        }
+        return ring.settled() && ring.damagedReplicas() == 0
+                ? "Every node has what it owns."
+                : "Nodes are being repaired or filled.";
     }
 
     private static void line(StringBuilder text, String format, Object... arguments) {
@@ -168,11 +204,18 @@ final class RingReport {
                 node.health().bytes(),
                 node.health().freeBytes() >> 20,
                 state);
+        if (node.hasReported()) {
+            text += ", version " + Release.describe(node.health().version());
+        }
+        if (node.health().copyLags()) {
+            text += ", copy of the namespace "
+                    + Quantities.duration(node.health().copyLagMillis()) + " behind";
+        }
         if (node.health().missing() > 0) {
             text += ", " + node.health().missing() + " chunks missing";
         }
         if (node.health().damaged() > 0) {
-            text += ", " + node.health().damaged() + " damaged ones put aside";
+            text += ", " + node.health().damaged() + " damaged";
         }
         return node.health().volumeFailures().isEmpty()
                 ? text

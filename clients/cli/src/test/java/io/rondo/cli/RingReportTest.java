@@ -1,7 +1,10 @@
 package io.rondo.cli;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.rpc.PeerRole;
+import io.rondo.dfs.client.CheckProtocol;
 import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.SlotMoves;
@@ -86,5 +89,32 @@ class RingReportTest {
         String report = report(table, Optional.empty(), holding(1, 0), holding(1, 0), holding(1, 0));
         assertTrue(report.endsWith("No node takes chunks: nothing can be written until one does."), report);
         assertTrue(report.contains("16384 places"), report);
+    }
+
+    @Test
+    void itShowsVersionsDamageLossAndLaggingCopies() {
+        SlotTable table = SlotPlanner.plan(SlotTable.EMPTY, nodes(2), 3);
+        NodeHealth troubled = new NodeHealth(1, 1, 61L << 30, 4, 2, "", null, "7.0", 45_000L, 0);
+        List<RingNode> nodes = List.of(
+                new RingNode(table.nodes().get(0), NodeState.UP, 0, 1, troubled),
+                new RingNode(table.nodes().get(1), NodeState.UP, 0, 1, holding(1, 0)));
+        NamespaceReply.Ring ring = new NamespaceReply.Ring("c", table, nodes, Optional.empty(), 0, "", 3, 1L);
+
+        String report = RingReport.of(VIEW, ring);
+        for (String part : List.of(
+                "2 replicas (3 when there are enough nodes)",
+                "version 7.0, copy of the namespace 45",
+                "version 0.4.0 or older",
+                "4 replicas missing, 2 damaged, 1 chunk lost")) {
+            assertTrue(report.contains(part), report);
+        }
+        assertFalse(RingReport.healthy(ring));
+        assertFalse(RingReport.awaited(ring).contains("full"), RingReport.awaited(ring));
+
+        CheckReport check = new CheckReport();
+        check.addStore(ring);
+        check.addOwn(new CheckProtocol.Result("", PeerRole.STORAGE, "", 0, List.of(), null, 0));
+        String problems = check.printout().text();
+        assertTrue(problems.contains("namespace on storage h0:1 is 45") && problems.contains("2 problems"), problems);
     }
 }

@@ -37,7 +37,6 @@ import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.RondoFileStore;
 import io.rondo.dfs.client.StoreCheck;
 import io.rondo.dfs.client.StoreSettings;
-import io.rondo.dfs.namespace.NamespaceImport;
 import io.rondo.dfs.node.StorageNode;
 import io.rondo.dfs.node.StorageNodeSettings;
 import io.rondo.dfs.protocol.NamespaceRequest;
@@ -59,7 +58,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -155,8 +153,10 @@ public final class MiniCluster implements AutoCloseable {
             } else {
                 RondoFileStore started = startStore(storage);
                 store = started;
-                shape.export().ifPresent(this::importNames);
-                boolean recovers = !shape.temporary() || shape.export().isPresent();
+                if (shape.replacesJournal()) {
+                    recoverNamespace();
+                }
+                boolean recovers = !shape.temporary() || shape.replacesJournal();
                 if (recovers) { // the masters may read their state from the store
                     awaitNodes();
                 }
@@ -235,15 +235,14 @@ public final class MiniCluster implements AutoCloseable {
                 TIMEOUT);
     }
 
-    private void importNames(Path export) {
+    private void recoverNamespace() {
         try (Coordination coordination = sessions.get()) {
-            new NamespaceImport(
-                            coordination,
-                            networks.calls(PeerRole.STORAGE),
-                            networks.bulk(PeerRole.STORAGE),
-                            shape.settings().number(SettingKey.WRITE_QUORUM),
-                            TIMEOUT)
-                    .run(new NamespaceImport.Options(export, Set.of(), false));
+            NamespaceRecovery.run(
+                    shape,
+                    nodeAddresses(),
+                    coordination,
+                    networks.calls(PeerRole.STORAGE),
+                    networks.bulk(PeerRole.STORAGE));
         }
     }
 

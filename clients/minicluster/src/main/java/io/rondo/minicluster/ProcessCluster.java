@@ -17,7 +17,6 @@ import io.rondo.coordination.zookeeper.ZooKeeperCommand;
 import io.rondo.coordination.zookeeper.ZooKeeperCoordination;
 import io.rondo.coordination.zookeeper.ZooKeeperSettings;
 import io.rondo.dfs.client.NamespaceClient;
-import io.rondo.dfs.namespace.NamespaceImport;
 import io.rondo.dfs.node.StorageCommand;
 import io.rondo.jobmaster.server.JobMasterCommand;
 import io.rondo.worker.WorkerCommand;
@@ -31,7 +30,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -103,13 +101,15 @@ public final class ProcessCluster implements AutoCloseable {
     private void startAll() {
         prepare();
         DaemonProcesses.await(numbered(shape.zooKeepers(), this::spawnZooKeeper));
-        List<DaemonProcesses.Starting> servers = numbered(shape.nodes(), this::spawnStorage);
+        List<DaemonProcesses.Starting> servers = numbered(shape.nodes(), node -> spawnStorage(node, Map.of()));
         servers.addAll(numbered(shape.masters(), this::spawnMaster));
         DaemonProcesses.await(servers);
         for (Address master : masters) {
             leftForCommands.add(ClusterSecrets.leaveForCommands(secrets.ofClient(), master));
         }
-        shape.export().ifPresent(this::importNames);
+        if (shape.replacesJournal()) {
+            recoverNamespace();
+        }
         awaitNodes();
         DaemonProcesses.await(numbered(shape.workers(), this::spawnWorker));
     }
@@ -118,23 +118,23 @@ public final class ProcessCluster implements AutoCloseable {
         return IntStream.range(0, count).mapToObj(spawn).collect(Collectors.toCollection(ArrayList::new));
     }
 
-    private void importNames(Path export) {
+    private void recoverNamespace() {
         Secrets ofNode = Secrets.load(secrets.of("storage-0"));
         Settings settings = shape.settings();
         try (Coordination coordination =
                         ZooKeeperCoordination.connect(zooKeeperSettings(settings.duration(SettingKey.SESSION)));
                 RpcNetwork rpc = new GrpcNetwork(PeerRole.STORAGE, ofNode);
                 BulkNetwork bulk = new TcpBulkNetwork(PeerRole.STORAGE, ofNode)) {
-            new NamespaceImport(coordination, rpc, bulk, settings.number(SettingKey.WRITE_QUORUM), NODE_TIMEOUT)
-                    .run(new NamespaceImport.Options(export, Set.of(), false));
+            NamespaceRecovery.run(shape, storageAddresses(), coordination, rpc, bulk);
         }
     }
 
+    private List<Address> storageAddresses() {
+        return IntStream.range(0, shape.nodes()).mapToObj(this::storageAddress).toList();
+    }
+
     private void awaitNodes() {
-        List<Address> nodes = new ArrayList<>();
-        for (int i = 0; i < shape.nodes(); i++) {
-            nodes.add(storageAddress(i));
-        }
+        List<Address> nodes = storageAddresses();
         try (RpcNetwork rpc = new GrpcNetwork(PeerRole.CLIENT, Secrets.load(secrets.ofClient()))) {
             StorageReadiness.await(new NamespaceClient(nodes, rpc, NODE_TIMEOUT), nodes);
         }
@@ -265,13 +265,18 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     public void startStorage(int number) {
-        DaemonProcesses.await(List.of(spawnStorage(number)));
+        startStorage(number, Map.of());
     }
 
-    private DaemonProcesses.Starting spawnStorage(int number) {
+    /** Starts a storage node with some other settings than the cluster's. */
+    public void startStorage(int number, Map<String, String> settings) {
+        DaemonProcesses.await(List.of(spawnStorage(number, settings)));
+    }
+
+    private DaemonProcesses.Starting spawnStorage(int number, Map<String, String> settings) {
         String name = "storage-" + number;
         return processes.spawn(
-                name, StorageCommand.class, 512, with(name, "--data", directory(name), "--port", port(name)));
+                name, StorageCommand.class, 512, with(name, settings, "--data", directory(name), "--port", port(name)));
     }
 
     public void startMaster(int number) {
@@ -303,7 +308,12 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** A daemon's arguments, with the settings that it needs. */
     private String[] with(String name, String... arguments) {
+        return with(name, Map.of(), arguments);
+    }
+
+    private String[] with(String name, Map<String, String> own, String... arguments) {
         Map<String, String> given = new LinkedHashMap<>(shape.settings().given());
+        given.putAll(own);
         given.put(SettingKey.SECRETS.key(), secrets.of(name).toString());
         secrets.defaults(shape.data().resolve("logs")).forEach(given::putIfAbsent);
         given.put(SettingKey.ZOOKEEPER.key(), zooKeepers());

@@ -36,7 +36,7 @@ final class StorageReadiness {
                 throw RondoException.retryable(
                         "nodes-missing",
                         "The storage nodes at " + missing + " have not joined the cluster in " + TIMEOUT.toSeconds()
-                                + " s.");
+                                + " s. If ZooKeeper's data was lost, start with --restore.");
             }
             LockSupport.parkNanos(PAUSE);
         }

@@ -2,10 +2,13 @@ package io.rondo.minicluster;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.config.Settings;
 import io.rondo.base.disk.Disk;
+import io.rondo.base.error.RondoException;
+import io.rondo.dfs.chunk.ChunkFile;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.StoreCheck;
 import io.rondo.dfs.protocol.NamespaceReply;
@@ -18,13 +21,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -128,7 +137,7 @@ class HealingTest {
         return found;
     }
 
-    private static List<Path> files(Path node) {
+    static List<Path> files(Path node) {
         List<Path> found = new ArrayList<>();
         File[] directories = node.resolve("chunks").toFile().listFiles();
         for (File directory : directories == null ? new File[0] : directories) {
@@ -200,26 +209,153 @@ class HealingTest {
     void scrubbingFindsDamagedReplicasAndReplacesThem() throws IOException {
         awaitHealed(4);
         List<Path> replicas = files();
-        List<Path> damaged = new ArrayList<>();
+        Map<Path, byte[]> damaged = new HashMap<>();
         Map<Path, Integer> ofChunk = new HashMap<>();
         for (int i = 0; i < replicas.size(); i += 5) {
             Path replica = replicas.get(i);
             if (ofChunk.merge(replica.getFileName(), 1, Integer::sum) < 3) { // leaves one good replica of each chunk
                 byte[] bytes = Files.readAllBytes(replica);
+                damaged.put(replica, bytes.clone());
                 bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
                 Files.write(replica, bytes);
-                damaged.add(replica);
             }
         }
         cluster.scrub();
-        await(
-                "the damaged replicas are set aside",
-                () -> ring().nodes().stream()
-                                .mapToLong(node -> node.health().damaged())
-                                .sum()
-                        == damaged.size());
+        awaitMended(damaged);
         awaitHealed(4);
         assertContents();
+    }
+
+    private void awaitMended(Map<Path, byte[]> replicas) {
+        replicas.forEach((replica, bytes) -> await(replica + " is mended", () -> {
+            try {
+                return Arrays.equals(bytes, Files.readAllBytes(replica));
+            } catch (IOException e) {
+                return false; // it is in quarantine
+            }
+        }));
+        await("no damage is reported", () -> ring().damagedReplicas() == 0);
+    }
+
+    /** Writes a file of one chunk with two blocks, and returns its replicas. */
+    private List<Path> replicasOfNewFile() throws IOException {
+        String path = "/data/f" + contents.size();
+        byte[] content = new byte[100_000];
+        random.nextBytes(content);
+        contents.add(content);
+        write(path, content);
+        awaitHealed(4);
+        String name = "i" + cluster.store().status(path).orElseThrow().inode() + "_";
+        return files().stream()
+                .filter(file -> file.getFileName().toString().startsWith(name))
+                .toList();
+    }
+
+    private static void flip(Path replica, int... offsets) throws IOException {
+        byte[] bytes = Files.readAllBytes(replica);
+        IntStream.of(offsets).forEach(offset -> bytes[offset] ^= 1);
+        Files.write(replica, bytes);
+    }
+
+    static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> tree = Files.walk(from)) {
+            for (Path each : tree.toList()) {
+                Files.copy(each, to.resolve(from.relativize(each)));
+            }
+        }
+    }
+
+    @Test
+    void replicasThatAreAllDamagedAreReadAndMendedBlockByBlock() throws IOException {
+        List<Path> read = replicasOfNewFile();
+        List<Path> scrubbed = replicasOfNewFile();
+        Map<Path, byte[]> whole = new HashMap<>();
+        for (Path replica : files()) {
+            whole.put(replica, Files.readAllBytes(replica));
+        }
+        flip(read.get(0), 10);
+        flip(read.get(1), 70_000);
+        flip(read.get(2), 20, 80_000);
+        assertContents();
+
+        // One replica keeps the first block, one the second, and one the checksums.
+        Files.write(scrubbed.get(0), Arrays.copyOf(whole.get(scrubbed.get(0)), 66_000));
+        flip(scrubbed.get(1), 10, 100_001);
+        flip(scrubbed.get(2), 10, 70_000);
+        cluster.scrub();
+        awaitMended(whole);
+        assertContents();
+    }
+
+    @Test
+    void lostChunksAreReportedUntilTheirFilesAreDeleted() throws IOException {
+        List<Path> damaged = replicasOfNewFile();
+        for (Path replica : replicasOfNewFile()) {
+            Files.delete(replica);
+        }
+        await("the vanished chunk is lost", () -> Objects.equals(ring().lostChunks(), 1L));
+        for (Path replica : damaged) {
+            flip(replica, 70_000);
+        }
+        cluster.scrub();
+        await("the damaged one too", () -> Objects.equals(ring().lostChunks(), 2L) && ring().damagedReplicas() == 3);
+        try (FileStore.StoreInput in = cluster.store().open("/data/f" + FILES)) {
+            byte[] intact = new byte[ChunkFile.BLOCK];
+            in.read(0, intact, 0, intact.length);
+            assertArrayEquals(Arrays.copyOf(contents.get(FILES), intact.length), intact);
+        }
+        cluster.store().delete("/data", true);
+        await("nothing is reported", () -> !ring().hasLostChunks() && ring().damagedReplicas() == 0);
+    }
+
+    @Test
+    void vanishedFilesAndDirectoriesComeBackWithoutARestart() throws IOException {
+        awaitHealed(4);
+        for (Path replica : files(shape.data().resolve("storage-0"))) {
+            Files.delete(replica);
+        }
+        for (String name : List.of("chunks", "incoming", "quarantine")) {
+            Files.move(shape.data().resolve("storage-1/" + name), shape.data().resolve("removed-" + name));
+        }
+        awaitHealed(4);
+        await(
+                "the counts are those of the disks",
+                () -> ring().nodes().stream()
+                                .mapToLong(node -> node.health().chunks())
+                                .sum()
+                        == files().size());
+        assertEquals("", node(id(1)).health().volumeFailures());
+    }
+
+    @Test
+    void theLastGoodReplicaIsNotDroppedAsSurplus() throws IOException {
+        awaitHealed(4);
+        Set<Path> spared = new HashSet<>();
+        for (Path replica : files()) {
+            if (!spared.add(replica.getFileName())) {
+                flip(replica, 0);
+            }
+        }
+        cluster.protocols().namespace().call(new NamespaceRequest.SetReplication(1));
+        await(
+                "one replica is left",
+                () -> files().size() == spared.size() && cluster.check("/").healthy());
+        assertContents();
+    }
+
+    @Test
+    void aSecondNodeOnACopiedDirectoryIsRefused() throws IOException {
+        cluster.stopNode(3);
+        copy(shape.data().resolve("storage-3"), shape.data().resolve("storage-4"));
+        cluster.startNode(3);
+        await("the node is back", () -> cluster.check("/").silentNodes().isEmpty());
+        RondoException refused = assertThrows(RondoException.class, () -> cluster.startNode(4));
+        assertTrue(refused.getMessage().contains("storage-4 is a copy"), refused::getMessage);
+
+        cluster.stopNode(3);
+        Disk.deleteTree(shape.data().resolve("storage-3"));
+        cluster.startNode(4);
+        awaitHealed(4);
     }
 
     /** A wiped node is a new, empty node, even at the same address. */

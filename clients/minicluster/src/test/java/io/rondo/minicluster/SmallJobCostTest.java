@@ -12,7 +12,11 @@ import io.rondo.api.Text;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.InProcessNetwork;
 import io.rondo.base.transfer.InProcessBulkNetwork;
+import io.rondo.dfs.client.NamespaceClient;
+import io.rondo.dfs.protocol.NamespaceReply;
+import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.testing.Conditions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +82,11 @@ class SmallJobCostTest {
         MiniClusterSettings shape = MiniClusterSettings.small();
         try (MiniCluster cluster = MiniCluster.start(shape, networks);
                 Recording forces = new Recording()) {
+            NamespaceClient leader = cluster.protocols().namespace();
+            Conditions.until(
+                    "the new leader has audited the store",
+                    () -> ((NamespaceReply.Ring) leader.call(new NamespaceRequest.DescribeRing())).lostChunks()
+                            != null);
             // creates the files and directories that are needed once
             assertEquals(JobState.SUCCEEDED, run(cluster, input, output + "/first"));
             Map<String, Integer> before = Map.copyOf(rpc.calls());
@@ -88,7 +97,10 @@ class SmallJobCostTest {
             forces.stop();
             Map<String, Integer> calls = new TreeMap<>(rpc.calls());
             calls.replaceAll((method, count) -> count - before.getOrDefault(method, 0));
-            return new Cost(calls, transactions(shape) - transactionsBefore, byPlace(forces, shape));
+            Cost cost = new Cost(calls, transactions(shape) - transactionsBefore, byPlace(forces, shape));
+            // The copy of the namespace is forced once for each report of the node, whatever jobs do.
+            assertTrue(cost.forces("copy") <= 1 + cost.calls("storage/append-copy"), cost::toString);
+            return cost;
         }
     }
 
@@ -116,7 +128,7 @@ class SmallJobCostTest {
             boolean ofCluster = forced.startsWith(shape.data());
             String place =
                     ofCluster ? shape.data().relativize(forced).getName(0).toString() : "out";
-            counts.merge(place, 1, Integer::sum);
+            counts.merge(forced.endsWith("namespace/copy") ? "copy" : place, 1, Integer::sum);
         }
         return counts;
     }

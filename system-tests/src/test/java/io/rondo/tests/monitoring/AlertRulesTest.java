@@ -31,6 +31,10 @@ class AlertRulesTest {
             DiskAlmostFull; rondo_disk_free_bytes 9e9; rondo_disk_reserve_bytes 1e9; rondo_disk_size_bytes 1e12
             VolumeFailed; rondo_volumes_healthy_ratio 0.5
             RepairStuck; rondo_chunks_missing 3; rondo_repair_chunks_total 7
+            ChunksDamaged; rondo_chunks_damaged 2; rondo_store_chunks_lost 0
+            ChunksLost; rondo_chunks_damaged 2; rondo_store_chunks_lost 1
+            NamespaceCopyLags; rondo_namespace_copy_lag_seconds 0+30; rondo_healthy 1
+            NoLeader; rondo_namespace_copy_lag_seconds 0+30; rondo_leader 0
             ClockWrong; rondo_time_seconds{a="1"} 0+30; rondo_time_seconds{a="2"} 600+30; rondo_time_seconds 600+30
             PortFlooded; rondo_stranger_connections_total 0+900
             NoWorkers; rondo_slots{state="active"} 0; rondo_tasks_pending 5

@@ -16,6 +16,7 @@ import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.Rounds;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,6 +25,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,13 +49,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * All acknowledged files are complete and correct, although storage nodes are killed and paused, disks run full and
- * bits on them flip during writes and reads. {@code -Drondo.rounds=N} sets the number of rounds, {@code
+ * All acknowledged files are complete and correct, although storage nodes are killed and paused, disks run full,
+ * bits on them flip and an operator has mishaps during writes and reads. After a scrub, the reported health equals a count
+ * of the disks. {@code -Drondo.rounds=N} sets the number of rounds, {@code
  * -Drondo.minutes=N} the longest time, and {@code -Drondo.seed=N} the faults.
  */
 @Tag("process")
 class StoreFaultsTest {
-    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Rounds.of(2, 4));
+    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Rounds.of(4, 9));
     /** No round starts later than this many minutes after the first. */
     private static final long MINUTES = Long.getLong("rondo.minutes", 600);
 
@@ -76,6 +80,11 @@ class StoreFaultsTest {
     private final AtomicInteger refusedReads = new AtomicInteger();
     private final AtomicInteger failedWrites = new AtomicInteger();
     private final Set<String> flipped = new HashSet<>();
+    /** The kinds of faults that are drawn before any is repeated. */
+    private final List<Integer> kinds = new ArrayList<>();
+
+    private OperatorMishaps mishaps;
+
     /** Number of faults of each kind. */
     private final Map<String, Integer> faults = new TreeMap<>();
     /** Nodes with a small file system of their own, which can be filled. */
@@ -107,6 +116,7 @@ class StoreFaultsTest {
         cluster = parts.add(ProcessCluster.start(new MiniClusterSettings(directory, false, 1, NODES, 1, settings)));
         remote = parts.add(RemoteStore.open(PeerRole.CLIENT, cluster.addresses(), settings));
         namespace = new NamespaceClient(remote.addresses(), remote.rpc(), TIMEOUT);
+        mishaps = new OperatorMishaps(cluster, remote, directory, NODES, random, flipped);
     }
 
     @AfterEach
@@ -195,9 +205,18 @@ class StoreFaultsTest {
                         .waitFor());
     }
 
+    private void awaitWrites() {
+        int before = written.get();
+        Conditions.until("more files are written", () -> written.get() > before + 5 || wrong.get() != null);
+    }
+
     private void fault() throws IOException, InterruptedException {
         int node = random.nextInt(NODES);
-        switch (random.nextInt(4)) {
+        if (kinds.isEmpty()) {
+            IntStream.range(0, 9).forEach(kinds::add);
+            Collections.shuffle(kinds, random);
+        }
+        switch (kinds.remove(0)) {
             case 0 -> {
                 faults.merge("kills", 1, Integer::sum);
                 cluster.kill("storage-" + node);
@@ -211,6 +230,20 @@ class StoreFaultsTest {
                 signal("CONT", "storage-" + node);
             }
             case 2 -> fillDisk(node);
+            case 3 -> faults.merge("deleted chunk files", mishaps.deleteChunkFiles(node), Integer::sum);
+            case 4 -> faults.merge("chunks with all replicas damaged", mishaps.damageAllReplicas(), Integer::sum);
+            case 5 -> {
+                faults.merge("copied directories", 1, Integer::sum);
+                mishaps.startOnCopy(node);
+            }
+            case 6 -> {
+                faults.merge("restored directories", 1, Integer::sum);
+                mishaps.restoreDirectory(node, this::awaitWrites);
+            }
+            case 7 -> {
+                faults.merge("leaders with another setting", 1, Integer::sum);
+                mishaps.leadWithOneReplica(node, this::awaitWrites);
+            }
             default -> {
                 faults.merge("flips", 1, Integer::sum);
                 for (int i = 0; i < 10; i++) {
@@ -306,6 +339,7 @@ class StoreFaultsTest {
             threads.add(until("reader", number -> read(chosen)));
         }
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES);
+        awaitWrites();
         int rounds = 0;
         while (rounds < ROUNDS && wrong.get() == null && System.nanoTime() < end) {
             fault();
@@ -321,6 +355,7 @@ class StoreFaultsTest {
         if (wrong.get() != null) {
             throw new AssertionError("seed " + SEED, wrong.get());
         }
+        mishaps.scrubAndCompareHealthWithDisks();
         awaitHealed();
         long bytes = 0;
         for (Map.Entry<String, byte[]> file : acknowledged.entrySet()) {

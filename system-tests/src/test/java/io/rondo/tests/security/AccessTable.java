@@ -27,6 +27,7 @@ import io.rondo.dfs.protocol.ChunkRequest;
 import io.rondo.dfs.protocol.NamespaceProtocol;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.dfs.protocol.PeerProtocol;
 import io.rondo.dfs.protocol.StorageProtocol;
 import io.rondo.dfs.protocol.StorageRequest;
 import io.rondo.dfs.protocol.UserIdentity;
@@ -149,7 +150,7 @@ final class AccessTable implements AutoCloseable {
         }
         zooKeeperRows();
         for (RpcMethod<?, ?> method : methods()) {
-            boolean ofStore = method.name().matches("cluster/(?!pages|.*settings).*");
+            boolean ofStore = method.name().matches("storage/.*|cluster/(?!pages|.*settings).*");
             row(
                     method.name(),
                     actor -> call(actor, ofStore ? leader : cluster.master(), method, sample(method.request(), "")));
@@ -251,6 +252,7 @@ final class AccessTable implements AutoCloseable {
         for (Class<?> protocol : List.of(
                 CheckProtocol.class,
                 ClusterProtocol.class,
+                PeerProtocol.class,
                 RevocationExchange.class,
                 WorkerProtocol.class,
                 ClientProtocol.class,

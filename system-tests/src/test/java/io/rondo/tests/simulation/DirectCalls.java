@@ -18,6 +18,7 @@ import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.protocol.ChunkRequest;
 import io.rondo.dfs.protocol.NamespaceProtocol;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.dfs.protocol.PeerProtocol;
 import io.rondo.dfs.protocol.StorageProtocol;
 import io.rondo.dfs.protocol.StorageRequest;
 import java.io.ByteArrayInputStream;
@@ -83,6 +84,9 @@ final class DirectCalls implements RpcNetwork {
         }
         if (request instanceof NamespaceRequest.AsUser as) {
             return node.askNow(as.request()).exceptionallyCompose(this::redirected);
+        }
+        if (request instanceof PeerProtocol.Salvage part) {
+            return CompletableFuture.completedFuture(node.store().salvage(part));
         }
         if (request instanceof StorageRequest asked) {
             return CompletableFuture.completedFuture(node.answer(asked));

@@ -60,6 +60,7 @@ final class RandomChanges {
                 () -> new NamespaceRequest.SetWeight(one("n", NODES), random.below(3) - 1),
                 () -> new NamespaceRequest.ForgetNode(one("n", NODES)),
                 () -> new NamespaceRequest.RemoveSkipped(1),
+                () -> new NamespaceRequest.SetReplication(1 + random.below(NODES)),
                 () -> new NamespaceRequest.DiscardSnapshot(
                         List.of(chunk(ChunkSnapshotStore.WRITER_ID).id())),
                 () -> new NamespaceRequest.Reserve(transaction(), List.of(new NamespaceRequest.Target("/out", true))),

@@ -143,7 +143,7 @@ final class StorageDaemon extends SimulatedDaemon {
                 this,
                 new SimulatedSession(this),
                 Role.NAMESPACE,
-                term -> new NamespaceCore(term.epoch(), world.namespaceSettings),
+                term -> new NamespaceCore(term.epoch(), term.journal().level(), world.namespaceSettings),
                 Wire.of(NamespaceRecord.class),
                 (term, effect) -> {
                     throw SimulationInvariants.violated("no sealed directory is changed here: " + effect, null);

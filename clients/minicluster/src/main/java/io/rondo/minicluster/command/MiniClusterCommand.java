@@ -16,12 +16,14 @@ import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import io.rondo.minicluster.ThreadCluster;
 import io.rondo.web.WebService;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -56,10 +58,14 @@ public final class MiniClusterCommand extends DaemonCommand {
                 option("certificates", null, "use TLS and certificates even on loopback; only with --processes"));
         options.addOption(option("web-port", "PORT", "the port of the pages; a free one if not given"));
         options.addOption(option("masters", "N", "jobmasters, of which one leads (1)"));
-        options.addOption(option("nodes", "N", "storage nodes (1)"));
+        options.addOption(option("nodes", "N", "storage nodes (as many as DIR has, else 1)"));
         options.addOption(option("workers", "N", "workers (1)"));
         options.addOption(
                 option("zookeepers", "N", "ZooKeeper servers (1): with three, one may fail; only with --processes"));
+        options.addOption(option(
+                "restore",
+                null,
+                "restore the store's namespace from the storage nodes' copies, if ZooKeeper's data in DIR was lost"));
         options.addOption(option(
                 "import",
                 "FILE",
@@ -90,7 +96,7 @@ public final class MiniClusterCommand extends DaemonCommand {
             throw new UsageException("Daemons with certificates need a process each: add --processes.", null);
         }
         int masters = number(line, "masters", 1, 1, MAX);
-        int nodes = number(line, "nodes", 1, 1, MAX);
+        int nodes = number(line, "nodes", line.hasOption("data") ? nodesIn(directory(line, "data")) : 1, 1, MAX);
         int workers = number(line, "workers", 1, 1, MAX);
         MiniClusterSettings shape = line.hasOption("data")
                 ? new MiniClusterSettings(directory(line, "data"), false, masters, nodes, workers, settings)
@@ -101,7 +107,22 @@ public final class MiniClusterCommand extends DaemonCommand {
             }
             shape = shape.importing(Path.of(line.getOptionValue("import")));
         }
+        if (line.hasOption("restore")) {
+            if (!line.hasOption("data") || line.hasOption("import")) {
+                throw new UsageException("--restore needs --data DIR, and cannot be combined with --import.", null);
+            }
+            shape = shape.restoring();
+        }
         return shape.withZooKeepers(zooKeepers);
+    }
+
+    /** The number of storage nodes that a cluster's directory was used with, and at least one. */
+    private static int nodesIn(Path data) {
+        return 1
+                + IntStream.range(0, MAX)
+                        .filter(node -> Files.isDirectory(data.resolve("storage-" + node)))
+                        .max()
+                        .orElse(0);
     }
 
     @Override

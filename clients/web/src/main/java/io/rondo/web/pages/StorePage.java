@@ -15,6 +15,7 @@ import static io.rondo.web.html.Widgets.row;
 import static io.rondo.web.html.Widgets.section;
 import static io.rondo.web.html.Widgets.table;
 
+import io.rondo.base.wire.Release;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.SlotTable;
 import io.rondo.dfs.protocol.NamespaceReply;
@@ -114,6 +115,15 @@ final class StorePage {
         if (!ring.takesChunks()) {
             return notice("failed", "No node takes chunks: nothing can be written until one does.");
         }
+        if (ring.hasLostChunks()) {
+            return notice(
+                    "failed",
+                    "No node has a whole replica of ",
+                    count(ring.lostChunks(), "chunk"),
+                    ". ",
+                    tag("code", "bin/ring fsck"),
+                    " names the files.");
+        }
         List<String> silent = ring.silentNodes();
         if (!silent.isEmpty()) {
             return notice(
@@ -124,7 +134,7 @@ final class StorePage {
                     tag("code", "bin/ring fsck"),
                     " tells whether files lack replicas.");
         }
-        return ring.settled()
+        return ring.settled() && ring.damagedReplicas() == 0
                 ? notice("succeeded", "Every node has what it owns.")
                 : notice("warning", "Nodes are being repaired or filled.");
     }
@@ -135,6 +145,8 @@ final class StorePage {
                 row(
                         tag("b", node.node().id()),
                         tag("small", node.node().rpc(), " · rack ", node.node().rack()),
+                        node.hasReported() ? tag("small", "version ", Release.describe(health.version())) : null,
+                        health.copyLags() ? notice("warning", "Its copy of the namespace lags.") : null,
                         health.volumeFailures().isEmpty() ? null : notice("failed", health.volumeFailures())),
                 badge(node.state()),
                 Optional.ofNullable(health.load()).map(WorkersPage::load),
@@ -202,7 +214,7 @@ final class StorePage {
                                                         * ring.table().replicas(),
                                                 "place") + ".")),
                 table(
-                        List.of("Node", "#Slots to hand over", "#Chunks to fetch", "#Found damaged"),
+                        List.of("Node", "#Slots to hand over", "#Chunks to fetch", "#Chunks to mend"),
                         busy.map(node -> row(
                                 node.node().id(),
                                 count(leaving.getOrDefault(node.node().id(), 0)),

@@ -67,6 +67,14 @@ public final class ChunkFile {
         return tail.putInt((int) tailCrc.getValue()).flip();
     }
 
+    /** The inverse of {@link #tail}, for bytes that have been checked. */
+    public static Footer parseTail(byte[] bytes) {
+        ByteBuffer tail = ByteBuffer.wrap(bytes);
+        int[] crcs = new int[(bytes.length - FOOTER) / 4];
+        tail.asIntBuffer().get(crcs);
+        return new Footer(tail.getLong(bytes.length - FOOTER + 8), tail.getInt(bytes.length - 8), crcs);
+    }
+
     /** Reads and checks what follows the body. Throws USER {@code wrong-version} if a later version wrote the file. */
     public static Footer open(FileChannel file, ChunkId id) throws IOException {
         long size = file.size();
@@ -92,11 +100,7 @@ public final class ChunkFile {
                     "The chunk " + id + " was written by a later version of Rondo, and this one cannot read it."
                             + " Start a version that can: see docs/upgrade.md.");
         }
-        int[] crcs = new int[(int) blocks];
-        for (int i = 0; i < crcs.length; i++) {
-            crcs[i] = tail.getInt();
-        }
-        return new Footer(length, tail.getInt(tail.capacity() - 8), crcs);
+        return parseTail(tail.array());
     }
 
     /** Reads a range of the body and verifies every block that it touches. */
@@ -171,7 +175,8 @@ public final class ChunkFile {
         }
     }
 
-    private static ByteBuffer read(FileChannel file, long position, int length) throws IOException {
+    /** Reads bytes of the file without verifying them. */
+    public static ByteBuffer read(FileChannel file, long position, int length) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         fill(file, position, bytes);
         return bytes.flip();

@@ -1,5 +1,6 @@
 package io.rondo.dfs.chunk;
 
+import io.rondo.base.checksum.Crc32c;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -21,7 +22,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,32 +64,59 @@ public final class ChunkReader implements AutoCloseable {
         if (readOpen(chunk, offset, target, targetOffset, length)) {
             return;
         }
+        try {
+            readAnyReplica(tables.current(), chunk, offset, target, targetOffset, length);
+        } catch (RondoException e) {
+            if (!e.is(ErrorCode.CHUNK_LOST)) {
+                throw e;
+            }
+            readByBlocks(tables.refresh(), chunk, offset, target, targetOffset, length);
+        }
+    }
+
+    /** Takes each block from any replica that has it intact, since all replicas may be damaged in different places. */
+    private void readByBlocks(
+            SlotTable table, ChunkRef chunk, long offset, byte[] target, int targetOffset, int length) {
+        for (int done = 0; done < length; ) {
+            int part = (int) Math.min(length - done, ChunkFile.BLOCK - (offset + done) % ChunkFile.BLOCK);
+            readAnyReplica(table, chunk, offset + done, target, targetOffset + done, part);
+            done += part;
+        }
+        if (hasWrongChecksum(chunk, target, targetOffset, length)) {
+            throw lost(chunk, new IOException("its blocks make a chunk with a wrong checksum"));
+        }
+    }
+
+    /** Only a whole chunk can be compared with the checksum that its file has in the namespace. */
+    private static boolean hasWrongChecksum(ChunkRef chunk, byte[] bytes, int offset, int length) {
+        return length == chunk.length() && Crc32c.of(bytes, offset, length) != chunk.crc();
+    }
+
+    private void readAnyReplica(
+            SlotTable table, ChunkRef chunk, long offset, byte[] target, int targetOffset, int length) {
         IOException failure = null;
         RondoException badToken = null;
-        for (int attempt = 0; attempt < 2 && badToken == null; attempt++) {
-            SlotTable table = attempt == 0 ? tables.current() : tables.refresh();
-            for (NodeInfo node : candidates(table, chunk)) {
-                try {
-                    read(chunk, node, offset, target, targetOffset, length);
-                    unresponsive.remove(node.id());
-                    return;
-                } catch (SocketTimeoutException e) {
-                    unresponsive.add(node.id());
-                    failure = e;
-                } catch (ChecksumMismatch e) {
-                    requestVerification(node, chunk);
-                    failure = e;
-                } catch (IOException | RondoException e) {
-                    badToken =
-                            e instanceof RondoException known && known.is(ErrorCode.BAD_CHUNK_TOKEN) ? known : badToken;
-                    failure = e instanceof IOException io ? io : new IOException(e.getMessage(), e);
-                }
+        for (NodeInfo node : candidates(table, chunk)) {
+            try {
+                read(chunk, node, offset, target, targetOffset, length);
+                unresponsive.remove(node.id());
+                return;
+            } catch (SocketTimeoutException e) {
+                unresponsive.add(node.id());
+                failure = e;
+            } catch (ChecksumMismatch e) {
+                requestVerification(node, chunk);
+                failure = e;
+            } catch (IOException | RondoException e) {
+                badToken = e instanceof RondoException known && known.is(ErrorCode.BAD_CHUNK_TOKEN) ? known : badToken;
+                failure = e instanceof IOException io ? io : new IOException(e.getMessage(), e);
             }
         }
-        if (badToken != null) {
-            throw badToken;
-        }
-        throw new RondoException(
+        throw badToken != null ? badToken : lost(chunk, failure);
+    }
+
+    private static RondoException lost(ChunkRef chunk, IOException failure) {
+        return new RondoException(
                 ErrorKind.RETRYABLE,
                 ErrorCode.CHUNK_LOST,
                 "No storage node has a readable replica of the chunk " + chunk.id()
@@ -119,12 +146,8 @@ public final class ChunkReader implements AutoCloseable {
                 throw new IOException("the node " + node.id() + " sent a chunk of another length");
             }
         }
-        if (offset == 0 && length == chunk.length()) {
-            CRC32C crc = new CRC32C();
-            crc.update(target, targetOffset, length);
-            if ((int) crc.getValue() != chunk.crc()) {
-                throw new IOException("the node " + node.id() + " sent a chunk with a wrong checksum");
-            }
+        if (hasWrongChecksum(chunk, target, targetOffset, length)) {
+            throw new IOException("the node " + node.id() + " sent a chunk with a wrong checksum");
         }
     }
 

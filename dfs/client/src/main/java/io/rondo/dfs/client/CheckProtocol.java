@@ -78,7 +78,9 @@ public final class CheckProtocol {
         CLOCK,
         SILENT_DAEMON,
         MISSING_DAEMON,
-        SHARED_ADDRESS
+        SHARED_ADDRESS,
+        LAGGING_COPY,
+        LOST_CHUNKS
     }
 
     /** @param why in sentences, with what to do */

@@ -1,5 +1,7 @@
 package io.rondo.dfs.client;
 
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.dfs.model.ChunkId;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 /**
  * Checks a directory and its snapshots: asks the nodes once for each chunk whether they have it. Changes nothing and
@@ -124,32 +127,67 @@ public final class StoreCheck {
      */
     private void walk(String top, boolean shared, boolean now) {
         Deque<String> open = new ArrayDeque<>(List.of(top));
-        while (!open.isEmpty()) {
-            String directory = open.pop();
-            List<Used> used = new ArrayList<>();
-            if (namespace.call(new NamespaceRequest.ListDirectory(directory, "", false))
-                            instanceof NamespaceReply.Sealed sealed
-                    && sealed.inside().isEmpty()) {
-                sealed.manifest().forEach(chunk -> used.add(new Used(directory, chunk)));
+        List<Used> used = new ArrayList<>();
+        Consumer<Used> use = one -> {
+            if (!shared || checked.add(one.chunk().id())) {
+                used.add(one);
             }
+            if (used.size() == MAX_CHUNKS) {
+                check(used);
+                used.clear();
+            }
+        };
+        while (!open.isEmpty()) {
             directories += now ? 1 : 0;
-            for (FileStore.ListedEntry entry : store.listWithChunks(directory)) {
+            for (FileStore.ListedEntry entry : list(open.pop(), use)) {
                 if (entry.status().directory()) {
                     open.push(entry.status().path());
                 } else {
                     files += now ? 1 : 0;
                     bytes += now ? entry.status().length() : 0;
                     entry.chunks()
-                            .forEach(chunk -> used.add(new Used(entry.status().path(), chunk)));
+                            .forEach(chunk -> use.accept(new Used(entry.status().path(), chunk)));
                 }
             }
-            if (shared) {
-                used.removeIf(use -> !checked.add(use.chunk().id()));
-            }
-            for (int from = 0; from < used.size(); from += MAX_CHUNKS) {
-                check(used.subList(from, Math.min(used.size(), from + MAX_CHUNKS)));
-            }
         }
+        if (!used.isEmpty()) {
+            check(used);
+        }
+    }
+
+    /**
+     * Returns no entries for a directory that was removed meanwhile, or whose manifest is lost.
+     *
+     * @param manifest gets the chunks of a sealed directory's manifest
+     */
+    private List<FileStore.ListedEntry> list(String directory, Consumer<Used> manifest) {
+        List<Used> parts = List.of();
+        try {
+            if (namespace.call(new NamespaceRequest.ListDirectory(directory, "", false))
+                            instanceof NamespaceReply.Sealed sealed
+                    && sealed.inside().isEmpty()) {
+                parts = sealed.manifest().stream()
+                        .map(chunk -> new Used(directory, chunk))
+                        .toList();
+            }
+            List<FileStore.ListedEntry> entries = store.listWithChunks(directory);
+            parts.forEach(manifest);
+            return entries;
+        } catch (RondoException e) {
+            if (e.is(ErrorCode.CHUNK_LOST) && isAnyMissing(parts)) {
+                parts.forEach(manifest);
+            } else if (!e.is(ErrorCode.NO_SUCH_PATH)) {
+                throw e;
+            }
+            return List.of();
+        }
+    }
+
+    private boolean isAnyMissing(List<Used> used) {
+        List<ChunkId> missing =
+                new ArrayList<>(used.stream().map(use -> use.chunk().id()).toList());
+        table.nodes().forEach(node -> missing.removeAll(present(node, List.copyOf(missing))));
+        return !missing.isEmpty();
     }
 
     private void check(List<Used> used) {

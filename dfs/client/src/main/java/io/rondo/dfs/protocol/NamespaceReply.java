@@ -57,9 +57,24 @@ public sealed interface NamespaceReply
      *     of all its writer ids with {@link NamespaceRequest.FindLiveChunks}, and then continues with the next order
      * @param journaled how many records the namespace's journal has had. Nodes report it back, so that a leader notices
      *     an older copy of the journal
+     * @param replication the store's; 0 from earlier versions
+     * @param formerAddress the address from which the node's id reported last, if that was another; else null
      */
-    record Orders(long epoch, String cluster, long table, long lastPurged, List<DeleteOrder> orders, long journaled)
-            implements NamespaceReply {}
+    record Orders(
+            long epoch,
+            String cluster,
+            long table,
+            long lastPurged,
+            List<DeleteOrder> orders,
+            long journaled,
+            int replication,
+            String formerAddress)
+            implements NamespaceReply {
+        public Orders(
+                long epoch, String cluster, long table, long lastPurged, List<DeleteOrder> orders, long journaled) {
+            this(epoch, cluster, table, lastPurged, orders, journaled, 0, null);
+        }
+    }
 
     /**
      * The store's nodes and the moves of the last change of slot owners.
@@ -67,6 +82,8 @@ public sealed interface NamespaceReply
      * @param skipped the number of journal records that were left out; see {@link NamespaceRequest.ListSkipped}
      * @param lostJournal why the namespace leader refuses all changes: its journal is older than what the nodes know;
      *     usually empty
+     * @param replication how many replicas each chunk should have; the table has fewer if there are too few nodes
+     * @param lostChunks the chunks of files of which no node has a whole replica; null until this leader has counted
      */
     record Ring(
             String cluster,
@@ -74,8 +91,46 @@ public sealed interface NamespaceReply
             List<RingNode> nodes,
             Optional<SlotMoves> lastMoves,
             int skipped,
-            String lostJournal)
+            String lostJournal,
+            int replication,
+            Long lostChunks)
             implements NamespaceReply {
+        public Ring {
+            replication =
+                    replication == 0 && table != null ? table.replicas() : replication; // earlier versions send none
+        }
+
+        public Ring(
+                String cluster,
+                SlotTable table,
+                List<RingNode> nodes,
+                Optional<SlotMoves> lastMoves,
+                int skipped,
+                String lostJournal) {
+            this(cluster, table, nodes, lastMoves, skipped, lostJournal, 0, null);
+        }
+
+        public boolean hasLostChunks() {
+            return lostChunks != null && lostChunks > 0;
+        }
+
+        /** The replicas that their owners have yet to copy. */
+        public long missingReplicas() {
+            return nodes.stream()
+                    .filter(node -> node.state() != NodeState.LOST)
+                    .mapToLong(node -> node.health().missing())
+                    .sum();
+        }
+
+        /** The replicas that are yet to be mended. Nodes of 0.4.0 are left out, since they also count replaced ones. */
+        public long damagedReplicas() {
+            return nodes.stream()
+                    .filter(node -> node.state() != NodeState.LOST
+                            && !node.health().version().isEmpty())
+                    .mapToLong(node -> node.health().damaged())
+                    .sum();
+        }
+
         /** Whether all chunks are replicated as they should be, as far as the nodes know. */
         public boolean settled() {
             return !table.handingOff()
@@ -109,7 +164,12 @@ public sealed interface NamespaceReply
      * A node as it reported itself; its weight in the slot table may differ. {@code sinceReport} is in milliseconds.
      */
     record RingNode(
-            NodeInfo node, NodeState state, long sinceReport, long complete, NamespaceRequest.NodeHealth health) {}
+            NodeInfo node, NodeState state, long sinceReport, long complete, NamespaceRequest.NodeHealth health) {
+        /** Whether the present leader has had a report of the node. Until then, its health is all zeros. */
+        public boolean hasReported() {
+            return !health.equals(new NamespaceRequest.NodeHealth(0, 0, 0, 0, 0, ""));
+        }
+    }
 
     /**
      * UP: reports regularly. SUSPECT: has not reported for a while. DRAINING: has weight 0. LOST: is ignored until it

@@ -2,6 +2,7 @@ package io.rondo.dfs.protocol;
 
 import io.rondo.base.leader.Guard;
 import io.rondo.base.rpc.Principal;
+import io.rondo.base.wire.Since;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.Kept;
@@ -60,7 +61,8 @@ public sealed interface NamespaceRequest
                 NamespaceRequest.KeepOpen,
                 NamespaceRequest.AsJob,
                 NamespaceRequest.GetWriteToken,
-                NamespaceRequest.GetTokenKeys {
+                NamespaceRequest.GetTokenKeys,
+                NamespaceRequest.SetReplication {
     record Stat(String path) implements NamespaceRequest {}
 
     /**
@@ -174,6 +176,9 @@ public sealed interface NamespaceRequest
      * @param failed the share of its volumes that have failed, from 0 to 1; its weight is already reduced by it
      * @param promised the latest epoch of a namespace leader that it knows
      * @param journaled the highest {@link NamespaceReply.Orders#journaled} that it knows; 0 from earlier versions
+     * @param replication its setting; 0 from earlier versions
+     * @param copyPosition that of the last {@link CopySegment.Mark} in its copy of the namespace; 0 if it has none
+     * @param copyTerm the term of that mark
      */
     record NodeReport(
             NodeInfo node,
@@ -185,8 +190,38 @@ public sealed interface NamespaceRequest
             NodeHealth health,
             double failed,
             long promised,
-            long journaled)
+            long journaled,
+            int replication,
+            long copyPosition,
+            long copyTerm)
             implements NamespaceRequest {
+        public NodeReport(
+                NodeInfo node,
+                String cluster,
+                boolean founded,
+                long deletedThrough,
+                long complete,
+                List<Integer> misplacedSlots,
+                NodeHealth health,
+                double failed,
+                long promised,
+                long journaled) {
+            this(
+                    node,
+                    cluster,
+                    founded,
+                    deletedThrough,
+                    complete,
+                    misplacedSlots,
+                    health,
+                    failed,
+                    promised,
+                    journaled,
+                    0,
+                    0,
+                    0);
+        }
+
         public NodeReport(
                 NodeInfo node,
                 String cluster,
@@ -204,11 +239,45 @@ public sealed interface NamespaceRequest
      * The contents and the state of a node. {@code volumeFailures} says why it accepts no more chunks, or is empty.
      *
      * @param load the load average for each processor of its host; null if it is not known
+     * @param version of Rondo; empty up to 0.4.0
+     * @param copyLagMillis the time since its copy of the namespace was last current; null if it keeps no copy
+     * @param inventory changes when the node may have lost chunks
      */
     record NodeHealth(
-            long chunks, long bytes, long freeBytes, long missing, long damaged, String volumeFailures, Double load) {
+            long chunks,
+            long bytes,
+            long freeBytes,
+            long missing,
+            long damaged,
+            String volumeFailures,
+            Double load,
+            String version,
+            Long copyLagMillis,
+            long inventory) {
+        /** A copy is brought up to date every second, and lags if that has failed for this long. */
+        public static final long MAX_COPY_LAG_MILLIS = 10_000;
+
+        public NodeHealth {
+            version = version == null ? "" : version;
+        }
+
+        public NodeHealth(
+                long chunks,
+                long bytes,
+                long freeBytes,
+                long missing,
+                long damaged,
+                String volumeFailures,
+                Double load) {
+            this(chunks, bytes, freeBytes, missing, damaged, volumeFailures, load, "", null, 0);
+        }
+
         public NodeHealth(long chunks, long bytes, long freeBytes, long missing, long damaged, String volumeFailures) {
             this(chunks, bytes, freeBytes, missing, damaged, volumeFailures, null);
+        }
+
+        public boolean copyLags() {
+            return copyLagMillis != null && copyLagMillis > MAX_COPY_LAG_MILLIS;
         }
     }
 
@@ -376,4 +445,8 @@ public sealed interface NamespaceRequest
 
     /** Returns the keys with which storage nodes verify chunk tokens: {@link NamespaceReply.TokenKeys}. */
     record GetTokenKeys() implements NamespaceRequest {}
+
+    /** Sets how many replicas each chunk should have. The nodes' settings do not count from then on. */
+    @Since(6)
+    record SetReplication(int replication) implements NamespaceRequest {}
 }

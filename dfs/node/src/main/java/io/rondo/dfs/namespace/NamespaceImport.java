@@ -24,6 +24,7 @@ import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.SlotTable;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.dfs.protocol.PeerProtocol;
 import io.rondo.dfs.protocol.StorageProtocol;
 import io.rondo.dfs.protocol.StorageReply;
 import io.rondo.dfs.protocol.StorageRequest;
@@ -37,6 +38,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +54,7 @@ public final class NamespaceImport {
     /** The timeout for a node's answer, which needs a look at the names of all its chunks. */
     private static final Duration NODE_TIMEOUT = Duration.ofMinutes(5);
     /** The time for a namespace leader to be elected, or to report why it cannot lead. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** The time for a namespace leader to load a large namespace. */
     private static final Duration RECOVERY = Duration.ofMinutes(5);
     /**
@@ -109,18 +111,45 @@ public final class NamespaceImport {
     /** @param election how long the journal gets to prove readable */
     long run(Options options, Duration election) {
         ExportedNamespace exported = read(options.file());
-        Map<String, StorageReply.HighWaterMarks> marks = highWaterMarks(exported, options.without());
-        requireAll(exported.table().nodes(), marks.keySet(), options.without());
+        exported.dropEarlierExports();
+        install(
+                exported,
+                options.without(),
+                options.replace(),
+                election,
+                () -> exported.takeSnapshot(NamespaceExport.nameSnapshot(), System.currentTimeMillis()));
+        return exported.files();
+    }
+
+    /** @param lastChange made to the namespace just before it is stored */
+    void install(
+            ExportedNamespace exported, Set<String> without, boolean replace, Duration election, Runnable lastChange) {
+        Map<String, StorageReply.HighWaterMarks> marks = highWaterMarks(exported, without);
+        Optional<String> emptyStore = emptyStoreOtherThan(exported.cluster());
+        marks.forEach((node, nodeMarks) -> {
+            if (!emptyStore.equals(Optional.of(nodeMarks.cluster()))) {
+                requireSameCluster(node, nodeMarks, exported.cluster());
+            }
+        });
+        requireAll(exported.table().nodes(), marks.keySet(), without);
         List<NodeInfo> nodes = BootstrapSlotTables.nodes(coordination);
         exported.continueAbove(
                 highest(marks, StorageReply.HighWaterMarks::inode),
                 highest(marks, StorageReply.HighWaterMarks::order),
                 highest(marks, StorageReply.HighWaterMarks::journaled),
                 nodes.stream().filter(node -> marks.containsKey(node.id())).toList());
-        exported.takeSnapshot(NamespaceExport.nameSnapshot(), System.currentTimeMillis());
+        lastChange.run();
         List<Address> addresses =
                 nodes.stream().map(node -> Address.parse(node.rpc())).toList();
-        if (!options.replace()) {
+        if (emptyStore.isPresent()) {
+            PeerProtocol.JoinCluster join = new PeerProtocol.JoinCluster(emptyStore.get(), exported.cluster());
+            for (NodeInfo node : nodes) {
+                if (marks.containsKey(node.id())
+                        && marks.get(node.id()).cluster().equals(join.from())) {
+                    rpc.client(Address.parse(node.rpc())).await(PeerProtocol.JOIN_CLUSTER, join, NODE_TIMEOUT);
+                }
+            }
+        } else if (!replace) {
             requireLost(new NamespaceClient(addresses, rpc, election));
         }
         coordination.raiseEpoch(Role.JOBMASTER, highest(marks, StorageReply.HighWaterMarks::master) + UNSEEN_TERMS);
@@ -132,7 +161,53 @@ public final class NamespaceImport {
         coordination.replaceJournal(Role.NAMESPACE, stored);
         awaitServed(
                 new NamespaceClient(addresses, rpc, RECOVERY), exported.table().version());
-        return exported.files();
+    }
+
+    private NamespaceClient leader() {
+        return new NamespaceClient(
+                BootstrapSlotTables.nodes(coordination).stream()
+                        .map(node -> Address.parse(node.rpc()))
+                        .toList(),
+                rpc,
+                Duration.ofNanos(REPORTS_NANOS));
+    }
+
+    /** The store as ZooKeeper's present journal has it; empty if no leader serves that journal. */
+    Optional<NamespaceReply.Ring> servedRing() {
+        try {
+            return BootstrapSlotTables.nodes(coordination).isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(describe(leader()));
+        } catch (RondoException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * A node with a new disk founds a new store if it is the first to reach an empty ZooKeeper. Returns the id of that
+     * store as long as it has no file, so that nothing is lost with it.
+     */
+    private Optional<String> emptyStoreOtherThan(String cluster) {
+        return servedRing()
+                .filter(ring -> !ring.cluster().isEmpty()
+                        && !ring.cluster().equals(cluster)
+                        && ring.lostJournal().isEmpty())
+                .filter(ring ->
+                        ((NamespaceReply.Summary) leader().call(new NamespaceRequest.Summarize("/"))).files() == 0)
+                .map(NamespaceReply.Ring::cluster);
+    }
+
+    /** Whether a node answers at its address. A dead node stays registered for a while, and another may have its address. */
+    boolean runs(NodeInfo node) {
+        try {
+            return rpc.client(Address.parse(node.rpc()))
+                    .await(PeerProtocol.IDENTIFY, new PeerProtocol.Identify(), TIMEOUT)
+                    .node()
+                    .equals(node.id());
+        } catch (RondoException e) {
+            return e.kind()
+                    != ErrorKind.RETRYABLE; // a node of an earlier version, or a refusal that the next call reports
+        }
     }
 
     private static ExportedNamespace read(Path file) {
@@ -166,8 +241,9 @@ public final class NamespaceImport {
         long end = System.nanoTime() + timeout.toNanos();
         while (true) {
             Map<String, StorageReply.HighWaterMarks> marks = highWaterMarks(BootstrapSlotTables.nodes(coordination));
-            marks.forEach((node, nodeMarks) -> requireSameCluster(node, nodeMarks, exported.cluster()));
-            marks.values().forEach(nodeMarks -> exported.updateTable(nodeMarks.table()));
+            marks.values().stream()
+                    .filter(nodeMarks -> nodeMarks.cluster().equals(exported.cluster()))
+                    .forEach(nodeMarks -> exported.updateTable(nodeMarks.table()));
             boolean all = !marks.isEmpty()
                     && missing(exported.table().nodes(), marks.keySet(), without)
                             .isEmpty();
@@ -186,7 +262,7 @@ public final class NamespaceImport {
 
     private Map<String, StorageReply.HighWaterMarks> highWaterMarks(List<NodeInfo> nodes) {
         Map<String, StorageReply.HighWaterMarks> marks = new TreeMap<>();
-        for (NodeInfo node : nodes) {
+        for (NodeInfo node : nodes.stream().filter(this::runs).toList()) {
             try {
                 marks.put(node.id(), (StorageReply.HighWaterMarks) rpc.client(Address.parse(node.rpc()))
                         .await(StorageProtocol.CALL, new StorageRequest.GetHighWaterMarks(), NODE_TIMEOUT));
@@ -208,8 +284,9 @@ public final class NamespaceImport {
         if (!nodeMarks.cluster().isEmpty() && !nodeMarks.cluster().equals(cluster)) {
             throw RondoException.user(
                     ErrorCode.WRONG_CLUSTER,
-                    "The export is of the cluster " + cluster + ", and the storage node " + node + " belongs to "
-                            + nodeMarks.cluster() + ". Nothing was changed.");
+                    "The namespace to restore is of the cluster " + cluster + ", and the storage node " + node
+                            + " belongs to " + nodeMarks.cluster()
+                            + ". Stop the nodes of the cluster that you do not want. Nothing was changed.");
         }
     }
 
@@ -225,7 +302,7 @@ public final class NamespaceImport {
         if (!silent.isEmpty()) {
             throw RondoException.user(
                     "node-silent",
-                    "These storage nodes have data of the export and do not answer: " + described(silent)
+                    "These storage nodes have data of the namespace and do not answer: " + described(silent)
                             + ". Start them and try again; leave out a node that is gone for good with --without NODE."
                             + " Nothing was changed.");
         }
@@ -261,10 +338,9 @@ public final class NamespaceImport {
         } while (System.nanoTime() < end);
         throw RondoException.user(
                 "namespace-served",
-                "The store is serving its namespace, and an import would replace it. The files of the last"
-                        + " export can be read below /.snapshot. If ZooKeeper's data is an older copy nevertheless, save its"
-                        + " namespace with bin/ring export, then import that new export with --replace. Nothing was"
-                        + " changed.");
+                "The store is serving its namespace, and no storage node knows of a later one. The files of the last"
+                        + " export can be read below /.snapshot. To give up the present namespace all the same, add"
+                        + " --replace. Nothing was changed.");
     }
 
     /**

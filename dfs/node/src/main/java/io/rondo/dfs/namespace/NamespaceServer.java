@@ -10,6 +10,8 @@ import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.base.metrics.Monitored;
 import io.rondo.base.rpc.RequestStamp;
+import io.rondo.base.rpc.RpcClient;
+import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.security.AccessControl;
 import io.rondo.base.time.Clock;
@@ -22,6 +24,7 @@ import io.rondo.coordination.leader.LeaderHost;
 import io.rondo.coordination.leader.LeaderSpec;
 import io.rondo.dfs.chunk.SnapshotWriterId;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.dfs.namespace.core.JournalFeed;
 import io.rondo.dfs.namespace.core.ManifestParts;
 import io.rondo.dfs.namespace.core.NamespaceCommand;
 import io.rondo.dfs.namespace.core.NamespaceCore;
@@ -55,10 +58,12 @@ public final class NamespaceServer implements AutoCloseable {
     private final Coordination coordination;
     private final NamespaceSettings settings;
     private final SnapshotReferences references;
+    private final CopyShipper copies;
     private volatile LeaderHost<NamespaceCommand, NamespaceRecord, NamespaceEffect> host;
     private volatile SnapshotStore snapshots;
 
-    public NamespaceServer(Coordination coordination, NamespaceSettings settings) {
+    public NamespaceServer(Coordination coordination, NamespaceSettings settings, RpcNetwork rpc) {
+        this.copies = new CopyShipper(rpc, follow -> (JournalFeed.Update) submit(follow));
         this.coordination = coordination;
         this.settings = settings;
         this.references = new SnapshotReferences(coordination);
@@ -92,6 +97,11 @@ public final class NamespaceServer implements AutoCloseable {
         if (leads()) {
             answer.whenComplete((reply, failure) -> metrics.answered(request, begun));
         }
+        if (request instanceof NamespaceRequest.NodeReport report
+                && report.health() != null
+                && report.health().copyLagMillis() != null) {
+            answer.thenRun(() -> copies.ship(report.node()));
+        }
         return answer.thenCompose(reply -> finish(reply, now, gone))
                 .thenApply(NamespaceReply.class::cast)
                 .exceptionally(NamespaceServer::explain);
@@ -105,8 +115,8 @@ public final class NamespaceServer implements AutoCloseable {
                     ErrorKind.RETRYABLE,
                     ErrorCode.JOURNAL_UNREADABLE,
                     "The namespace cannot be read from its journal: " + known.getMessage()
-                            + " If storage nodes are down, start them. If ZooKeeper's data is an older copy, put the latest"
-                            + " back, or import an export of the namespace: bin/ring import FILE, see docs/backup.md.",
+                            + " If storage nodes are down, start them. Otherwise ZooKeeper's data is probably an older copy. "
+                            + NamespaceCore.HOW_TO_RESTORE,
                     known);
         }
         throw cause instanceof RondoException known ? known : new CompletionException(cause);
@@ -147,7 +157,7 @@ public final class NamespaceServer implements AutoCloseable {
                         Role.NAMESPACE,
                         advertised,
                         store,
-                        term -> new NamespaceCore(term.epoch(), settings),
+                        term -> new NamespaceCore(term.epoch(), term.journal().level(), settings),
                         Wire.of(NamespaceRecord.class),
                         clock,
                         (term, effect) -> run(effect, chunks)));
@@ -171,6 +181,11 @@ public final class NamespaceServer implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Submits a command of the leader itself, and waits for the reply. */
+    Object submit(NamespaceCommand command) {
+        return RpcClient.result(host.submit(command));
     }
 
     /** Completes when this process first leads, which may be never. Call it after {@link #campaign}. */

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class NodeDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDirectories.class);
     private static final DirectoryKind KIND = DirectoryKind.of(
-            "storage node", "\\.?node-id(\\.new)?", "\\.?(orders|scrub)(\\.new)?|chunks|incoming|quarantine");
+            "storage node", "\\.?node-id(\\.new)?", "\\.?(orders|scrub)(\\.new)?|chunks|incoming|quarantine|namespace");
 
     private NodeDirectories() {}
 

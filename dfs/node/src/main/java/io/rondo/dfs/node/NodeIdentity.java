@@ -3,6 +3,7 @@ package io.rondo.dfs.node;
 import io.rondo.base.disk.DiskOperations;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.dfs.node.chunks.ChunkStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ final class NodeIdentity {
         for (Path directory : directories) {
             try {
                 disk.makeDirectoriesDurably(directory);
-                Path file = directory.resolve("node-id");
+                Path file = directory.resolve(ChunkStore.NODE_ID);
                 String found =
                         disk.exists(file) ? new String(disk.readAll(file), StandardCharsets.US_ASCII).strip() : "";
                 if (found.isEmpty()) {
@@ -53,7 +54,7 @@ final class NodeIdentity {
         }
         for (Path directory : unnamed) {
             try {
-                disk.replace(directory.resolve("node-id"), id.getBytes(StandardCharsets.US_ASCII));
+                disk.replace(directory.resolve(ChunkStore.NODE_ID), id.getBytes(StandardCharsets.US_ASCII));
                 named++;
             } catch (IOException e) {
                 failure = e;

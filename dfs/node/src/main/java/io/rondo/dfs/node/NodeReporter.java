@@ -9,14 +9,18 @@ import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.log.StateLog;
 import io.rondo.base.metrics.LastContact;
 import io.rondo.base.time.Clock;
+import io.rondo.base.wire.Release;
 import io.rondo.coordination.Membership.Member;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.node.chunks.ChunkStore;
+import io.rondo.dfs.node.copy.NamespaceCopy;
 import io.rondo.dfs.node.orders.DeleteOrderExecutor;
 import io.rondo.dfs.node.orders.NodeChunks;
 import io.rondo.dfs.node.orders.OrderCheckpoint;
+import io.rondo.dfs.node.repair.DirectoryScanner;
 import io.rondo.dfs.node.repair.Repairer;
 import io.rondo.dfs.placement.NodeInfo;
+import io.rondo.dfs.protocol.CopySegment;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import java.io.IOException;
@@ -27,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +57,11 @@ final class NodeReporter implements AutoCloseable {
     private final DeleteOrderExecutor orders;
     private final SlotTableRefresher tables;
     private final Repairer repairer;
-    private final Runnable allFailed;
+    private final StorageNodeSettings settings;
+    private final NamespaceCopy copy;
+    private final DirectoryScanner scanner;
+    private final DuplicateCheck duplicates;
+    private final Consumer<RondoException> stop;
     private final LastContact leader = new LastContact();
     private final CompletableFuture<Void> accepted = new CompletableFuture<>();
     private final String proposedCluster = UUID.randomUUID().toString();
@@ -69,14 +78,18 @@ final class NodeReporter implements AutoCloseable {
     private String lastRefusal = "";
     private String lastFailure = "";
 
-    /** @param allFailed called when all volumes have failed */
+    /** @param stop called with the reason when the node cannot go on */
     NodeReporter(
             Member member,
+            StorageNodeSettings settings,
             NodeChunks chunks,
+            NamespaceCopy copy,
             NamespaceClient namespace,
             SlotTableRefresher tables,
             Repairer repairer,
-            Runnable allFailed) {
+            DirectoryScanner scanner,
+            DuplicateCheck duplicates,
+            Consumer<RondoException> stop) {
         this.member = member;
         this.store = chunks.store();
         this.namespace = namespace;
@@ -84,7 +97,11 @@ final class NodeReporter implements AutoCloseable {
         this.orders = chunks.orders();
         this.tables = tables;
         this.repairer = repairer;
-        this.allFailed = allFailed;
+        this.settings = settings;
+        this.copy = copy;
+        this.scanner = scanner;
+        this.duplicates = duplicates;
+        this.stop = stop;
     }
 
     /** Completes when the namespace leader has accepted a report for the first time. */
@@ -135,10 +152,12 @@ final class NodeReporter implements AutoCloseable {
         double healthyShare = store.healthyShare();
         NodeInfo node = new NodeInfo(
                 member.id(), member.rpc(), member.bulk(), member.host(), member.rack(), member.weight() * healthyShare);
-        boolean joined = !checkpoint.cluster().isEmpty();
+        CopySegment.Mark copied = copy.end().orElse(new CopySegment.Mark("", 0, 0, 0));
+        String cluster = checkpoint.cluster().isEmpty() ? copied.cluster() : checkpoint.cluster();
+        boolean joined = !cluster.isEmpty();
         return new NamespaceRequest.NodeReport(
                 node,
-                joined ? checkpoint.cluster() : proposedCluster,
+                joined ? cluster : proposedCluster,
                 joined,
                 checkpoint.deletedThrough(),
                 repairer.complete(),
@@ -150,17 +169,24 @@ final class NodeReporter implements AutoCloseable {
                         repairer.missing(),
                         store.damaged(),
                         failed,
-                        HostLoad.perProcessor()),
+                        HostLoad.perProcessor(),
+                        Release.VERSION,
+                        settings.isScratch() ? null : copy.lagMillis(),
+                        scanner.inventory()),
                 1 - healthyShare,
                 checkpoint.promisedEpoch(),
-                checkpoint.journaled());
+                checkpoint.journaled(),
+                settings.replication(),
+                copied.position(),
+                copied.term());
     }
 
     private void report() {
         disks.update(store.volumeStates());
         if (store.isGone()) {
             LOG.error("The node stops, as all its volumes have failed: {}", store.failures());
-            allFailed.run();
+            stop.accept(new RondoException(
+                    ErrorKind.RESOURCE, "volume-failed", "None of its directories can be used any more."));
             return;
         }
         try {
@@ -171,6 +197,12 @@ final class NodeReporter implements AutoCloseable {
             leader.answered();
             accepted.complete(null);
             lastRefusal = "";
+            if (answer.formerAddress() != null) {
+                sweeps.execute(() -> duplicates.yieldTo(answer.formerAddress()).ifPresent(stop));
+            }
+            if (answer.replication() > 0) {
+                repairer.setReplication(answer.replication());
+            }
             if (execution.isDone()) {
                 execution = CompletableFuture.runAsync(() -> execute(answer), deletions);
             }
@@ -192,11 +224,17 @@ final class NodeReporter implements AutoCloseable {
 
     private void execute(NamespaceReply.Orders answer) {
         try {
+            boolean deletes = !answer.orders().isEmpty() || checkpoint.deletedThrough() < answer.lastPurged();
+            if (deletes && !settings.isScratch()) {
+                copy.await(answer.journaled()); // or a restore could bring back files whose chunks are gone
+            }
             orders.execute(answer);
             store.adjustReserve();
             checkpoint.promise(answer.epoch());
             checkpoint.learn(answer.journaled());
             lastFailure = "";
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException | Error e) {
             if (!deletions.isShutdown() && !e.toString().equals(lastFailure)) { // the next report tries again
                 lastFailure = e.toString();

@@ -63,8 +63,8 @@ public final class StorageCommand extends DaemonCommand {
 
         StorageNode node = closer.add(StorageNode.start(
                 ofNode, rpc, bulk, coordination, access, settings.number(SettingKey.DATA_PORT), Clock.SYSTEM));
-        node.ended().thenRun(() -> {
-            System.err.println("The node stopped: none of its directories can be used any more.");
+        node.ended().thenAccept(reason -> {
+            System.err.println("The node stopped. " + reason.getMessage());
             System.exit(ExitCode.FAILED.number());
         });
         closer.add(new SettingsAnnouncer(

@@ -24,15 +24,21 @@ import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.RondoFileStore;
+import io.rondo.dfs.client.StoreCheck;
+import io.rondo.dfs.client.StoreSettings;
+import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.namespace.BootstrapSlotTables;
 import io.rondo.dfs.namespace.ChunkTokenKeys;
+import io.rondo.dfs.namespace.LostChunkAudit;
 import io.rondo.dfs.namespace.NamespaceServer;
 import io.rondo.dfs.namespace.core.NamespaceSettings;
 import io.rondo.dfs.node.chunks.ChunkStore;
+import io.rondo.dfs.node.copy.NamespaceCopy;
 import io.rondo.dfs.node.orders.DeleteOrderExecutor;
 import io.rondo.dfs.node.orders.EndedTransactions;
 import io.rondo.dfs.node.orders.NodeChunks;
 import io.rondo.dfs.node.orders.OrderCheckpoint;
+import io.rondo.dfs.node.repair.DirectoryScanner;
 import io.rondo.dfs.node.repair.PeerNodes;
 import io.rondo.dfs.node.repair.Repairer;
 import io.rondo.dfs.node.repair.Scrubber;
@@ -54,13 +60,13 @@ public final class StorageNode implements AutoCloseable {
     /** Shorter than the time for which a reader waits for a node. */
     private static final Duration KEY_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Closer parts = new Closer();
+    private final Closer parts;
     private final Executor zooKeeperCalls = new DaemonThreads("node-describe").atMost(MAX_BLOCKING_CALLS);
     private final Executor diskCalls = new DaemonThreads("node-admin").atMost(MAX_BLOCKING_CALLS);
     private final List<Monitored> monitored = new ArrayList<>();
     private final String id;
     private final Address address;
-    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final CompletableFuture<RondoException> ended = new CompletableFuture<>();
     private volatile Repairer repairer;
     private volatile NodeReporter reporter;
 
@@ -69,11 +75,11 @@ public final class StorageNode implements AutoCloseable {
             RpcNetwork rpc,
             BulkNetwork bulk,
             Coordination coordination,
-            AutoCloseable directories,
+            Closer parts,
             AccessControl access,
             int dataPort,
             Clock clock) {
-        parts.add(directories);
+        this.parts = parts;
         DiskOperations disk = settings.disk();
         id = NodeIdentity.of(settings.data(), disk);
         ChunkStore store = ChunkStore.open(settings.data(), settings.diskReserve(), disk, settings.sync());
@@ -81,6 +87,10 @@ public final class StorageNode implements AutoCloseable {
         SlotTableFence fence = new SlotTableFence(store);
         Scrubber scrubber = parts.add(new Scrubber(
                 store, store::healthyDirectories, disk, clock, settings.repair().scrubRate(), this::repair));
+        DirectoryScanner scanner = parts.add(new DirectoryScanner(store, clock, this::repair));
+        NamespaceCopy copy =
+                parts.add(new NamespaceCopy(settings.data(), store::healthyDirectories, disk, settings.sync()));
+        DuplicateCheck duplicates = new DuplicateCheck(id, settings.data(), rpc);
         EndedTransactions endedTransactions = new EndedTransactions(settings.remembered());
         ChunkService chunkService = new ChunkService(
                 store,
@@ -105,7 +115,12 @@ public final class StorageNode implements AutoCloseable {
                         tokenKeys,
                         () -> ((NamespaceReply.TokenKeys) keySource.call(new NamespaceRequest.GetTokenKeys()))
                                 .keys())));
-        StorageService service = new StorageService(store, fence, checkpoint, scrubber, this::sweep);
+        Runnable scrub = () -> {
+            scanner.scanNow();
+            scrubber.scrubAll();
+            diskCalls.execute(copy::verify);
+        };
+        StorageService service = new StorageService(store, fence, checkpoint, scrub, this::sweep);
         NamespaceServer namespace = new NamespaceServer(
                 coordination,
                 new NamespaceSettings(
@@ -114,9 +129,10 @@ public final class StorageNode implements AutoCloseable {
                                 access.certificates().isPresent() ? "" : System.getProperty("user.name"),
                                 settings.trash().toMillis(),
                                 true)
-                        .remembering(settings.remembered()));
-        RpcServices services = namespace
-                .bind(access, tokenKeys)
+                        .remembering(settings.remembered()),
+                rpc);
+        RpcServices services = new PeerService(duplicates.self(), store, checkpoint, copy)
+                .bind(namespace.bind(access, tokenKeys))
                 .on(
                         ClusterProtocol.DESCRIBE,
                         (request, caller) -> CompletableFuture.supplyAsync(
@@ -147,6 +163,7 @@ public final class StorageNode implements AutoCloseable {
                 settings.rack(),
                 settings.weight(),
                 FeatureLevels.SUPPORTED.announced());
+        duplicates.requireFirst(coordination.membership());
         parts.add(coordination.membership().announce(member));
         NamespaceClient calls = new NamespaceClient(List.of(address), rpc, TIMEOUT);
         ChunkClient chunks = parts.add(RondoFileStore.chunks(calls, bulk, settings.writeQuorum()));
@@ -171,10 +188,14 @@ public final class StorageNode implements AutoCloseable {
                 id, settings.replication(), stored, fence::table, new PeerNodes(rpc, bulk), settings.repair(), clock));
         reporter = parts.add(new NodeReporter(
                 member,
+                settings,
                 stored,
+                copy,
                 calls,
                 new SlotTableRefresher(RondoFileStore.tables(calls), fence),
                 repairer,
+                scanner,
+                duplicates,
                 this::end));
         TrashEmptier trash = parts.add(new TrashEmptier(
                 calls::call,
@@ -183,12 +204,24 @@ public final class StorageNode implements AutoCloseable {
                         .equals(address.toString()),
                 clock,
                 settings.trash()));
-        monitored.addAll(List.of(traffic, repairer, new NodeMetrics(store, reporter.leader())));
+        monitored.addAll(List.of(traffic, repairer, new NodeMetrics(store, reporter.leader(), copy)));
         monitored.addAll(namespace.monitored());
         settings.data().forEach(directory -> monitored.add(new DiskSpace(directory, settings.diskReserve())));
         reporter.start(clock);
         trash.start();
         scrubber.start();
+        if (!settings.isScratch()) {
+            scanner.start();
+            parts.add(new LostChunkAudit(namespace, () -> checkFiles(calls, rpc, bulk), clock))
+                    .start();
+        }
+    }
+
+    private StoreCheck.Result checkFiles(NamespaceClient calls, RpcNetwork rpc, BulkNetwork bulk) {
+        StoreSettings forReads = new StoreSettings(1, 1, ChunkRef.MAX_LENGTH, TIMEOUT);
+        try (RondoFileStore files = RondoFileStore.connect(List.of(address), rpc, bulk, forReads)) {
+            return StoreCheck.of(calls, files, rpc, "/");
+        }
     }
 
     /** Returns the cluster's feature level, after raising it if the request says so. */
@@ -208,12 +241,12 @@ public final class StorageNode implements AutoCloseable {
         return current.sweep(held).join();
     }
 
-    /** Closes the node when all volumes have failed. Uses another thread, as closing waits for the caller's. */
-    private void end() {
+    /** Closes a node that cannot go on. Uses another thread, as closing waits for the caller's. */
+    private void end(RondoException reason) {
         new DaemonThreads("node-end")
                 .newThread(() -> {
                     close();
-                    ended.complete(null);
+                    ended.complete(reason);
                 })
                 .start();
     }
@@ -223,8 +256,8 @@ public final class StorageNode implements AutoCloseable {
         return reporter.joined();
     }
 
-    /** Completes when the node has stopped because all its volumes have failed. */
-    public CompletableFuture<Void> ended() {
+    /** Completes with the reason when the node has stopped itself: all its volumes have failed, or it is a duplicate. */
+    public CompletableFuture<RondoException> ended() {
         return ended;
     }
 
@@ -254,11 +287,11 @@ public final class StorageNode implements AutoCloseable {
             AccessControl access,
             int dataPort,
             Clock clock) {
-        Closer directories = NodeDirectories.take(settings.data());
+        Closer parts = NodeDirectories.take(settings.data());
         try {
-            return new StorageNode(settings, rpc, bulk, coordination, directories, access, dataPort, clock);
+            return new StorageNode(settings, rpc, bulk, coordination, parts, access, dataPort, clock);
         } catch (RuntimeException e) {
-            directories.close();
+            parts.close();
             throw e;
         }
     }

@@ -144,4 +144,9 @@ public record StorageNodeSettings(
                 repair,
                 remembered);
     }
+
+    /** Whether the node's files end with its process, so that there is nothing to restore or to audit. */
+    boolean isScratch() {
+        return disk == DiskOperations.SCRATCH;
+    }
 }

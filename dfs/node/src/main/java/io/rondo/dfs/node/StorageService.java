@@ -5,7 +5,6 @@ import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.node.chunks.ChunkStore;
 import io.rondo.dfs.node.orders.OrderCheckpoint;
-import io.rondo.dfs.node.repair.Scrubber;
 import io.rondo.dfs.protocol.SlotDigest;
 import io.rondo.dfs.protocol.StorageReply;
 import io.rondo.dfs.protocol.StorageRequest;
@@ -19,7 +18,7 @@ final class StorageService {
     private final ChunkStore store;
     private final SlotTableFence fence;
     private final OrderCheckpoint checkpoint;
-    private final Scrubber scrubber;
+    private final Runnable scrub;
     private final Function<Duration, Long> sweep;
 
     /** @param sweep deletes orphans of at least the given age and returns their number */
@@ -27,13 +26,13 @@ final class StorageService {
             ChunkStore store,
             SlotTableFence fence,
             OrderCheckpoint checkpoint,
-            Scrubber scrubber,
+            Runnable scrub,
             Function<Duration, Long> sweep) {
         this.sweep = sweep;
         this.store = store;
         this.fence = fence;
         this.checkpoint = checkpoint;
-        this.scrubber = scrubber;
+        this.scrub = scrub;
     }
 
     /** Blocks while it reads from disk. */
@@ -60,7 +59,7 @@ final class StorageService {
         if (request instanceof StorageRequest.GetHighWaterMarks) {
             return highWaterMarks();
         }
-        scrubber.scrubAll();
+        scrub.run();
         return new StorageReply.ScrubStarted();
     }
 

@@ -67,7 +67,7 @@ class EndedJobsTest {
         calls.calls();
         orders.execute(ended(1, 1));
         long one = lists(calls);
-        assertEquals(store.directories(), one);
+        assertEquals(store.directories() + 1, one, "each directory of chunks, and the quarantine");
         orders.execute(ended(2, 151));
         assertEquals(one, lists(calls));
         assertEquals(151, checkpoint.deletedThrough());

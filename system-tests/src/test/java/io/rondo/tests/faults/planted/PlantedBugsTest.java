@@ -203,7 +203,7 @@ class PlantedBugsTest {
                             "A node is not told that a reader found its replica damaged",
                             "dfs/client",
                             "io.rondo.dfs.chunk.ChunkReader")
-                    .where("                    requestVerification(node, chunk);\n", "")
+                    .where("                requestVerification(node, chunk);\n", "")
                     .caughtBy("io.rondo.dfs.node.ChunkReadsTest#aDamagedBlockThatANodeSendsIsNoticedAndQuarantined"),
             bug("A chunk is acknowledged when one replica has it", "dfs/client", "io.rondo.dfs.chunk.ChunkClient")
                     .where("return Math.min(quorum, owners.size());", "return 1;")

@@ -5,6 +5,7 @@ import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.SlotTable;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /**
  * An exported namespace from which a new namespace leader can continue, though nodes and clients have gone on since the
@@ -46,8 +47,7 @@ public final class ExportedNamespace {
     }
 
     /**
-     * Continues above the highest numbers that are known. Drops the snapshots of earlier exports, whose chunks may be
-     * gone.
+     * Continues above the highest numbers that are known.
      *
      * @param inode the highest inode number
      * @param order the number of the last delete order
@@ -56,8 +56,7 @@ public final class ExportedNamespace {
      */
     public void continueAbove(long inode, long order, long journaled, Collection<NodeInfo> present) {
         state.endTransactions();
-        SnapshotRules.exports(state.tree.snapshots())
-                .forEach(earlier -> state.dropSnapshot(earlier.directory(), earlier.name()));
+        state.terms.restore(Map.of());
         state.tree.withNumbersFrom(Math.max(inode, state.tree.nextNumber()) + GAP, () -> {});
         state.nodes.restartFrom(table().version() + GAP, present);
         state.deleteOrders.restartFrom(
@@ -65,6 +64,12 @@ public final class ExportedNamespace {
                 table().nodes().stream().map(NodeInfo::id).toList());
         state.journaled.set(Math.max(journaled, state.journaled.get()) + GAP);
         core.commit();
+    }
+
+    /** Drops the snapshots of earlier exports, whose chunks may be gone. Call it before {@link #continueAbove}. */
+    public void dropEarlierExports() {
+        SnapshotRules.exports(state.tree.snapshots())
+                .forEach(earlier -> state.dropSnapshot(earlier.directory(), earlier.name()));
     }
 
     /** Takes a snapshot of the whole namespace, as the export did, so that the same file can be imported again. */

@@ -28,4 +28,14 @@ public sealed interface NamespaceCommand {
 
     /** From the namespace leader itself: the orphans among the chunks that a storage node wants to delete. */
     record OrphansSeen(List<ChunkId> chunks) implements NamespaceCommand {}
+
+    /**
+     * From the namespace leader itself: asks for the next {@link JournalFeed.Update} of a node's copy.
+     *
+     * @param checkpoint whether to begin a new copy
+     */
+    record Follow(String node, boolean checkpoint) implements NamespaceCommand {}
+
+    /** From the namespace leader itself: of how many chunks no node has a whole replica. */
+    record LostChunksCounted(long chunks) implements NamespaceCommand {}
 }

@@ -8,6 +8,7 @@ import io.rondo.base.leader.Core;
 import io.rondo.base.leader.Handlers;
 import io.rondo.base.leader.KeptReply;
 import io.rondo.base.leader.SnapshotPages;
+import io.rondo.base.wire.FeatureLevels;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.chunk.ChunkSnapshotStore;
 import io.rondo.dfs.model.ChunkRef;
@@ -76,6 +77,11 @@ import java.util.function.Supplier;
  * <p>Storage nodes ask for their orders, so the only effect is to read a manifest.
  */
 public final class NamespaceCore implements Core<NamespaceCommand, NamespaceRecord, NamespaceEffect> {
+    /** Ends the messages about a lost journal. */
+    public static final String HOW_TO_RESTORE =
+            "Put ZooKeeper's latest data back, or run bin/ring restore (bin/minicluster --restore), which uses the storage"
+                    + " nodes' copies of the namespace. For an export, run bin/ring import FILE. See docs/backup.md.";
+
     /** Entries and chunks in a listing, of some hundred bytes each. */
     private static final int MAX_LISTED = 2_000;
     /** The bytes of a path that count as one more entry. */
@@ -88,6 +94,12 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
 
     private final NamespaceState state;
     private final long epoch;
+    private final int level;
+    private final JournalFeed feed;
+
+    /** When this term began, which is its id in the {@link TermHistory}. */
+    private long termId;
+
     /** Not a part of the state, like the liveness of nodes. */
     private final LeaderSnapshots snapshots = new LeaderSnapshots();
 
@@ -106,13 +118,25 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
     /** As a session keeps it; one component is null. Components are appended, never reordered. */
     record ReplyToChange(NamespaceReply.Done done, NamespaceReply.File file) {}
 
+    /** @param level the cluster's feature level */
+    public NamespaceCore(long epoch, int level, NamespaceSettings settings) {
+        this(epoch, level, settings, Runtime.getRuntime().maxMemory());
+    }
+
+    /** A core that adds no record of its own which a cluster of an earlier feature level would refuse. */
     public NamespaceCore(long epoch, NamespaceSettings settings) {
         this(epoch, settings, Runtime.getRuntime().maxMemory());
     }
 
     NamespaceCore(long epoch, NamespaceSettings settings, long heapBytes) {
+        this(epoch, FeatureLevels.SUPPORTED.oldest(), settings, heapBytes);
+    }
+
+    private NamespaceCore(long epoch, int level, NamespaceSettings settings, long heapBytes) {
+        this.level = level;
         this.epoch = epoch;
         this.state = new NamespaceState(settings);
+        this.feed = new JournalFeed(state, level);
         this.permissions = new Permissions(state.tree, settings.superuser());
         this.trashMillis = settings.trashMillis();
         this.awaitNodes = settings.awaitNodes();
@@ -132,6 +156,26 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
 
     @Override
     public CommandResult<NamespaceRecord, NamespaceEffect> decide(NamespaceCommand command, long now) {
+        CommandResult<NamespaceRecord, NamespaceEffect> result = dispatch(command, now);
+        if (result.records().isEmpty() || level < TermHistory.LEVEL || state.terms.last() == termId) {
+            return result;
+        }
+        List<NamespaceRecord> records = new ArrayList<>(result.records());
+        records.add(0, new NamespaceRecord.TermBegun(termId));
+        return new CommandResult<>(records, result.effects(), result.reply(), result.guard(), result.replyIfRefused());
+    }
+
+    private CommandResult<NamespaceRecord, NamespaceEffect> dispatch(NamespaceCommand command, long now) {
+        if (command instanceof NamespaceCommand.Follow follow) {
+            if (!nodes.lostJournal().isEmpty()) {
+                throw RondoException.user(ErrorCode.JOURNAL_LOST, nodes.lostJournal());
+            }
+            return CommandResult.reply(feed.follow(follow, now));
+        }
+        if (command instanceof NamespaceCommand.LostChunksCounted counted) {
+            nodes.setLostChunks(counted.chunks());
+            return CommandResult.reply(new NamespaceReply.Done(true));
+        }
         if (command instanceof NamespaceCommand.ManifestRead read) {
             return sealedDirectories.unseal(read, now);
         }
@@ -204,6 +248,10 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
                 .on(DeleteOrphans.class, (delete, now) -> CommandResult.reply(orphans.deleteOrphans(delete)))
                 .on(DiscardSnapshot.class, (discard, now) -> discard(discard))
                 .on(SetWeight.class, (set, now) -> nodes.setWeight(set))
+                .on(
+                        NamespaceRequest.SetReplication.class,
+                        (set, now) -> answered(
+                                new NamespaceRecord.ReplicationSet(set.replication()), new NamespaceReply.Done(true)))
                 .on(ForgetNode.class, (forget, now) -> nodes.forget(forget))
                 .on(RemoveSkipped.class, (remove, now) -> removeSkipped(remove))
                 .on(SafeMode.class, (set, now) -> safeMode(set))
@@ -430,6 +478,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
     public void apply(NamespaceRecord record) {
         state.apply(record);
         memory.applied(record);
+        feed.applied(record);
     }
 
     @Override
@@ -440,6 +489,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
     @Override
     public void rollback() {
         state.rollback();
+        feed.rolledBack();
     }
 
     @Override
@@ -449,6 +499,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
 
     @Override
     public List<NamespaceEffect> resume(long now) {
+        termId = now;
         nodes.begin();
         return List.of();
     }

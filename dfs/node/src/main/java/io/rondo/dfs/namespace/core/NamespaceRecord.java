@@ -52,7 +52,9 @@ public sealed interface NamespaceRecord
                 NamespaceRecord.JoinedReleased,
                 NamespaceRecord.WriterSeen,
                 NamespaceRecord.RemovalContinued,
-                NamespaceRecord.OutputListed {
+                NamespaceRecord.OutputListed,
+                NamespaceRecord.TermBegun,
+                NamespaceRecord.ReplicationSet {
     record DirectoriesMade(String path, String owner, long time, int mode, long first) implements NamespaceRecord {}
 
     record FileCreated(
@@ -118,8 +120,11 @@ public sealed interface NamespaceRecord
 
     record Finished(String transaction) implements NamespaceRecord {}
 
-    /** @param failed the fraction of its volumes that cannot be written */
-    record NodeChanged(NodeInfo node, double failed) implements NamespaceRecord {}
+    /**
+     * @param failed the fraction of its volumes that cannot be written
+     * @param replication raises the store's, unless an operator has set that; 0 in records of earlier versions
+     */
+    record NodeChanged(NodeInfo node, double failed, int replication) implements NamespaceRecord {}
 
     record DeleteOrdersDone(String node, long through) implements NamespaceRecord {}
 
@@ -198,4 +203,11 @@ public sealed interface NamespaceRecord
      *     earlier versions, which kept all
      */
     record ExportTaken(String request, String snapshot, long time, List<Integer> exports) implements NamespaceRecord {}
+
+    /** Precedes the first other record of a term: see {@link TermHistory}. */
+    @Since(TermHistory.LEVEL)
+    record TermBegun(long id) implements NamespaceRecord {}
+
+    @Since(6)
+    record ReplicationSet(int replication) implements NamespaceRecord {}
 }

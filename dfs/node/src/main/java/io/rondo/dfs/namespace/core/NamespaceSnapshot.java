@@ -45,7 +45,8 @@ final class NamespaceSnapshot implements SnapshotPages {
                 Map<String, Long> deleteOrderProgress,
                 long nextDeleteOrder,
                 long lastPurgedDeleteOrder,
-                long journaled)
+                long journaled,
+                Map<Long, Long> terms)
                 implements Message {}
 
         record Inodes(SnapshotInodes inodes) implements Message {}
@@ -103,7 +104,8 @@ final class NamespaceSnapshot implements SnapshotPages {
                 state.deleteOrders.progress(),
                 state.deleteOrders.next(),
                 state.deleteOrders.lastPurged(),
-                state.journaled.get());
+                state.journaled.get(),
+                state.terms.save());
     }
 
     @Override
@@ -247,6 +249,7 @@ final class NamespaceSnapshot implements SnapshotPages {
             state.nodes.restore(header.nodes());
             state.safeMode.set(header.safeMode());
             state.journaled.set(header.journaled());
+            state.terms.restore(header.terms());
         }
     }
 }

@@ -78,6 +78,7 @@ final class NamespaceState {
     final Unsealing unsealing = new Unsealing(log);
     final RetryCache retryCache;
     final SkippedRecords skipped = new SkippedRecords(log);
+    final TermHistory terms = new TermHistory(log);
     final StorageNodes nodes;
     final UndoValue<Boolean> safeMode = new UndoValue<>(log, false);
     /** How many records the journal has had, skipped ones included. */
@@ -165,7 +166,7 @@ final class NamespaceState {
                     state.retryCache.done(dropped.request());
                 });
         changes.on(NodeChanged.class, (state, changed) -> {
-                    state.nodes.change(changed.node(), changed.failed());
+                    state.nodes.change(changed.node(), changed.failed(), changed.replication());
                     state.deleteOrders.join(changed.node().id());
                 })
                 .on(
@@ -178,6 +179,10 @@ final class NamespaceState {
                 })
                 .on(NodeForgotten.class, (state, forgotten) -> state.nodes.forget(forgotten.node()))
                 .on(ClusterNamed.class, (state, named) -> state.nodes.setCluster(named.cluster()))
+                .on(
+                        NamespaceRecord.TermBegun.class,
+                        (state, begun) -> state.terms.begin(state.journaled.get(), begun.id()))
+                .on(NamespaceRecord.ReplicationSet.class, (state, set) -> state.nodes.setReplication(set.replication()))
                 .on(WeightSet.class, (state, set) -> state.nodes.setWeight(set.node(), set.weight()))
                 .on(FormerOwnerAdded.class, (state, added) -> state.nodes.addFormerOwner(added.node(), added.slots()))
                 .on(HandedOff.class, (state, done) -> state.nodes.handedOff(done.table()))

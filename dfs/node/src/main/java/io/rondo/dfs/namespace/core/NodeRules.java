@@ -56,6 +56,9 @@ final class NodeRules {
     /** How many records the journal had when each node was last answered in this term. */
     private final Map<String, Long> sent = new HashMap<>();
 
+    /** Null until they have been counted in this term. */
+    private Long lostChunks;
+
     NodeRules(NamespaceState state, long epoch, long deadAfterMillis) {
         this.state = state;
         this.epoch = epoch;
@@ -74,13 +77,20 @@ final class NodeRules {
         liveness.update(report);
         sent.keySet().retainAll(state.nodes.known().keySet());
         sent.put(report.node().id(), state.journaled.get());
+        if (!lostJournal().isEmpty()) {
+            if (state.nodes.cluster().isEmpty()) {
+                requireJournal(report); // a new disk must not found a store in the place of the lost one
+            }
+            return CommandResult.reply(orders(report, 0, List.of()));
+        }
         List<NamespaceRecord> records = new ArrayList<>();
         if (state.nodes.cluster().isEmpty()) {
             records.add(new ClusterNamed(report.cluster()));
         }
         loseSilentNodes(report.node(), records);
         if (changed(report)) {
-            records.add(new NodeChanged(report.node(), report.failed()));
+            records.add(new NodeChanged(
+                    report.node(), report.failed(), Math.max(state.nodes.replication(), report.replication())));
         } else {
             updateOwners(report, records);
         }
@@ -89,35 +99,47 @@ final class NodeRules {
                 && deletedThrough >= state.deleteOrders.lastPurged()) {
             records.add(new DeleteOrdersDone(report.node().id(), deletedThrough));
         }
-        if (state.chunkRetention.canRelease(now) && lostJournal().isEmpty()) {
+        if (state.chunkRetention.canRelease(now)) {
             records.add(new JoinedReleased(now));
         }
         if (roomForOrders == 0 || !state.deleteOrders.isHalfFull()) {
             roomForOrders = now;
         }
         boolean waited = now < roomForOrders || now - roomForOrders > deadAfter;
-        if (state.removedTrees.waiting().size() > 0
-                && (roomForOrders == now || waited)
-                && lostJournal().isEmpty()) {
+        if (state.removedTrees.waiting().size() > 0 && (roomForOrders == now || waited)) {
             records.add(new RemovalContinued(RemovedTrees.BATCH_SIZE));
         }
         boolean behind = deletedThrough < state.deleteOrders.lastPurged();
         return CommandResult.of(
                 records,
                 List.of(),
-                new NamespaceReply.Orders(
-                        epoch,
-                        state.nodes.cluster().isEmpty() ? report.cluster() : state.nodes.cluster(),
-                        state.nodes.table().version(),
+                orders(
+                        report,
                         state.deleteOrders.lastPurged(),
-                        behind ? List.of() : state.deleteOrders.after(deletedThrough),
-                        state.journaled.get()));
+                        behind ? List.of() : state.deleteOrders.after(deletedThrough)));
+    }
+
+    private NamespaceReply.Orders orders(NodeReport report, long lastPurged, List<NamespaceReply.DeleteOrder> orders) {
+        String address = state.nodes
+                .known()
+                .getOrDefault(report.node().id(), report.node())
+                .rpc();
+        return new NamespaceReply.Orders(
+                epoch,
+                state.nodes.cluster().isEmpty() ? report.cluster() : state.nodes.cluster(),
+                state.nodes.table().version(),
+                lastPurged,
+                orders,
+                state.journaled.get(),
+                state.nodes.replication(),
+                address.equals(report.node().rpc()) ? null : address);
     }
 
     private boolean changed(NodeReport report) {
         NodeInfo node = report.node();
         return !node.equals(state.nodes.known().get(node.id()))
                 || report.failed() != state.nodes.failed(node.id())
+                || state.nodes.raisesReplication(report.replication())
                 || state.nodes.isLost(node.id());
     }
 
@@ -129,7 +151,7 @@ final class NodeRules {
                     "The storage directory of the node " + report.node().id() + " belongs to the cluster "
                             + report.cluster() + ", and this is " + cluster
                             + ". Nothing in it was touched. Start the node with another directory, or with its own"
-                            + " cluster's rondo.zookeeper.");
+                            + " cluster's rondo.zookeeper. If ZooKeeper's data was lost, run bin/ring restore.");
         }
         if (report.founded() && cluster.isEmpty()) {
             reportLostJournal(report, "belongs to the cluster " + report.cluster() + ", and ZooKeeper knows of none");
@@ -137,7 +159,9 @@ final class NodeRules {
             reportLostJournal(report, "has carried out orders that the journal in ZooKeeper does not know");
         } else if (report.promised() > epoch) {
             reportLostJournal(report, "has obeyed a later namespace leader than ZooKeeper knows of");
-        } else if (report.journaled() > maxSent(report.node().id())) {
+        } else if (report.journaled() > maxSent(report.node().id())
+                || report.copyPosition() > state.journaled.get()
+                || state.terms.contradicts(report.copyPosition(), report.copyTerm())) {
             reportLostJournal(report, "knows of later changes than the journal in ZooKeeper has");
         }
         evidence.remove(report.node().id());
@@ -154,8 +178,7 @@ final class NodeRules {
     private void reportLostJournal(NodeReport report, String how) {
         String node = report.node().id();
         String text = "ZooKeeper's data was lost or is an older copy: the storage node " + node + " " + how
-                + ". Nothing is changed or deleted. Put ZooKeeper's latest data back, or import an export of the"
-                + " namespace: bin/ring import FILE, see docs/backup.md.";
+                + ". Nothing is changed or deleted. " + NamespaceCore.HOW_TO_RESTORE;
         evidence.keySet().retainAll(state.nodes.known().keySet());
         if (state.nodes.cluster().isEmpty() || state.nodes.known().containsKey(node)) {
             evidence.put(node, text);
@@ -164,7 +187,7 @@ final class NodeRules {
     }
 
     /** Why the journal cannot be trusted; empty if it can. Unknown nodes count only if the journal has no cluster. */
-    private String lostJournal() {
+    String lostJournal() {
         return evidence.entrySet().stream()
                 .filter(each ->
                         state.nodes.cluster().isEmpty() || state.nodes.known().containsKey(each.getKey()))
@@ -238,7 +261,13 @@ final class NodeRules {
                 nodes,
                 state.nodes.lastMoves(),
                 state.skipped.current().size(),
-                lostJournal());
+                lostJournal(),
+                state.nodes.replication(),
+                lostChunks);
+    }
+
+    void setLostChunks(long counted) {
+        lostChunks = counted;
     }
 
     private NodeState state(NodeInfo node) {

@@ -33,6 +33,7 @@ final class RequestCheck {
     private static final Pattern CELL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9./_-]{0,199}");
 
     private static final double MAX_WEIGHT = 1_000_000;
+    private static final int MAX_REPLICATION = 512;
     /** Maximum length of components with these names, which must not be empty. */
     private static final Map<String, Integer> NAMES = Map.of("request", 200, "transaction", 200, "user", 255);
 
@@ -89,6 +90,9 @@ final class RequestCheck {
             require(node.weight() >= 0 && node.weight() <= MAX_WEIGHT, whole, "weight");
         } else if (whole instanceof NamespaceRequest.NodeReport report) {
             require(report.failed() >= 0 && report.failed() <= 1, whole, "failed");
+            require(report.replication() >= 0 && report.replication() <= MAX_REPLICATION, whole, "replication");
+        } else if (whole instanceof NamespaceRequest.SetReplication set) {
+            require(set.replication() >= 1 && set.replication() <= MAX_REPLICATION, whole, "replication");
         } else if (whole instanceof NamespaceRequest.Reserve reserve) {
             require(reserve.outputs().size() <= NamespaceRequest.Reserve.MAX_OUTPUTS, whole, "outputs");
         } else if (whole instanceof NamespaceRequest.Prepare prepare) {
@@ -116,8 +120,9 @@ final class RequestCheck {
     }
 
     private static void require(Record whole, String name, Object value) {
-        // Earlier versions and systems other than Linux report no load.
-        boolean optional = whole instanceof NamespaceRequest.NodeHealth && name.equals("load");
+        // Earlier versions and systems other than Linux report no load, and not every node keeps a copy.
+        boolean optional =
+                whole instanceof NamespaceRequest.NodeHealth && (name.equals("load") || name.equals("copyLagMillis"));
         require(value != null || optional, whole, name);
         if (value instanceof Record part) {
             require(part);

@@ -20,7 +20,14 @@ final class StorageNodes {
     /** If more nodes are lost, the first ones are forgotten. A forgotten node that reports joins as a new one. */
     private static final int MAX_LOST = 1_000;
 
-    private final int replication;
+    /** This leader's setting. It counts only for journals of earlier versions, which name no replication. */
+    private final int assumedReplication;
+
+    /** The highest setting that a node has reported, or what an operator has set; 0 if the journal names neither. */
+    private final UndoValue<Integer> replication;
+
+    private final UndoValue<Boolean> replicationSet;
+
     /** All nodes, lost or not, as they last described themselves. */
     private final UndoSortedMap<String, NodeInfo> known;
 
@@ -36,7 +43,9 @@ final class StorageNodes {
     private final UndoValue<String> cluster;
 
     StorageNodes(UndoLog log, int replication) {
-        this.replication = replication;
+        this.assumedReplication = replication;
+        this.replication = new UndoValue<>(log, 0);
+        this.replicationSet = new UndoValue<>(log, false);
         this.known = new UndoSortedMap<>(log);
         this.weights = new UndoSortedMap<>(log);
         this.failed = new UndoSortedMap<>(log);
@@ -54,7 +63,9 @@ final class StorageNodes {
             SlotTable table,
             String cluster,
             Map<String, Double> failed,
-            Optional<SlotMoves> lastMoves) {}
+            Optional<SlotMoves> lastMoves,
+            int replication,
+            boolean replicationSet) {}
 
     Saved save() {
         return new Saved(
@@ -64,7 +75,9 @@ final class StorageNodes {
                 table(),
                 cluster(),
                 Map.copyOf(failed),
-                lastMoves());
+                lastMoves(),
+                replication.get(),
+                replicationSet.get());
     }
 
     void restore(Saved saved) {
@@ -79,11 +92,24 @@ final class StorageNodes {
         table.set(saved.table());
         cluster.set(saved.cluster());
         lastMoves.set(saved.lastMoves());
+        replication.set(saved.replication());
+        replicationSet.set(saved.replicationSet());
     }
 
-    /** Replicas of jobs' outputs. */
+    /** How many replicas each chunk should have. */
     int replication() {
-        return replication;
+        return replication.get() > 0 ? replication.get() : Math.max(assumedReplication, table().replicas());
+    }
+
+    /** Whether a node's setting is to be journaled. A setting never lowers the replication. */
+    boolean raisesReplication(int setting) {
+        return !replicationSet.get() && setting > replication.get();
+    }
+
+    void setReplication(int replicas) {
+        replication.set(replicas);
+        replicationSet.set(true);
+        planSlots();
     }
 
     SlotTable table() {
@@ -162,7 +188,10 @@ final class StorageNodes {
         cluster.set(name);
     }
 
-    void change(NodeInfo node, double failedPart) {
+    void change(NodeInfo node, double failedPart, int replicas) {
+        if (raisesReplication(replicas)) {
+            replication.set(replicas);
+        }
         known.put(node.id(), node);
         if (failedPart == 0) {
             failed.remove(node.id());
@@ -225,7 +254,7 @@ final class StorageNodes {
             }
         }
         SlotTable before = table();
-        SlotTable after = SlotPlanner.plan(before, nodes, replication);
+        SlotTable after = SlotPlanner.plan(before, nodes, replication());
         table.set(after);
         if (!before.nodes().isEmpty() && after.ownersVersion() != before.ownersVersion()) {
             lastMoves.set(Optional.of(SlotMoves.between(before, after)));

@@ -10,6 +10,7 @@ import io.rondo.base.transfer.BulkSource;
 import io.rondo.dfs.chunk.SnapshotWriterId;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.protocol.ChunkRequest;
+import io.rondo.dfs.protocol.PeerProtocol;
 import io.rondo.dfs.protocol.SlotDigest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,23 +21,36 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores the chunks of a node in one or several volumes, each chunk in one of them. If a volume fails, its readable
  * chunks are moved to the others; the rest is missing and repaired from other nodes.
  */
 public final class ChunkStore {
+    private static final Logger LOG = LoggerFactory.getLogger(ChunkStore.class);
+
+    /** The file that each data directory of a node has. */
+    public static final String NODE_ID = "node-id";
+
     private static final int WINDOW = 1 << 20;
+
+    /** The longest range that is served from a damaged replica, through memory. Readers then ask block by block. */
+    private static final int MAX_SALVAGED = 8 << 20;
+
     /** Below this free space there may be no room for a chunk of a leader's snapshot, or for recording a deletion. */
     private static final long MIN_WORKING_BYTES = 20 << 20;
 
     private final List<Volume> volumes;
     private final long reserveBytes;
+
     /**
      * Held whenever a chunk is added or removed, so that a decision based on the present chunks stays valid until it is
      * executed.
@@ -268,12 +282,35 @@ public final class ChunkStore {
     }
 
     /**
-     * A range to be sent to a receiver that verifies it; whole blocks are not verified here.
+     * A range to be sent to a receiver that verifies it; whole blocks are not verified here. A damaged replica
+     * serves the ranges that are intact.
      *
      * @param unreadable called if the chunk cannot be read while it is sent; it is already in quarantine then
      */
     public BulkSource toSend(ChunkId id, long offset, int length, Runnable unreadable) throws IOException {
-        return holder(id).toSend(id, offset, length, unreadable);
+        if (has(id)) {
+            return holder(id).toSend(id, offset, length, unreadable);
+        }
+        if (length < 0 || length > MAX_SALVAGED) {
+            throw Volume.missing(id);
+        }
+        return new BulkSource.Memory(files(id).range(offset, length).orElseThrow(() -> Volume.missing(id)));
+    }
+
+    /** Returns a part of a chunk, if any replica here has it intact. */
+    public PeerProtocol.Salvaged salvage(PeerProtocol.Salvage request) {
+        ReplicaFiles files = files(request.chunk());
+        Optional<ByteBuffer> found =
+                request instanceof PeerProtocol.Salvage.Block block ? files.block(block) : files.tail();
+        return new PeerProtocol.Salvaged(found.map(ByteBuffer::array).orElse(null));
+    }
+
+    /** Includes hidden files, since a failed volume cannot move a damaged replica to its quarantine. */
+    private ReplicaFiles files(ChunkId id) {
+        List<Path> files = new ArrayList<>();
+        volumes.forEach(volume -> files.addAll(volume.damaged().files(id)));
+        volumes.forEach(volume -> files.add(volume.file(id)));
+        return new ReplicaFiles(id, files, volumes.get(0).disk());
     }
 
     /** Reads and verifies a whole chunk. A damaged one is moved to the quarantine. */
@@ -283,17 +320,43 @@ public final class ChunkStore {
 
     /** The number of chunks in quarantine. */
     public long damaged() {
-        return volumes.stream().mapToLong(volume -> volume.quarantined().size()).sum();
+        return quarantined().size();
+    }
+
+    public List<ChunkId> quarantined() {
+        return volumes.stream()
+                .flatMap(volume -> volume.damaged().chunks().stream())
+                .distinct()
+                .toList();
+    }
+
+    public boolean isQuarantined(ChunkId id) {
+        return volumes.stream().anyMatch(volume -> !volume.damaged().files(id).isEmpty());
+    }
+
+    /** Makes the counts and digests those of the files on the disks. Returns whether they were not. */
+    public boolean recount() {
+        boolean differed = false;
+        for (Volume volume : volumes) {
+            for (int directory = 0; directory < ChunkPaths.DIRECTORIES; directory++) {
+                try {
+                    differed |= volume.recount(directory);
+                } catch (IOException e) {
+                    LOG.debug("a directory of {} cannot be listed", volume.root(), e);
+                }
+            }
+        }
+        return differed;
     }
 
     /** Deletes damaged files of which this node has a good replica again. Others may be the last copies. */
     public void cleanQuarantine() {
         for (Volume volume : volumes) {
-            for (ChunkId id : volume.quarantined()) {
+            for (ChunkId id : volume.damaged().chunks()) {
                 if (isGood(id)) {
                     synchronized (lock) {
                         if (has(id)) { // otherwise the new replica has just gone into quarantine too
-                            volume.deleteQuarantined(id);
+                            volume.damaged().delete(id);
                         }
                     }
                 }
@@ -327,8 +390,10 @@ public final class ChunkStore {
     public void delete(List<ChunkId> ids) {
         for (ChunkId id : ids) {
             for (Volume volume : volumes) {
-                volume.delete(id);
-                volume.deleteQuarantined(id);
+                synchronized (lock) { // or a repair could bring the chunk back between the two steps
+                    volume.delete(id);
+                    volume.damaged().delete(id);
+                }
             }
         }
     }

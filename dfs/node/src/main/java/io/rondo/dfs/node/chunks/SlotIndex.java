@@ -37,6 +37,29 @@ final class SlotIndex {
         return digests;
     }
 
+    /** Whether these slots count exactly the given chunks, whose values are the sizes of their files. */
+    synchronized boolean matches(IntStream slots, Map<ChunkId, Long> files) {
+        long count = 0;
+        long hash = 0;
+        long size = 0;
+        for (int slot : slots.toArray()) {
+            count += counts[slot];
+            hash ^= hashes[slot];
+            size += bytes[slot];
+        }
+        for (Map.Entry<ChunkId, Long> file : files.entrySet()) {
+            hash ^= ChunkFile.nameHash(file.getKey());
+            size -= file.getValue();
+        }
+        return count == files.size() && hash == 0 && size == 0;
+    }
+
+    /** Counts the given chunks in place of those that the slots had. */
+    synchronized void replace(IntStream slots, Map<ChunkId, Long> files) {
+        forget(slots);
+        files.forEach(this::add);
+    }
+
     /** Resets the counts of slots whose chunks are lost. */
     synchronized void forget(IntStream slots) {
         slots.forEach(slot -> {

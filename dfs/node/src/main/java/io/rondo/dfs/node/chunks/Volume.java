@@ -17,8 +17,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -35,13 +37,12 @@ import org.slf4j.LoggerFactory;
 final class Volume {
     private static final Logger LOG = LoggerFactory.getLogger(Volume.class);
     private static final int WINDOW = 1 << 20;
+    private static final String QUARANTINE = "quarantine";
 
     private final Path root;
     private final Path chunks;
     private final Path incoming;
-    private final Path quarantine;
-    /** A part of the quarantine that only earlier versions filled. */
-    private final Path expiring;
+    private final Quarantine quarantine;
 
     private final DiskOperations disk;
     private final boolean sync;
@@ -68,8 +69,7 @@ final class Volume {
         this.root = root;
         this.chunks = root.resolve("chunks");
         this.incoming = root.resolve("incoming");
-        this.quarantine = root.resolve("quarantine");
-        this.expiring = quarantine.resolve("expiring");
+        this.quarantine = new Quarantine(root.resolve(QUARANTINE), disk);
         this.disk = disk;
         this.sync = sync;
         this.lock = lock;
@@ -81,7 +81,7 @@ final class Volume {
         try {
             disk.makeDirectoriesDurably(root);
             disk.deleteTree(incoming);
-            for (Path directory : List.of(incoming, quarantine, chunks)) {
+            for (Path directory : List.of(incoming, root.resolve(QUARANTINE), chunks)) {
                 disk.makeDirectory(directory);
             }
             forceNames(root);
@@ -114,6 +114,15 @@ final class Volume {
         return disk.isDirectory(chunks);
     }
 
+    /** Whether the node's own files are there. If they are, a missing directory was deleted, and the disk is sound. */
+    private boolean isMounted() {
+        return disk.exists(root.resolve(ChunkStore.NODE_ID));
+    }
+
+    private boolean wasDeleted(IOException failure) {
+        return failure instanceof NoSuchFileException && isMounted();
+    }
+
     boolean hasFailed() {
         return failure != null;
     }
@@ -144,7 +153,7 @@ final class Volume {
     long freeBytes() {
         if (failure == null) {
             try {
-                return disk.usableSpace(chunks);
+                return disk.usableSpace(isMounted() ? root : chunks);
             } catch (IOException e) {
                 markFailed("its free space could not be read: " + e);
             }
@@ -172,13 +181,21 @@ final class Volume {
         return disk.exists(file(id)) && !hidden.contains(id);
     }
 
-    /** Creates and forces the directory of a chunk once. Concurrent callers wait for the first. */
+    /** Creates and forces the directory of a chunk if it is missing. Concurrent callers wait for the first. */
     void makeDirectoryOf(ChunkId id) throws IOException {
         Path directory = file(id).getParent();
-        if (durable.contains(directory)) {
+        if (disk.isDirectory(directory) && disk.isDirectory(incoming) && durable.contains(directory)) {
             return;
         }
         synchronized (durable) {
+            if (isMounted()) {
+                durable.remove(directory);
+                for (Path top : List.of(incoming, chunks)) {
+                    if (!disk.isDirectory(top)) {
+                        writing(() -> disk.makeDirectoriesDurably(top));
+                    }
+                }
+            }
             writing(() -> disk.makeDirectory(directory));
             forcing(() -> forceNames(chunks));
             durable.add(directory);
@@ -205,7 +222,7 @@ final class Volume {
             step.run();
         } catch (IOException e) {
             requireNotFull(e);
-            if (DiskFailure.isPermanent(e)) {
+            if (DiskFailure.isPermanent(e) && !wasDeleted(e)) {
                 markFailed("it could not be written: " + e.getMessage());
             }
             throw e;
@@ -244,6 +261,9 @@ final class Volume {
         } catch (ClosedChannelException e) {
             throw e; // the calling thread was interrupted
         } catch (IOException e) {
+            if (wasDeleted(e)) {
+                throw e;
+            }
             markFailed("a write could not be forced to disk: " + e.getMessage());
             throw e;
         }
@@ -259,12 +279,17 @@ final class Volume {
         try {
             if (disk.isDirectory(path)) {
                 for (Path file : disk.list(path)) {
-                    ChunkPaths.parse(file).filter(id -> !hidden.contains(id)).ifPresent(found::add);
+                    ChunkPaths.parse(file)
+                            .filter(id -> ChunkPaths.directoryNumber(id.slot()) == directory && !hidden.contains(id))
+                            .ifPresent(found::add);
                 }
             } else if (durable.contains(path)) {
                 throw new NoSuchFileException(path.toString());
             }
         } catch (IOException e) {
+            if (wasDeleted(e)) {
+                return List.of();
+            }
             if (DiskFailure.isPermanent(e)) {
                 markFailed("it could not be read: " + e);
                 index.forget(ChunkPaths.slots(directory));
@@ -274,12 +299,31 @@ final class Volume {
         return found;
     }
 
+    /** Makes the index count what a directory holds. Returns whether files had vanished, appeared or changed in size. */
+    boolean recount(int directory) throws IOException {
+        if (index.matches(ChunkPaths.slots(directory), sizes(directory))) {
+            return false;
+        }
+        synchronized (lock) { // the first look held up no writer, but may have raced with one
+            Map<ChunkId, Long> files = sizes(directory);
+            boolean differs = !index.matches(ChunkPaths.slots(directory), files);
+            index.replace(ChunkPaths.slots(directory), files);
+            return differs;
+        }
+    }
+
+    private Map<ChunkId, Long> sizes(int directory) throws IOException {
+        Map<ChunkId, Long> sizes = new HashMap<>();
+        inDirectory(directory).forEach(id -> sizes.put(id, sizeOrZero(file(id))));
+        return sizes;
+    }
+
     /** Counts a chunk that was found at the start. */
     void count(ChunkId id) throws IOException {
         index.add(id, disk.size(file(id)));
     }
 
-    private interface Reading<T> {
+    interface Reading<T> {
         T from(FileChannel file) throws IOException;
     }
 
@@ -381,8 +425,7 @@ final class Volume {
 
     /** Keeps the file, which may be all that is left of the data; the chunk counts as missing. */
     private void quarantine(ChunkId id) {
-        Path file = file(id);
-        deleteOrFail(id, () -> disk.rename(file, quarantine.resolve(file.getFileName())));
+        deleteOrFail(id, () -> quarantine.add(file(id)));
     }
 
     void delete(ChunkId id) {
@@ -400,8 +443,10 @@ final class Volume {
             try {
                 writing(step);
             } catch (IOException | RondoException e) {
-                markFailed("a chunk could not be removed: " + e.getMessage());
-                hidden.add(id);
+                if (!(e instanceof IOException io && wasDeleted(io))) {
+                    markFailed("a chunk could not be removed: " + e.getMessage());
+                    hidden.add(id);
+                }
             }
             index.remove(id, size);
             unforced.add(file.getParent());
@@ -441,36 +486,13 @@ final class Volume {
             unforced.clear();
         }
         for (Path directory : directories) {
-            forcing(() -> forceNames(directory));
+            if (disk.isDirectory(directory) || !isMounted()) {
+                forcing(() -> forceNames(directory));
+            }
         }
     }
 
-    /** The chunks in quarantine, as far as it can be listed. */
-    List<ChunkId> quarantined() {
-        List<ChunkId> found = new ArrayList<>();
-        try {
-            for (Path directory : List.of(quarantine, expiring)) {
-                if (disk.isDirectory(directory)) {
-                    disk.list(directory).forEach(file -> ChunkPaths.parse(file).ifPresent(found::add));
-                }
-            }
-        } catch (IOException e) {
-            LOG.debug("{} could not be listed", quarantine, e);
-        }
-        return found;
-    }
-
-    /** Deletes the damaged file of a chunk, if there is one. */
-    void deleteQuarantined(ChunkId id) {
-        for (Path directory : List.of(quarantine, expiring)) {
-            Path file = directory.resolve(ChunkPaths.of(id));
-            try {
-                if (disk.exists(file)) {
-                    disk.delete(file);
-                }
-            } catch (IOException e) {
-                LOG.warn("The damaged file {} cannot be deleted: {}", file, e.toString());
-            }
-        }
+    Quarantine damaged() {
+        return quarantine;
     }
 }

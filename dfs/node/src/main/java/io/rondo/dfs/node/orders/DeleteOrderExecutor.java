@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,8 +90,8 @@ public final class DeleteOrderExecutor {
 
     /** Executes orders, unless a later namespace leader was obeyed before. */
     public void execute(NamespaceReply.Orders orders) throws IOException {
-        if (!orders.cluster().equals(checkpoint.cluster())) {
-            checkpoint.join(orders.cluster());
+        if (!checkpoint.join("", orders.cluster())) {
+            return;
         }
         boolean behind = checkpoint.deletedThrough() < orders.lastPurged();
         if (!behind && orders.orders().isEmpty()) {
@@ -138,8 +139,16 @@ public final class DeleteOrderExecutor {
      */
     private void deleteLeftovers(Map<String, List<ManifestRef>> over) throws IOException {
         store.exclusively(() -> over.keySet().forEach(ended::add)); // so that no chunk is stored after the list is made
-        byWriterId(store.list(over::containsKey))
+        byWriterId(wholeAndDamaged(over::containsKey))
                 .forEach((writerId, chunks) -> store.delete(withoutLive(chunks, List.of(), over.get(writerId))));
+    }
+
+    private List<ChunkId> wholeAndDamaged(Predicate<String> writerId) throws IOException {
+        List<ChunkId> found = new ArrayList<>(store.list(writerId));
+        store.quarantined().stream()
+                .filter(chunk -> writerId.test(chunk.writerId()))
+                .forEach(found::add);
+        return found;
     }
 
     private static SortedMap<String, List<ChunkId>> byWriterId(List<ChunkId> chunks) {
@@ -165,7 +174,7 @@ public final class DeleteOrderExecutor {
      */
     public long sweep(Duration minAge) throws IOException {
         FileTime before = FileTime.from(Instant.now().minus(minAge));
-        List<ChunkId> old = new ArrayList<>();
+        List<ChunkId> old = new ArrayList<>(store.quarantined()); // a damaged orphan need not wait
         for (int directory = 0; directory < store.directories(); directory++) {
             for (ChunkId chunk : store.inDirectory(directory)) {
                 if (storedAt(chunk).compareTo(before) <= 0) {
@@ -226,7 +235,7 @@ public final class DeleteOrderExecutor {
     }
 
     private void reconcile() throws IOException {
-        List<ChunkId> all = store.list(writerId -> true);
+        List<ChunkId> all = wholeAndDamaged(writerId -> true);
         LOG.info("has missed delete orders: asks which of {} chunks are live", all.size());
         for (List<ChunkId> page : pages(all)) {
             store.delete(dead(page, writerIds -> findLiveChunks(writerIds, page)));

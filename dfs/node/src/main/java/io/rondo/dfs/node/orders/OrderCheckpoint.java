@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The progress of this node with delete orders, stored on disk: the highest epoch it has obeyed, the last order it has
  * executed, its cluster, and how many records the namespace's journal has had. Each data directory has its own copy, so
- * that one that had failed is known to be behind when it comes back. One thread writes; any thread may read.
+ * that one that had failed is known to be behind when it comes back. Thread-safe.
  */
 public final class OrderCheckpoint {
     private static final Logger LOG = LoggerFactory.getLogger(OrderCheckpoint.class);
@@ -134,7 +134,7 @@ public final class OrderCheckpoint {
     /**
      * Returns whether a namespace leader of this epoch is to be obeyed. If so, earlier ones are refused from now on.
      */
-    public boolean promise(long epoch) throws IOException {
+    public synchronized boolean promise(long epoch) throws IOException {
         if (epoch < promisedEpoch) {
             return false;
         }
@@ -144,21 +144,25 @@ public final class OrderCheckpoint {
         return true;
     }
 
-    void executed(long number) throws IOException {
+    synchronized void executed(long number) throws IOException {
         if (number > deletedThrough) {
             write(new Copy(promisedEpoch, number, cluster, journaled));
         }
     }
 
-    void join(String name) throws IOException {
-        write(new Copy(promisedEpoch, deletedThrough, name, journaled));
+    /** Joins a cluster if the node belongs to {@code from}, which is empty for none. Returns whether it belongs to {@code to}. */
+    public synchronized boolean join(String from, String to) throws IOException {
+        if (cluster.equals(from) && !from.equals(to)) {
+            write(new Copy(promisedEpoch, deletedThrough, to, journaled));
+        }
+        return cluster.equals(to);
     }
 
     /**
      * Notes how many records a namespace leader's journal has had. The number counts at once. It is written with the
      * next other change, or by one of the next calls.
      */
-    public void learn(long records) throws IOException {
+    public synchronized void learn(long records) throws IOException {
         journaled = Math.max(journaled, records);
         if (journaled > writtenJournaled && ++callsSinceWrite >= CALLS_PER_WRITE) {
             write(new Copy(promisedEpoch, deletedThrough, cluster, journaled));

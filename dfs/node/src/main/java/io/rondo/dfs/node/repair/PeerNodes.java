@@ -8,6 +8,7 @@ import io.rondo.base.wire.Wire;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.protocol.ChunkRequest;
+import io.rondo.dfs.protocol.PeerProtocol;
 import io.rondo.dfs.protocol.StorageProtocol;
 import io.rondo.dfs.protocol.StorageReply;
 import io.rondo.dfs.protocol.StorageRequest;
@@ -58,5 +59,17 @@ public final class PeerNodes {
     InputStream read(NodeInfo node, ChunkId chunk, long offset, long length) throws IOException {
         return bulk.client(Address.parse(node.bulk()))
                 .read(REQUEST.encode(new ChunkRequest.Get(chunk, offset, length)));
+    }
+
+    /** Returns null if the node lacks the part, or does not answer. */
+    byte[] salvage(NodeInfo node, PeerProtocol.Salvage part) {
+        try {
+            return rpc.client(Address.parse(node.rpc()))
+                    .await(PeerProtocol.SALVAGE, part, TIMEOUT)
+                    .bytes();
+        } catch (RondoException e) {
+            LOG.debug("the node {} does not answer {}: {}", node.id(), part, e.toString());
+            return null;
+        }
     }
 }

@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes this node hold exactly the chunks of the slots it owns. Compares its chunks regularly with the owners and
  * former owners of its slots, fetches missing ones, and deletes chunks of other slots once enough owners have them. The
- * same rule repairs damaged replicas, writes that reached too few nodes, and slots with new owners.
+ * same rule repairs vanished replicas, writes that reached too few nodes, and slots with new owners. Damaged replicas
+ * are mended first, by {@link BlockMender}.
  */
 public final class Repairer implements Monitored, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Repairer.class);
@@ -39,7 +40,7 @@ public final class Repairer implements Monitored, AutoCloseable {
     private static final int MAX_MISPLACED_SLOTS = 2_000;
 
     private final String self;
-    private final int replicas;
+    private volatile int replicas;
     private final ChunkStore store;
     private final Supplier<SlotTable> table;
     private final OrderCheckpoint checkpoint;
@@ -47,6 +48,7 @@ public final class Repairer implements Monitored, AutoCloseable {
     private final PeerNodes peers;
     private final Throttle throttle;
     private final ChunkCopier copier;
+    private final BlockMender mender;
     private final RepairSettings settings;
     private final Clock clock;
     private final Object wake = new Object();
@@ -80,6 +82,7 @@ public final class Repairer implements Monitored, AutoCloseable {
         this.peers = peers;
         this.throttle = new Throttle(settings.repairRate());
         this.copier = new ChunkCopier(peers, store, throttle);
+        this.mender = new BlockMender(peers, store, throttle);
         this.settings = settings;
         this.clock = clock;
     }
@@ -99,13 +102,19 @@ public final class Repairer implements Monitored, AutoCloseable {
         return misplacedSlots;
     }
 
+    /** Takes the store's replication in place of this node's setting. */
+    public void setReplication(int ofStore) {
+        replicas = ofStore;
+    }
+
     /** Called when there is a new slot table. */
     public void tableChanged() {
         SlotTable now = table.get();
         boolean alone = now.nodes().size() == 1 && now.nodes().get(0).id().equals(self);
         if (alone) {
             complete = now.version();
-        } else {
+        }
+        if (!alone || store.damaged() > 0) {
             wake();
         }
     }
@@ -168,8 +177,10 @@ public final class Repairer implements Monitored, AutoCloseable {
             return false; // the table does not contain this node yet
         }
         ReplicaComparison others = new ReplicaComparison(now, self, peers);
+        mender.mendAll(others);
         Map<Integer, SlotDigest> here = store.digests();
         boolean hasAll = fetchMissing(now, others, here) & others.isComplete();
+        store.cleanQuarantine();
         if (hasAll && table.get().version() == now.version()) {
             complete = now.version();
         }
@@ -279,7 +290,11 @@ public final class Repairer implements Monitored, AutoCloseable {
                     && owners.stream()
                             .allMatch(owner -> chunksOfOwners.get(owner.id()).contains(chunk));
             if (everywhere && owners.size() >= replicas) {
-                store.delete(chunk, () -> requireSameOwners(now));
+                if (owners.stream().anyMatch(owner -> isIntact(chunk, owner))) {
+                    store.delete(chunk, () -> requireSameOwners(now));
+                } else {
+                    dropped = false;
+                }
             } else if (!everywhere) {
                 dropped = false;
                 if (answered) {
@@ -296,6 +311,17 @@ public final class Repairer implements Monitored, AutoCloseable {
         return dropped && allAnswered;
     }
 
+    /** An owner's replica may have damage that nobody has noticed, and then the replica here is not surplus. */
+    private boolean isIntact(ChunkId chunk, NodeInfo owner) {
+        try {
+            throttle.take(peers.verify(owner, chunk).length());
+            return true;
+        } catch (IOException | RondoException e) {
+            LOG.debug("{} could not be verified on {}: {}", chunk, owner.id(), e.toString());
+            return false;
+        }
+    }
+
     /** If the owners have changed, this node may be one of them. */
     private void requireSameOwners(SlotTable now) throws IOException {
         if (table.get().ownersVersion() != now.ownersVersion()) {
@@ -307,6 +333,7 @@ public final class Repairer implements Monitored, AutoCloseable {
     public void read(Readings out) {
         out.gauge("rondo_chunks_missing", "Replicas that this node should have, and has yet to copy.", missing);
         copier.read(out);
+        mender.read(out);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The chunks that other nodes have of each slot, requested once for one slot table. */
 final class ReplicaComparison {
@@ -56,6 +57,14 @@ final class ReplicaComparison {
         sources.addAll(table.formerOwners(slot));
         sources.removeIf(node -> node.id().equals(self));
         return sources;
+    }
+
+    /** All other nodes that have answered, the slot's {@link #sources} first. A damaged replica may be on any node. */
+    List<NodeInfo> answering(int slot) {
+        return Stream.concat(sources(slot).stream(), table.nodes().stream())
+                .distinct()
+                .filter(this::answered)
+                .toList();
     }
 
     List<NodeInfo> owners(int slot) {

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads all chunks regularly and slowly, to find damage while other replicas are good. Suspected chunks come first.
- * Damaged ones are moved to the quarantine and fetched again by {@link Repairer}.
+ * Damaged ones are moved to the quarantine and mended by {@link Repairer}.
  */
 public final class Scrubber implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
@@ -118,9 +118,7 @@ public final class Scrubber implements AutoCloseable {
             at = begins ? new ScrubCursor(0, clock.millis()) : cursor;
         }
         try {
-            if (at.directory() == 0) {
-                store.cleanQuarantine();
-            }
+
             List<ChunkId> chunks = store.inDirectory(at.directory());
             for (ChunkId chunk : chunks) {
                 verifySuspects();
@@ -140,7 +138,7 @@ public final class Scrubber implements AutoCloseable {
     private void advance(ScrubCursor done, boolean empty) {
         int next = (done.directory() + 1) % store.directories();
         synchronized (wake) {
-            if (cursor.directory() != 0 && cursor.directory() != done.directory()) {
+            if (cursor.directory() != done.directory()) {
                 return; // a new pass was started meanwhile
             }
             cursor = new ScrubCursor(next, done.begun());

@@ -300,7 +300,10 @@ final class RandomRequests {
                 random.nextInt(8) == 0
                         ? new NamespaceRequest.SetWeight(node, random.nextInt(4) - 1)
                         : new NamespaceRequest.GetTable(random.nextInt(20));
-            case 6 -> new NamespaceRequest.ForgetNode(node);
+            case 6 ->
+                random.nextInt(16) == 0
+                        ? new NamespaceRequest.SetReplication(random.nextInt(4))
+                        : new NamespaceRequest.ForgetNode(node);
             case 7 ->
                 new NamespaceRequest.FindLiveChunks(
                         List.of("i" + random.nextInt(60), "t" + job(random), "skeeper-1"), List.of());

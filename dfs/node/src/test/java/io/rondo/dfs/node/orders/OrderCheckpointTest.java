@@ -38,7 +38,7 @@ class OrderCheckpointTest {
     @Test
     void executedOrdersAreKnownAfterARestart() throws IOException {
         OrderCheckpoint checkpoint = open();
-        checkpoint.join("cluster");
+        checkpoint.join("", "cluster");
         checkpoint.executed(7);
         checkpoint.executed(5); // late
         OrderCheckpoint restarted = open();
@@ -50,7 +50,7 @@ class OrderCheckpointTest {
     @Test
     void theLengthOfTheJournalIsKnownAfterARestart() throws IOException {
         OrderCheckpoint checkpoint = open();
-        checkpoint.join("cluster");
+        checkpoint.join("", "cluster");
         checkpoint.learn(100);
         checkpoint.learn(90);
         assertEquals(100, checkpoint.journaled());
@@ -71,7 +71,7 @@ class OrderCheckpointTest {
     @Test
     void aDamagedFileIsNotBelieved() throws IOException {
         OrderCheckpoint book = open();
-        book.join("cluster");
+        book.join("", "cluster");
         book.executed(6);
         Path file = directory.resolve("orders");
         String text = Files.readString(file);

@@ -70,7 +70,7 @@ class OrderCrashTest {
         }
 
         void join() throws IOException {
-            checkpoint.join("c1");
+            checkpoint.join("", "c1");
             cluster = "c1";
             simulation.promise();
         }
@@ -178,7 +178,7 @@ class OrderCrashTest {
         disk.makeDirectoriesDurably(other);
         List<Path> both = List.of(ROOT, other);
         OrderCheckpoint checkpoint = new OrderCheckpoint(both, disk, () -> both);
-        checkpoint.join("c1");
+        checkpoint.join("", "c1");
         checkpoint.promise(1);
         checkpoint.executed(7);
         OrderCheckpoint left = new OrderCheckpoint(both, disk, () -> List.of(other));

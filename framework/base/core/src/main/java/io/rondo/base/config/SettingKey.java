@@ -70,7 +70,7 @@ public enum SettingKey {
             "rondo.replication",
             "3",
             SettingRule.count(1, 512),
-            "Replicas of each chunk; limited by the number of storage nodes."),
+            "Replicas of each chunk; limited by the number of storage nodes. Only bin/ring replication lowers it for a store."),
     WRITE_QUORUM(
             "rondo.write-quorum",
             "2",

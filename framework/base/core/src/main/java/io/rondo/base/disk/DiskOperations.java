@@ -30,6 +30,11 @@ public interface DiskOperations {
     /** Creates a directory, whose parent must exist. An existing directory is no error. */
     void makeDirectory(Path directory) throws IOException;
 
+    /** Like {@link #makeDirectory}, and closes the directory to other users where the file system has permissions. */
+    default void makePrivateDirectory(Path directory) throws IOException {
+        makeDirectory(directory);
+    }
+
     /** Renames a file atomically. An existing file of the new name is replaced. */
     void rename(Path from, Path to) throws IOException;
 
