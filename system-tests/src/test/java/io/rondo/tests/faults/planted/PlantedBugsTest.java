@@ -226,9 +226,7 @@ class PlantedBugsTest {
                             "The namespace leader publishes without the decision",
                             "dfs/node",
                             "io.rondo.dfs.namespace.core.TransactionRules")
-                    .where(
-                            "                publish.guard(),\n",
-                            "                new io.rondo.base.leader.Guard(List.of()),\n")
+                    .where("publish.guard(),", "new io.rondo.base.leader.Guard(List.of()),")
                     .caughtBy(NAMESPACE_LEADER_TEST + "publishingIsOneGuardedRecordAndCanBeRepeated"),
             bug(
                             "A node obeys a namespace leader that was replaced",
