@@ -13,11 +13,13 @@ import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.transfer.BulkNetwork;
 import io.rondo.base.transfer.BulkServer;
+import io.rondo.base.wire.Release;
 import io.rondo.commit.output.OutputActionRunner;
 import io.rondo.commit.output.StepSupervisor;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.executed.resources.WorkerMemory;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
@@ -230,7 +232,8 @@ public final class Worker implements AutoCloseable {
                     register ? HeldOutputs.of(mapOutputs.held()) : List.of(),
                     leaving,
                     settings.taskUsers().isPresent(),
-                    machine.health());
+                    machine.health(),
+                    Release.VERSION);
             try {
                 Work work = pollCall.run(
                         () -> polled.call(WorkerProtocol.POLL, poll, poll.leaving() ? LEAVE_TIMEOUT : TIMEOUT));
@@ -350,6 +353,7 @@ public final class Worker implements AutoCloseable {
         try {
             awaitCleaning(attempt.id().job());
             JobSubmission submission = jobs.get(attempt.id().job(), this::describe);
+            JobLevel.requireSupported(submission.level()); // an older master assigns tasks regardless
             return assignment instanceof Assignment.RunOutput work
                     ? outputActions.run(work, submission, step -> runner.run(step, submission, attempt, log))
                     : runner.run(assignment, submission, attempt, log);

@@ -21,6 +21,7 @@ import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.planned.job.ReducerCount;
 import io.rondo.engine.planned.job.SizeEstimates;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
@@ -40,6 +41,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +50,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.UnaryOperator;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,14 +133,22 @@ class WorkerTest {
                     local.blocks(local.stat(file.toUri().toString()).orElseThrow());
             splits.add(new InputSplit(0, slices));
         }
-        List<String> arguments = List.of(directory.toString(), "out");
         writeJobFile(1);
+        start(JobLevel::stamp);
+    }
+
+    /** @param client turns the plan's fingerprint into that of the submission */
+    private void start(UnaryOperator<String> client) {
+        if (worker != null) {
+            worker.close();
+        }
+        List<String> arguments = List.of(directory.toString(), "out");
         JobSubmission submission = new JobSubmission(
                 "submission",
                 "count",
                 "user",
                 new ProgramCode(Count.class.getName(), arguments, List.of()),
-                Plans.define(new Count(), arguments).fingerprint(),
+                client.apply(Plans.define(new Count(), arguments).fingerprint()),
                 "/job",
                 1,
                 1,
@@ -190,6 +202,33 @@ class WorkerTest {
         assertTrue(master.hasNoReports());
         master.answerWith(new Work(0, false, List.of(), List.of(), List.of(JOB), List.of(), false));
         assertEquals(List.of(), master.afterNextPolls().jobs());
+    }
+
+    @Test
+    void aJobOfALaterVersionIsRefused() throws Exception {
+        start(plan -> (JobLevel.CURRENT + 1) + ":" + plan);
+        master.start(map(0, 0));
+        assertEquals("wrong-version", master.awaitReport(Report.Failed.class).code());
+    }
+
+    @Test
+    void olderWorkersAcceptTheSegmentsOfOlderJobsOnly() throws Exception {
+        assertFalse(olderWorkersAcceptMapOutput());
+        start(UnaryOperator.identity());
+        assertTrue(olderWorkersAcceptMapOutput());
+        step(OutputAction.RESERVE);
+        master.start(new RunReduce(id(StageKind.REDUCE.stage(), 0, 0)));
+        assertEquals(3L, master.awaitReport(Report.Prepared.class).counters().get("rondo.output-records"));
+    }
+
+    /** Runs a map, and checks its first header as 0.3.0 and 0.4.0 do. */
+    private boolean olderWorkersAcceptMapOutput() throws Exception {
+        master.start(map(0, 0));
+        master.awaitReport(Report.MapDone.class);
+        byte[] segment = Files.readAllBytes(directory.resolve("scratch/rondo-jobs/" + JOB + "/map-00000-0"));
+        CRC32C check = new CRC32C();
+        check.update(segment, 0, Integer.BYTES);
+        return ByteBuffer.wrap(segment).getInt(Integer.BYTES) == (int) check.getValue();
     }
 
     @Test

@@ -221,6 +221,8 @@ final class JobJson {
                 .with("running", worker.running())
                 .with("outputs", worker.outputs())
                 .with("failures", worker.failures())
-                .with("taskUsers", worker.isolating());
+                .with("taskUsers", worker.isolating())
+                .with("version", worker.version())
+                .with("level", worker.level());
     }
 }

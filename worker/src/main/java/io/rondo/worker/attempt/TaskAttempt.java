@@ -201,8 +201,9 @@ final class TaskAttempt implements TaskHost {
         if (!shapes.isEmpty()) {
             Files.deleteIfExists(scratch().resolve(id.name()));
         }
-        DataSettings settings =
-                new DataSettings(services.memory().equalShare(), scratch, memory).fixedBy(graph.sizes());
+        DataSettings settings = new DataSettings(services.memory().equalShare(), scratch, memory)
+                .fixedBy(graph.sizes())
+                .atLevel(code.submission().level());
         if (!(head.operation() instanceof Operation.Receive)) {
             // A short last split takes the buffer that an earlier task has left.
             settings = settings.forSplitOf(

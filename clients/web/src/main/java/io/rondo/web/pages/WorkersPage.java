@@ -64,7 +64,8 @@ final class WorkersPage {
                                                 "Load per processor",
                                                 "Scratch disk",
                                                 "#Map outputs",
-                                                "#Failures"),
+                                                "#Failures",
+                                                "Version"),
                                         workers.stream()
                                                 .sorted(Comparator.comparing(
                                                         worker -> worker.state() == WorkerState.ACTIVE))
@@ -82,7 +83,8 @@ final class WorkersPage {
                 health.map(WorkerHealth::load).map(WorkersPage::load),
                 health.map(known -> disk(known.scratchFree(), known.scratchSize())),
                 count(worker.outputs()),
-                count(worker.failures()));
+                count(worker.failures()),
+                row(worker.version(), tag("small", worker.level() == 0 ? "" : "feature level " + worker.level())));
     }
 
     /** Attempts beyond the slots wait at their workers. */

@@ -1,9 +1,11 @@
 package io.rondo.jobmaster.client;
 
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.RpcNetwork;
+import io.rondo.base.wire.Release;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.AttemptQuery;
@@ -12,6 +14,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
+import io.rondo.jobmaster.client.protocol.JobFeature;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -57,9 +60,24 @@ public final class JobClient {
     /** The same, with the time for which it is tried while no master answers. */
     public String submit(JobSubmission submission, Duration timeout) {
         FaultPoint.CLIENT_SUBMITTING.reached();
-        String job = calls.call(ClientProtocol.SUBMIT, submission, timeout).job();
-        FaultPoint.CLIENT_SUBMITTED.reached();
-        return job;
+        List<JobFeature> features = new ArrayList<>(submission.features());
+        features.add(JobFeature.STATED_LEVEL);
+        try {
+            String job = calls.call(ClientProtocol.SUBMIT, submission.using(features), timeout)
+                    .job();
+            FaultPoint.CLIENT_SUBMITTED.reached();
+            return job;
+        } catch (RondoException e) {
+            if (!e.is(ErrorCode.WRONG_VERSION)) {
+                throw e;
+            }
+            throw new RondoException(
+                    e.kind(),
+                    ErrorCode.WRONG_VERSION,
+                    "A jobmaster is too old for this client's version, " + Release.VERSION
+                            + ". Upgrade all masters first, or submit with the cluster's version: see docs/upgrade.md.",
+                    e);
+        }
     }
 
     /** Waits for the job's end and reports its progress. */

@@ -32,6 +32,7 @@ import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
+import io.rondo.jobmaster.client.protocol.JobFeature;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.LogProtocol;
 import io.rondo.jobmaster.client.protocol.QueueProtocol;
@@ -309,12 +310,15 @@ public final class JobMaster implements AutoCloseable {
         workerAddresses.admit(request, caller);
         return workerPolls.ask(
                 request.worker(),
-                () -> ask(caller, new JobCommand.Poll(request), Work.class),
+                () -> ask(caller, new JobCommand.Poll(request, caller.levels()), Work.class),
                 Work::worthwhile,
                 longestPoll);
     }
 
-    private CompletableFuture<ClientProtocol.Submitted> submit(JobSubmission submission, Caller caller) {
+    private CompletableFuture<ClientProtocol.Submitted> submit(JobSubmission request, Caller caller) {
+        JobSubmission submission = request.using(request.features().stream()
+                .filter(feature -> feature != JobFeature.STATED_LEVEL)
+                .toList());
         LeaderHost<JobCommand, JobRecord, JobEffect> now = host;
         Optional<Term> term = now == null ? Optional.empty() : now.term();
         return term.map(leading -> lookup.lastNumber(leading.epoch()))

@@ -1,6 +1,7 @@
 package io.rondo.base.rpc;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.wire.FeatureLevels;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.function.BooleanSupplier;
  * @param address the caller's IP address; empty within a process
  * @param gone whether the caller no longer waits for the reply, as it has disconnected or its deadline has passed
  * @param stamp the request's place in the caller's session; null if it has none
+ * @param levels the feature levels that the caller has announced
  */
 public record Caller(
         PeerRole role,
@@ -23,7 +25,20 @@ public record Caller(
         String serial,
         String address,
         BooleanSupplier gone,
-        RequestStamp stamp) {
+        RequestStamp stamp,
+        FeatureLevels levels) {
+    /** A caller of this version. */
+    public Caller(
+            PeerRole role,
+            String job,
+            String name,
+            String serial,
+            String address,
+            BooleanSupplier gone,
+            RequestStamp stamp) {
+        this(role, job, name, serial, address, gone, stamp, FeatureLevels.SUPPORTED);
+    }
+
     /** A caller without a session. */
     public Caller(PeerRole role, String job, String name, String serial, String address, BooleanSupplier gone) {
         this(role, job, name, serial, address, gone, null);
@@ -61,20 +76,24 @@ public record Caller(
     }
 
     public Caller showing(X509Certificate certificate) {
-        return new Caller(role, job, name, certificate.getSerialNumber().toString(16), address, gone, stamp);
+        return new Caller(role, job, name, certificate.getSerialNumber().toString(16), address, gone, stamp, levels);
     }
 
     public Caller until(BooleanSupplier givesUp) {
-        return new Caller(role, job, name, serial, address, givesUp, stamp);
+        return new Caller(role, job, name, serial, address, givesUp, stamp, levels);
     }
 
     public Caller stamped(RequestStamp place) {
-        return new Caller(role, job, name, serial, address, gone, place);
+        return new Caller(role, job, name, serial, address, gone, place, levels);
+    }
+
+    public Caller announcing(FeatureLevels announced) {
+        return new Caller(role, job, name, serial, address, gone, stamp, announced);
     }
 
     /** This daemon as it acts for a person, and for a job unless that is empty. */
     public Caller actingFor(String person, String ofJob) {
-        return new Caller(role, ofJob, person, serial, address, gone, stamp);
+        return new Caller(role, ofJob, person, serial, address, gone, stamp, levels);
     }
 
     /** Whether a certificate proves the name. Without certificates, all callers belong to the cluster's owner. */

@@ -22,10 +22,10 @@ public final class SpillMerge<K, V> {
         this.shape = shape;
     }
 
-    /** Merges all partitions of the spills. */
-    public List<MapOutput.Segment> merge(List<Spills.Spill> spills, OutputStream out) throws IOException {
+    /** Merges all partitions of the spills, in the format of a job with this level. */
+    public List<MapOutput.Segment> merge(List<Spills.Spill> spills, OutputStream out, int level) throws IOException {
         List<MapOutput.Segment> segments = new ArrayList<>();
-        SegmentWriter writer = new SegmentWriter(out);
+        SegmentWriter writer = new SegmentWriter(out, level);
         long offset = 0;
         for (int partition = 0; partition < spills.get(0).segments().size(); partition++) {
             List<SegmentSource> sources = new ArrayList<>();

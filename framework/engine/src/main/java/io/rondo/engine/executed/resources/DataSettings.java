@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.resources;
 
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.planned.stage.JobSizes;
 import java.nio.file.Path;
 
@@ -12,11 +13,18 @@ import java.nio.file.Path;
  * @param foldArena the bytes of keys that are folded in memory
  * @param fanIn how many segments are merged at once
  * @param splitBytes the length of the attempt's split; 0 if it has none
+ * @param level the job's {@link JobLevel}, which is the format of its map outputs
  */
 public record DataSettings(
-        long memoryBytes, Path scratch, WorkerMemory.Share share, int foldArena, int fanIn, long splitBytes) {
+        long memoryBytes,
+        Path scratch,
+        WorkerMemory.Share share,
+        int foldArena,
+        int fanIn,
+        long splitBytes,
+        int level) {
     public DataSettings(long memoryBytes, Path scratch, WorkerMemory.Share share, int foldArena, int fanIn) {
-        this(memoryBytes, scratch, share, foldArena, fanIn, 0);
+        this(memoryBytes, scratch, share, foldArena, fanIn, 0, JobLevel.CURRENT);
     }
 
     /** Open segments take up to a quarter of the memory. With the default heap that is enough for all maps of 10 GB. */
@@ -49,12 +57,22 @@ public record DataSettings(
      */
     public DataSettings fixedBy(JobSizes sizes) {
         return new DataSettings(
-                memoryBytes, scratch, share, Math.max(MIN_ARENA, sizes.foldBuffer()), sizes.mergeWidth(), splitBytes);
+                memoryBytes,
+                scratch,
+                share,
+                Math.max(MIN_ARENA, sizes.foldBuffer()),
+                sizes.mergeWidth(),
+                splitBytes,
+                level);
     }
 
     /** For an attempt that reads a split of this length. */
     public DataSettings forSplitOf(long bytes) {
-        return new DataSettings(memoryBytes, scratch, share, foldArena, fanIn, bytes);
+        return new DataSettings(memoryBytes, scratch, share, foldArena, fanIn, bytes, level);
+    }
+
+    public DataSettings atLevel(int ofJob) {
+        return new DataSettings(memoryBytes, scratch, share, foldArena, fanIn, splitBytes, ofJob);
     }
 
     /** For one of the shuffles that a task sends. Two may have a whole arena each. */
@@ -65,7 +83,8 @@ public record DataSettings(
                 share,
                 Math.max(MIN_ARENA, foldArena / ((shuffles + 1) / 2)),
                 fanIn,
-                splitBytes);
+                splitBytes,
+                level);
     }
 
     /** The bytes of records that can be sorted in memory in any case. */

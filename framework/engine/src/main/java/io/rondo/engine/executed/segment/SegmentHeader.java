@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.segment;
 
+import io.rondo.base.wire.FeatureLevels;
+import io.rondo.engine.planned.stage.JobLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.CRC32C;
@@ -10,6 +12,9 @@ final class SegmentHeader {
     private static final int CHECK_AT = 4;
     private static final int CRC_AT = 8;
 
+    /** Repeats a format in each byte of an int, so that damage does not pass for a format. */
+    private static final int EACH_BYTE = 0x0101_0101;
+
     private final byte[] bytes = new byte[BYTES];
     private final CRC32C crc = new CRC32C();
 
@@ -17,18 +22,20 @@ final class SegmentHeader {
      * Makes the header for {@code content}.
      *
      * @param length the length to store, or 0 for the end mark
+     * @param level the {@link JobLevel} of the segment's job
      */
-    byte[] of(int length, byte[] content, int contentLength) {
+    byte[] of(int length, byte[] content, int contentLength, int level) {
+        int format = level > JobLevel.LAST_UNSTATED ? level : 0;
         putInt(bytes, 0, length);
         crc.reset();
         crc.update(bytes, 0, CHECK_AT);
-        putInt(bytes, CHECK_AT, (int) crc.getValue());
+        putInt(bytes, CHECK_AT, (int) crc.getValue() ^ (format * EACH_BYTE));
         crc.update(content, 0, contentLength);
         putInt(bytes, CRC_AT, (int) crc.getValue());
         return bytes;
     }
 
-    /** Reads the next header and returns its length, which has a checksum of its own. */
+    /** Reads the next header and returns its length, which has a checksum of its own. Refuses an unknown format. */
     int read(InputStream in) throws IOException {
         if (in.readNBytes(bytes, 0, BYTES) < BYTES) {
             throw new CorruptSegment("it ends too early");
@@ -36,8 +43,13 @@ final class SegmentHeader {
         int length = getInt(bytes, 0);
         crc.reset();
         crc.update(bytes, 0, CHECK_AT);
-        if (length < 0 || (int) crc.getValue() != getInt(bytes, CHECK_AT)) {
+        int mark = (int) crc.getValue() ^ getInt(bytes, CHECK_AT);
+        int format = mark & 0xFF;
+        if (length < 0 || mark != format * EACH_BYTE) {
             throw new CorruptSegment("the length of a block is wrong");
+        }
+        if (format != 0 && !FeatureLevels.SUPPORTED.has(format)) {
+            throw new CorruptSegment(format);
         }
         return length;
     }

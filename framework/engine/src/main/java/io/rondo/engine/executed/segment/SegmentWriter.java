@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.segment;
 
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,6 +23,9 @@ import java.util.zip.CRC32C;
  * Numbers are big-endian. {@code shared} counts the bytes that a key has in common with the key before it in the block,
  * so a repeated key takes three bytes. The digest is the CRC32C of the {@code crc} of all blocks. The length has its
  * own checksum, so that a reader can trust it before it allocates memory.
+ *
+ * <p>Each byte of {@code check} is XORed with the segment's format: the {@link JobLevel} of its job, or 0 for a job that
+ * states none. So workers of 0.4.0 and earlier share the segments of their own jobs, and refuse all others as damaged.
  */
 public final class SegmentWriter {
     static final int BLOCK = 64 << 10;
@@ -31,6 +35,7 @@ public final class SegmentWriter {
     static final int END_BYTES = 12;
 
     private final OutputStream out;
+    private final int level;
     private final ByteOutput body = new ByteOutput(FIRST);
     private final CRC32C digest = new CRC32C();
     private final SegmentHeader header = new SegmentHeader();
@@ -39,7 +44,14 @@ public final class SegmentWriter {
     private long records;
     private long written;
 
+    /** For segments that only this version reads. */
     public SegmentWriter(OutputStream out) {
+        this(out, JobLevel.CURRENT);
+    }
+
+    /** For the map outputs of a job with this level. */
+    public SegmentWriter(OutputStream out, int level) {
+        this.level = level;
         this.out = out;
     }
 
@@ -93,7 +105,7 @@ public final class SegmentWriter {
     }
 
     private void flushBlock() throws IOException {
-        out.write(header.of(body.position, body.bytes, body.position));
+        out.write(header.of(body.position, body.bytes, body.position, level));
         header.addTo(digest);
         out.write(body.bytes, 0, body.position);
         written += SegmentHeader.BYTES + body.position;
@@ -114,7 +126,7 @@ public final class SegmentWriter {
         SegmentHeader.putInt(end, 0, (int) (records >>> 32));
         SegmentHeader.putInt(end, 4, (int) records);
         SegmentHeader.putInt(end, 8, (int) digest.getValue());
-        out.write(header.of(0, end, END_BYTES));
+        out.write(header.of(0, end, END_BYTES, level));
         out.write(end);
         written += SegmentHeader.BYTES + END_BYTES;
         return new MapOutput.Segment(offset, written, records, (int) digest.getValue());

@@ -28,6 +28,7 @@ public final class MapOutputBuilder<K, V> implements Emitter<K, V>, AutoCloseabl
     private final SortBuffer<K, V> buffer;
     private final Spills spills;
     private final int fanIn;
+    private final int level;
     private final SpillMerge<K, V> merge;
     private final AttemptTimer timer;
     private boolean finished;
@@ -39,6 +40,7 @@ public final class MapOutputBuilder<K, V> implements Emitter<K, V>, AutoCloseabl
         this.merge = new SpillMerge<>(shape);
         this.buffer = new SortBuffer<>(shape, settings);
         this.fanIn = settings.fanIn();
+        this.level = settings.level();
         settings.share()
                 .need(DataSettings.bufferMemory(
                         shape.fold().isPresent() ? settings.foldArena() : settings.sortArena()));
@@ -98,8 +100,8 @@ public final class MapOutputBuilder<K, V> implements Emitter<K, V>, AutoCloseabl
             writeSpill();
         }
         timer.switchTo(AttemptTimer.Work.MERGING);
-        spills.reduceTo(fanIn, merge::merge);
-        return merge.merge(spills.spills(), out);
+        spills.reduceTo(fanIn, (some, to) -> merge.merge(some, to, level));
+        return merge.merge(spills.spills(), out, level);
     }
 
     @Override

@@ -156,7 +156,7 @@ public final class SortBuffer<K, V> {
         KeySort sort = KeySort.of(keys, shape.keys().order());
         PartitionBuckets buckets = PartitionBuckets.of(partitions, entries, shape.partitions());
         List<MapOutput.Segment> segments = new ArrayList<>();
-        SegmentWriter writer = new SegmentWriter(out);
+        SegmentWriter writer = new SegmentWriter(out, settings.level());
         KeyPrefetch sorted = new KeyPrefetch(keys, buckets.pointers());
         long offset = 0;
         for (int partition = 0; partition < shape.partitions(); partition++) {

@@ -20,6 +20,7 @@ import io.rondo.engine.planned.io.PathConnector;
 import io.rondo.engine.planned.job.Increments.Purpose;
 import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.planned.position.PositionPiece;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.Layouts;
@@ -375,7 +376,7 @@ public final class JobPlanner {
      * @param plan the task's
      */
     public static void requireSame(String fingerprint, JobPlan plan) {
-        if (!plan.fingerprint().equals(fingerprint)) {
+        if (!plan.fingerprint().equals(JobLevel.unstamp(fingerprint))) {
             throw RondoException.user(
                     "plan-not-deterministic",
                     "The program made a different plan here than on the client. define() must depend on its arguments"

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.engine.executed.segment.TestSegments.Pair;
+import io.rondo.engine.planned.stage.JobLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -103,6 +104,19 @@ class SegmentTest {
             assertDamaged(Arrays.copyOf(segment, length), "cut at " + length);
         }
         assertDamaged(Arrays.copyOf(segment, segment.length + 1), "one byte more");
+    }
+
+    @Test
+    void aSegmentOfAnUnknownFormatIsRefused() {
+        for (int records : new int[] {0, 10}) {
+            byte[] segment = TestSegments.segment(pairs(new Random(1), records, 20), JobLevel.CURRENT + 1);
+            String message =
+                    assertThrows(IOException.class, () -> read(segment)).getMessage();
+            assertTrue(message.contains("format of feature level " + (JobLevel.CURRENT + 1)), message);
+            assertEquals(
+                    message,
+                    assertThrows(IOException.class, () -> copied(segment)).getMessage());
+        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.resources.WorkerMemory;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.ByteArrayInputStream;
@@ -47,8 +48,12 @@ public final class TestSegments {
 
     /** Encodes a segment from sorted pairs. */
     public static byte[] segment(List<Pair> pairs) {
+        return segment(pairs, JobLevel.CURRENT);
+    }
+
+    static byte[] segment(List<Pair> pairs, int level) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        SegmentWriter writer = new SegmentWriter(bytes);
+        SegmentWriter writer = new SegmentWriter(bytes, level);
         writer.begin();
         try {
             for (Pair pair : pairs) {
@@ -64,7 +69,7 @@ public final class TestSegments {
     /** A block with correct checksums and any content. */
     public static byte[] block(byte[] body) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.writeBytes(new SegmentHeader().of(body.length, body, body.length));
+        bytes.writeBytes(new SegmentHeader().of(body.length, body, body.length, JobLevel.CURRENT));
         bytes.writeBytes(body);
         return bytes.toByteArray();
     }

@@ -9,6 +9,7 @@ import io.rondo.jobmaster.client.profile.Finding.Cause;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.FailedFetch;
 import io.rondo.jobmaster.client.protocol.JobProfile;
+import io.rondo.jobmaster.client.protocol.JobWait;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageProfile;
 import io.rondo.jobmaster.client.protocol.Timeline;
@@ -51,7 +52,7 @@ public record Diagnosis(String summary, List<Finding> findings) {
                     .findings());
         }
         return new Diagnosis(
-                summary(job),
+                summary(job) + presentWait(job.status().waiting()),
                 all.stream()
                         .collect(Collectors.groupingBy(Finding::cause, TreeMap::new, Collectors.toList()))
                         .values()
@@ -63,6 +64,12 @@ public record Diagnosis(String summary, List<Finding> findings) {
                                 .thenComparingLong(Finding::millis)
                                 .reversed())
                         .toList());
+    }
+
+    private static String presentWait(JobWait wait) {
+        return wait == null || wait.reason() == JobWait.Reason.OWN_TASKS
+                ? ""
+                : " The job waits for " + wait.text() + ".";
     }
 
     /** A cause may cost little in each of many stages. Its worst stage serves as the evidence. */
@@ -135,7 +142,7 @@ public record Diagnosis(String summary, List<Finding> findings) {
                 Cause.WAITING_FOR_SLOTS,
                 Math.round(without + lost),
                 String.join(" ", evidence),
-                "Look at what else ran then, and whether workers were there. Add workers, or give the job's queue a larger share or limit with bin/jobs queue.",
+                "Look at what else ran then, and whether workers were there that could run the job. Add workers, or give the job's queue a larger share or limit with bin/jobs queue.",
                 "");
     }
 

@@ -112,6 +112,8 @@ public final class ClientProtocol {
      * @param suspicion the same number with less weight for older failures
      * @param isolating whether each job runs as a system user of its own
      * @param health null if the worker is of an earlier version
+     * @param version for people; "unknown" if the master is of 0.4.0 or older
+     * @param level the newest feature level that the worker supports; 0 from such a master
      */
     public record WorkerInfo(
             String worker,
@@ -124,7 +126,29 @@ public final class ClientProtocol {
             double suspicion,
             WorkerState state,
             boolean isolating,
-            WorkerHealth health) {}
+            WorkerHealth health,
+            String version,
+            int level) {
+        public WorkerInfo {
+            version = Objects.requireNonNullElse(version, "unknown");
+        }
+
+        /** A worker whose version is not known. */
+        public WorkerInfo(
+                String worker,
+                String host,
+                String bulk,
+                int slots,
+                int running,
+                int outputs,
+                int failures,
+                double suspicion,
+                WorkerState state,
+                boolean isolating,
+                WorkerHealth health) {
+            this(worker, host, bulk, slots, running, outputs, failures, suspicion, state, isolating, health, null, 0);
+        }
+    }
 
     /**
      * Which work a worker gets. The master derives it whenever it is asked.

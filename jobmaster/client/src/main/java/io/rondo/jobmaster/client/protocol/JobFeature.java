@@ -30,5 +30,12 @@ public enum JobFeature {
     TASK_REQUESTS,
     /** An output is one file, which an earlier worker would publish as a directory. */
     @Since(5)
-    SINGLE_FILES
+    SINGLE_FILES,
+
+    /**
+     * The job states its {@link JobSubmission#level}, by which an earlier master would not choose its workers. Only the
+     * request has this feature: the master drops it, so that the job runs before the level is finalised.
+     */
+    @Since(6)
+    STATED_LEVEL
 }

@@ -7,6 +7,7 @@ import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.planned.io.Passwords;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.planned.stage.JobLimits;
 import java.time.Duration;
 import java.util.List;
@@ -189,6 +190,11 @@ public record JobSubmission(
     /** The name by which sinks know the job of this submission, as {@link io.rondo.api.io.Attempt#job}. */
     public String uniqueName(String job) {
         return job + "-" + submission;
+    }
+
+    /** The job's {@link JobLevel}; for a client that states none, the highest that it can be. */
+    public int level() {
+        return JobLevel.of(fingerprint);
     }
 
     /** How long a task may make no progress before it fails; zero for ever. */

@@ -9,13 +9,13 @@ package io.rondo.jobmaster.client.protocol;
 public record JobWait(Reason reason, int tasks, String text) {
     /** Constants are appended, never reordered. */
     public enum Reason {
-        /** No worker is there, or all are being drained. */
+        /** No worker is there, or all are being drained or too old for the job. */
         NO_WORKERS,
         /** The job's queue has as many slots as its limit allows. */
         QUEUE_LIMIT,
         /** Free slots go to a queue with a higher priority. */
         PRIORITY,
-        /** Other jobs use slots that this one could use. */
+        /** Other jobs use slots that this one could use, or the free slots are on workers that are too old. */
         SLOTS,
         /** The job has the cluster to itself, and more tasks than there are slots. */
         OWN_TASKS,

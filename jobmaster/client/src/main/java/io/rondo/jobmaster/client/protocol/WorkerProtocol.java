@@ -3,6 +3,7 @@ package io.rondo.jobmaster.client.protocol;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcMethod;
+import io.rondo.base.wire.Release;
 import io.rondo.dfs.model.ChunkRef;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,7 @@ public final class WorkerProtocol {
      * @param leaving whether the worker wants to stop and is to be drained
      * @param isolating whether each job runs as a system user of its own
      * @param health null if it is not known
+     * @param version null up to 0.4.0
      */
     public record Poll(
             String worker,
@@ -77,7 +79,8 @@ public final class WorkerProtocol {
             List<HeldOutputs> held,
             boolean leaving,
             boolean isolating,
-            WorkerHealth health) {
+            WorkerHealth health,
+            String version) {
         /** A poll that tells nothing of the machine. */
         public Poll(
                 String worker,
@@ -91,7 +94,20 @@ public final class WorkerProtocol {
                 List<HeldOutputs> held,
                 boolean leaving,
                 boolean isolating) {
-            this(worker, host, bulk, sequence, registering, slots, running, jobs, held, leaving, isolating, null);
+            this(
+                    worker,
+                    host,
+                    bulk,
+                    sequence,
+                    registering,
+                    slots,
+                    running,
+                    jobs,
+                    held,
+                    leaving,
+                    isolating,
+                    null,
+                    Release.VERSION);
         }
     }
 

@@ -34,6 +34,7 @@ final class JobFeatures {
             case POSITIONS -> !job.positions().isEmpty();
             case REPLACED_INPUTS -> !job.replacedInputs().isEmpty();
             case HADOOP_JOBS -> connectors(job).anyMatch(HadoopConnector.class::isInstance);
+            case STATED_LEVEL -> false; // JobClient adds it to the request
         };
     }
 

@@ -18,6 +18,7 @@ import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.PlannedOutput;
 import io.rondo.engine.planned.job.PlanningListener;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
@@ -103,7 +104,7 @@ public final class JobPreparation {
                         job.plan().name(),
                         request.user(),
                         new ProgramCode(request.program().program().getClass().getName(), request.arguments(), code),
-                        job.plan().fingerprint(),
+                        JobLevel.stamp(job.plan().fingerprint()),
                         jobFile,
                         job.splits().size(),
                         Math.toIntExact(job.reducers()),

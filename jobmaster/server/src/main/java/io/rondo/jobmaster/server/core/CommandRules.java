@@ -46,6 +46,7 @@ final class CommandRules {
         checkName(poll.worker(), "the worker");
         checkName(poll.host(), "the host");
         checkName(poll.bulk(), "the address");
+        require(poll.version() == null || poll.version().length() <= MAX_NAME, "the version is very long");
         require(poll.slots() >= 0 && poll.slots() <= MAX_SLOTS, poll.slots() + " is not a valid number of slots");
         checkAll(poll.running());
         poll.held()

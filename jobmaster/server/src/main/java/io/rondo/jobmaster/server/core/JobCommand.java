@@ -1,6 +1,7 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.wire.FeatureLevels;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.QueueProtocol;
@@ -22,7 +23,12 @@ public sealed interface JobCommand {
         }
     }
 
-    record Poll(WorkerProtocol.Poll poll) implements JobCommand {}
+    /** @param levels those that the worker supports */
+    record Poll(WorkerProtocol.Poll poll, FeatureLevels levels) implements JobCommand {
+        public Poll(WorkerProtocol.Poll poll) {
+            this(poll, FeatureLevels.SUPPORTED);
+        }
+    }
 
     record Report(WorkerProtocol.Reports reports) implements JobCommand {}
 
@@ -44,8 +50,16 @@ public sealed interface JobCommand {
 
     record ChangeQueues(QueueProtocol.ChangeQueues change) implements JobCommand {}
 
-    /** The hosts near each split have been read from the job file. */
-    record SplitsKnown(String job, List<List<String>> hosts) implements JobCommand {}
+    /**
+     * The hosts near each split have been read from the job file.
+     *
+     * @param unstatedLevel the job's level according to that file, in case its submission states none; 0 if unknown
+     */
+    record SplitsKnown(String job, List<List<String>> hosts, int unstatedLevel) implements JobCommand {
+        public SplitsKnown(String job, List<List<String>> hosts) {
+            this(job, hosts, 0);
+        }
+    }
 
     /** A step of all outputs in Rondo's store is done. */
     record StoreDone(String job, OutputStep step) implements JobCommand {}

@@ -99,7 +99,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private Handlers<JobCommand, CommandResult<JobRecord, JobEffect>> handlers() {
         return Handlers.<JobCommand, CommandResult<JobRecord, JobEffect>>of(JobCommand.class)
                 // from workers
-                .on(JobCommand.Poll.class, (poll, now) -> polls.decide(poll.poll(), now))
+                .on(JobCommand.Poll.class, (poll, now) -> polls.decide(poll.poll(), poll.levels(), now))
                 .on(JobCommand.Report.class, (report, now) -> report(report.reports(), now))
                 .on(JobCommand.LocateMaps.class, (locate, now) -> CommandResult.reply(locations(locate)))
                 .on(
@@ -169,8 +169,12 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     }
 
     private CommandResult<JobRecord, JobEffect> splitsKnown(JobCommand.SplitsKnown known) {
-        polls.splitsKnown(known.job(), known.hosts());
-        return Results.unchanged();
+        Job job = state.job(known.job());
+        if (job == null || job.isOver()) {
+            return Results.unchanged();
+        }
+        polls.splitsKnown(job, known.hosts());
+        return workers.levelRead(job, known.unstatedLevel()) ? Results.only(wakeups.all()) : Results.unchanged();
     }
 
     private CommandResult<JobRecord, JobEffect> submit(JobCommand.Submit submit, long now) {

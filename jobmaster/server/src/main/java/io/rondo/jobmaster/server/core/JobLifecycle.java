@@ -90,7 +90,7 @@ final class JobLifecycle {
     /** Whether an effect is still needed, as the job may have advanced. */
     static boolean isNeeded(JobEffect effect, Job job) {
         if (effect instanceof JobEffect.ReadSplits) {
-            return job.state() == JobState.RESERVING || job.state() == JobState.RUNNING;
+            return !job.isOver(); // commit work needs the job's level too
         }
         if (effect instanceof JobEffect.FinishInStore) {
             return job.state() == JobState.COMMITTING && job.committed()

@@ -176,7 +176,9 @@ final class JobQueries {
                 state.suspicions().of(id, now),
                 given,
                 worker.isolating(),
-                worker.health());
+                worker.health(),
+                worker.version(),
+                worker.levels().newest());
     }
 
     JobAttempts attempts(Job job, long now) {

@@ -50,7 +50,7 @@ final class OutputMigrations {
                 .filter(order -> order.target().equals(target.id()))
                 .count();
         for (StageId stage : state.neededStages().toList()) {
-            if (waiting(stage) > 0) {
+            if (waiting(stage) > 0 && workers.canRun(target, state.job(stage.job()))) {
                 PrimitiveIterator.OfInt done = state.tasks(stage).all(Condition.DONE);
                 while (done.hasNext() && busy + toCopy.size() < MAX_CONCURRENT_COPIES) {
                     Attempt map = state.tasks(stage).at(done.nextInt()).result();

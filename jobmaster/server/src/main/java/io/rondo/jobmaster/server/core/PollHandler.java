@@ -1,7 +1,11 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.leader.CommandResult;
+import io.rondo.base.wire.FeatureLevels;
+import io.rondo.base.wire.Release;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
 import io.rondo.jobmaster.client.protocol.StageKind;
@@ -50,17 +54,15 @@ final class PollHandler {
         this.live = live;
     }
 
-    void splitsKnown(String job, List<List<String>> hosts) {
-        if (state.job(job) != null && !state.job(job).isOver()) {
-            localMaps.put(job, MapLocality.byStage(state.job(job).submission().stages(), hosts));
-        }
+    void splitsKnown(Job job, List<List<String>> hosts) {
+        localMaps.put(job.id(), MapLocality.byStage(job.submission().stages(), hosts));
     }
 
     void forget(String job) {
         localMaps.remove(job);
     }
 
-    CommandResult<JobRecord, JobEffect> decide(WorkerProtocol.Poll poll, long now) {
+    CommandResult<JobRecord, JobEffect> decide(WorkerProtocol.Poll poll, FeatureLevels levels, long now) {
         if (!workers.polled(poll.worker(), poll.sequence(), now)) {
             return CommandResult.reply(Work.none(epoch, false));
         }
@@ -74,11 +76,14 @@ final class PollHandler {
                 poll.slots(),
                 Set.copyOf(poll.running()),
                 poll.isolating(),
-                poll.health());
+                poll.health(),
+                Release.describe(poll.version()),
+                levels);
         workers.registered(worker);
         List<JobRecord> records =
                 missing(poll, now).limit(Results.MAX_LOST).collect(Collectors.toCollection(ArrayList::new));
         boolean more = records.size() == Results.MAX_LOST; // the worker must list its outputs again
+        records.addAll(abortMisassigned(worker, poll, now));
         if (poll.leaving() && !state.draining().contains(worker.id())) {
             records.add(new Draining(worker.id(), true, now));
         }
@@ -100,6 +105,27 @@ final class PollHandler {
         }
         boolean left = poll.leaving() && records.isEmpty() && migrations.drained(worker.id());
         return Results.changed(records, new Work(epoch, more, start, cancel, over(poll), take, left));
+    }
+
+    /**
+     * Aborts a job of which an older master has given tasks to a worker that cannot run it. Repeating those tasks would
+     * not suffice, since others may have read their outputs.
+     */
+    private List<JobRecord> abortMisassigned(Workers.Worker worker, WorkerProtocol.Poll poll, long now) {
+        for (String id : poll.jobs()) {
+            Job job = state.job(id);
+            if (job != null && !workers.canRun(worker, job) && workers.knowsLevel(job)) {
+                String message = "An older master gave tasks of this job to " + worker.id()
+                        + ", whose version lacks the job's feature level " + workers.levelFor(job)
+                        + ". Submit the job again.";
+                List<JobRecord> abort = JobLifecycle.abort(
+                        job, new Failure("USER", ErrorCode.WRONG_VERSION.text(), message, "", "", "", ""), now);
+                if (!abort.isEmpty()) {
+                    return abort;
+                }
+            }
+        }
+        return List.of();
     }
 
     private WorkerProtocol.Assignment assignment(AttemptId id) {

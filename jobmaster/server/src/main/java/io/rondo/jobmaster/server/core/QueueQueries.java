@@ -8,6 +8,7 @@ import io.rondo.jobmaster.client.protocol.QueueProtocol.QueueInfo;
 import io.rondo.jobmaster.client.protocol.QueueProtocol.QueueList;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,6 +27,9 @@ final class QueueQueries {
 
     /** Null until it is needed; it is the same for all jobs of a list. */
     private String holders;
+
+    /** By the level of a job: the workers that are not being drained, and whether they can run it. */
+    private final Map<Integer, Map<Boolean, List<Workers.Worker>>> byLevel = new HashMap<>();
 
     QueueQueries(JobMasterState state, Workers workers, ShareTree shares, long now) {
         shares.refresh(now);
@@ -56,8 +60,8 @@ final class QueueQueries {
         if (queued != null) {
             return queued.demand().waiting() == 0 ? null : ofTasks(queued);
         }
-        if (slots == 0 && hasCommitWork(job)) {
-            return noWorkers(0);
+        if (hasCommitWork(job) && !hasWorker(job)) {
+            return noWorkers(job, 0);
         }
         return job.state() == JobState.RESERVING
                 ? new JobWait(Reason.OUTPUTS, 0, "the reservation of its outputs")
@@ -69,7 +73,33 @@ final class QueueQueries {
                 .anyMatch(output -> OutputActionPlanner.next(job, output).isPresent());
     }
 
-    private JobWait noWorkers(int tasks) {
+    private List<Workers.Worker> workersFor(Job job, boolean able) {
+        return byLevel.computeIfAbsent(
+                        workers.levelFor(job),
+                        level -> workers.all().stream()
+                                .filter(worker ->
+                                        worker.slots() > 0 && !state.draining().contains(worker.id()))
+                                .collect(Collectors.partitioningBy(worker -> workers.canRun(worker, job))))
+                .get(able);
+    }
+
+    private boolean hasWorker(Job job) {
+        return slots > 0 && !workersFor(job, true).isEmpty();
+    }
+
+    private boolean isFull(Workers.Worker worker) {
+        return state.atWorkers().running(worker.id()).size() >= worker.slots();
+    }
+
+    private String newerWorker(Job job, String others) {
+        return "a newer worker: the job has the feature level " + workers.levelFor(job) + ", and the version of "
+                + others + " is too old (see bin/jobs workers)";
+    }
+
+    private JobWait noWorkers(Job job, int tasks) {
+        if (slots > 0) {
+            return new JobWait(Reason.NO_WORKERS, tasks, newerWorker(job, "every active worker"));
+        }
         return new JobWait(
                 Reason.NO_WORKERS,
                 tasks,
@@ -79,14 +109,18 @@ final class QueueQueries {
     private JobWait ofTasks(QueuedJob job) {
         int tasks = job.demand().waiting();
         Account queue = job.queue();
-        if (slots == 0) {
-            return noWorkers(tasks);
+        if (!hasWorker(job.job())) {
+            return noWorkers(job.job(), tasks);
         }
         if (queue.isLimited() && job.room() < tasks && (job.room() == 0 || !scarce)) {
             return new JobWait(
                     Reason.QUEUE_LIMIT,
                     tasks,
                     "its queue: " + queue.name() + " has a limit of " + Quantities.count(queue.limit(), "slot"));
+        }
+        if (!workersFor(job.job(), false).stream().allMatch(this::isFull)
+                && workersFor(job.job(), true).stream().allMatch(this::isFull)) {
+            return new JobWait(Reason.SLOTS, tasks, newerWorker(job.job(), "every worker with a free slot"));
         }
         if (!scarce) {
             return job.demand().retrying() == 0

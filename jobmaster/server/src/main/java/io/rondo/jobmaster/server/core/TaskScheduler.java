@@ -35,7 +35,7 @@ import java.util.function.IntPredicate;
  * <p>Slots that are free when all tasks are assigned run speculative attempts: see {@link Speculation}.
  *
  * <p>A worker that is being drained or suspected gets nothing: see {@link WorkerSuspicions}. A task that has failed is
- * left for a while to workers on which it has not.
+ * left for a while to workers on which it has not. A worker gets nothing of a job whose feature level it lacks.
  */
 final class TaskScheduler {
     /** For this long, a task that has failed on a worker is left to other workers. */
@@ -206,7 +206,7 @@ final class TaskScheduler {
                     && !queued.queue().isLimited()
                     && (!oneWaits || queued.demand().waiting() > 0)
                     && queued.demand().early() == shares.total().early()
-                    && !job.failsOn(worker.id())) {
+                    && suits(job, worker.id())) {
                 int started = 0;
                 for (Stage stage : job.schedule().all(Readiness.EARLY)) {
                     boolean none =
@@ -221,9 +221,14 @@ final class TaskScheduler {
         }
     }
 
-    /** A worker on which a job keeps failing gets no more of its tasks, unless the job fails on all workers. */
+    /** A worker on which a job keeps failing gets no more of its tasks, unless no worker suits the job. */
     private boolean jobMayRun(Job job, String on) {
-        return !job.failsOn(on) || eligible().stream().allMatch(job::failsOn);
+        return workers.canRun(workers.find(on), job)
+                && (!job.failsOn(on) || eligible().stream().noneMatch(other -> suits(job, other)));
+    }
+
+    private boolean suits(Job job, String on) {
+        return workers.canRun(workers.find(on), job) && !job.failsOn(on);
     }
 
     /**
@@ -277,6 +282,9 @@ final class TaskScheduler {
     }
 
     private void chooseOutputTasks(Job job) {
+        if (!workers.canRun(worker, job)) {
+            return;
+        }
         for (int output = 0; output < job.commitment().outputs().size(); output++) {
             Optional<OutputAction> action = OutputActionPlanner.next(job, output);
             boolean clean = action.isPresent() && action.get() == OutputAction.CLEAN;

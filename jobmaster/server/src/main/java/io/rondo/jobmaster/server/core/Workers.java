@@ -1,5 +1,7 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.base.wire.FeatureLevels;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerHealth;
@@ -30,6 +32,10 @@ final class Workers {
     private final Map<AttemptId, FetchFailures> fetchFailures = new HashMap<>();
 
     private final MapPrefetch prefetch = new MapPrefetch();
+
+    /** The levels of jobs that state none, as far as their job files have been read. */
+    private final Map<String, Integer> unstatedLevels = new HashMap<>();
+
     private int hosts;
     private long slots;
 
@@ -41,7 +47,9 @@ final class Workers {
             int slots,
             Set<AttemptId> running,
             boolean isolating,
-            WorkerHealth health) {}
+            WorkerHealth health,
+            String version,
+            FeatureLevels levels) {}
 
     /** How often an output could not be fetched, and which reduce reported that last, and when. */
     private record FetchFailures(int count, AttemptId last, long at) {}
@@ -137,7 +145,31 @@ final class Workers {
         return after.count();
     }
 
+    /** Notes the level that a job file shows, and returns whether that is news. */
+    boolean levelRead(Job job, int unstatedLevel) {
+        boolean news = unstatedLevel > 0 && !knowsLevel(job);
+        if (news) {
+            unstatedLevels.put(job.id(), unstatedLevel);
+        }
+        return news;
+    }
+
+    /** Whether {@link #levelFor} is exact, and not just high enough. */
+    boolean knowsLevel(Job job) {
+        return job.submission().level() > JobLevel.LAST_UNSTATED || unstatedLevels.containsKey(job.id());
+    }
+
+    /** The feature level that a worker needs for the job's tasks, its commit work and its map outputs. */
+    int levelFor(Job job) {
+        return unstatedLevels.getOrDefault(job.id(), job.submission().level());
+    }
+
+    boolean canRun(Worker worker, Job job) {
+        return worker.levels().has(levelFor(job));
+    }
+
     void forgetJob(String job) {
+        unstatedLevels.remove(job);
         fetchFailures.keySet().removeIf(map -> map.job().equals(job));
     }
 

@@ -3,6 +3,7 @@ package io.rondo.jobmaster.server.core;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.CommandResult;
+import io.rondo.base.wire.FeatureLevels;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
@@ -34,6 +35,10 @@ final class CoreDriver {
     final SimJournal journal = new SimJournal();
     final List<JobEffect> effects = new ArrayList<>();
     private final Map<String, Long> sequences = new HashMap<>();
+
+    /** The levels of workers that are not of this version. */
+    final Map<String, FeatureLevels> levels = new HashMap<>();
+
     long now = 1_000_000;
     long heapBytes = 1L << 30;
     JobCore core;
@@ -160,18 +165,20 @@ final class CoreDriver {
                 .map(AttemptId::job)
                 .distinct()
                 .toList();
-        return (Work) send(new JobCommand.Poll(new WorkerProtocol.Poll(
-                worker,
-                worker,
-                "b",
-                sequence,
-                registering,
-                slots,
-                running,
-                jobs,
-                HeldOutputs.of(held),
-                leaving,
-                false)));
+        return (Work) send(new JobCommand.Poll(
+                new WorkerProtocol.Poll(
+                        worker,
+                        worker,
+                        "b",
+                        sequence,
+                        registering,
+                        slots,
+                        running,
+                        jobs,
+                        HeldOutputs.of(held),
+                        leaving,
+                        false),
+                levels.getOrDefault(worker, FeatureLevels.SUPPORTED)));
     }
 
     void report(String worker, Report... reports) {

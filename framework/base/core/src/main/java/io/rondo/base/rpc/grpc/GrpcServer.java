@@ -52,7 +52,6 @@ final class GrpcServer implements RpcServer {
 
     private static final Context.Key<Caller> CALLER = Context.key("caller");
     private static final Context.Key<InetSocketAddress> REMOTE = Context.key("remote");
-    private static final Context.Key<FeatureLevels> LEVELS = Context.key("levels");
 
     private final Authentication authentication;
     private final FeatureLevels supported;
@@ -139,7 +138,6 @@ final class GrpcServer implements RpcServer {
                 ServerCalls.asyncUnaryCall((byte[] request, StreamObserver<byte[]> observer) -> {
                     try {
                         Context context = Context.current();
-                        FeatureLevels levels = LEVELS.get();
                         Caller caller = CALLER.get().until(context::isCancelled);
                         if (!method.callers().contains(caller.role())) {
                             throw services.forbid(caller, method.name(), caller.forbidden(method.name()));
@@ -156,7 +154,7 @@ final class GrpcServer implements RpcServer {
                                         RefusalLog.failed(REMOTE.get(context), failure);
                                         observer.onError(Marshalling.toStatus(failure));
                                     } else {
-                                        answer(observer, method.reply(), reply, levels);
+                                        answer(observer, method.reply(), reply, caller.levels());
                                     }
                                 });
                     } catch (RuntimeException e) {
@@ -215,8 +213,10 @@ final class GrpcServer implements RpcServer {
                 }
                 return Contexts.interceptCall(
                         Context.current()
-                                .withValue(CALLER, caller.stamped(Marshalling.stamp(headers)))
-                                .withValue(LEVELS, levels)
+                                .withValue(
+                                        CALLER,
+                                        caller.stamped(Marshalling.stamp(headers))
+                                                .announcing(levels))
                                 .withValue(REMOTE, remote),
                         call,
                         headers,

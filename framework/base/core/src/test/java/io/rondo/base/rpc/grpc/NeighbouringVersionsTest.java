@@ -129,6 +129,19 @@ class NeighbouringVersionsTest {
     }
 
     @Test
+    void aHandlerKnowsItsCallersLevels() {
+        connect(
+                EARLIER,
+                LATER,
+                new RpcServices()
+                        .on(
+                                ASK,
+                                (request, caller) -> CompletableFuture.completedFuture(
+                                        new Plain(caller.levels().announced()))));
+        assertEquals(new Plain(EARLIER.announced()), ask(new Plain("")));
+    }
+
+    @Test
     void aRequestOfTheNextLevelIsRefusedByAnEarlierServer() {
         connect(LATER, EARLIER, earlier());
         String message = refusal(new New()).getMessage();
