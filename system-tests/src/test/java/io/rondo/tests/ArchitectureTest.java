@@ -110,6 +110,7 @@ class ArchitectureTest {
                     List.of("org.apache.commons.compress.."),
                     "io.rondo.compression..",
                     "io.rondo.formats.avro",
+                    "io.rondo.formats.file",
                     "io.rondo.excel",
                     "io.rondo.mapreduce.task"), // for the tar and zip archives of the distributed cache
             new Confinement(
@@ -120,7 +121,7 @@ class ArchitectureTest {
                     "io.rondo.formats.parquet.."),
             new Confinement("Jackson", List.of("com.fasterxml.."), "io.rondo.formats.json"),
             new Confinement("Avro", List.of("org.apache.avro.."), "io.rondo.formats.avro"),
-            new Confinement("Snappy", List.of("org.xerial.."), "io.rondo.formats.avro", "io.rondo.formats.parquet.."),
+            new Confinement("Snappy", List.of("org.xerial.."), "io.rondo.formats.file"),
             new Confinement(
                     "Parquet and Brotli",
                     List.of("org.apache.parquet..", "org.brotli.."),

@@ -4,6 +4,7 @@ import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.FileStreams;
+import io.rondo.formats.file.SnappyBlocks;
 import io.rondo.formats.row.BadValue;
 import io.rondo.plan.format.RecordLimit;
 import java.io.ByteArrayInputStream;
@@ -21,7 +22,6 @@ import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
-import org.xerial.snappy.Snappy;
 
 /**
  * Reads the blocks of a container file, one after the other. The library would decompress a block of any size; here one
@@ -131,9 +131,9 @@ final class AvroBlocks {
         if (end <= 0) {
             throw damaged();
         }
-        int size = allowed(Integer.toUnsignedLong(Snappy.uncompressedLength(stored, 0, end)));
+        int size = allowed(SnappyBlocks.plainLength(stored, end));
         bytes = withRoom(bytes, size);
-        Snappy.uncompress(stored, 0, end, bytes, 0);
+        SnappyBlocks.decompress(stored, end, bytes);
         CRC32 actual = new CRC32();
         actual.update(bytes, 0, size);
         if ((int) actual.getValue() != ByteBuffer.wrap(stored).getInt(end)) {

@@ -1,13 +1,13 @@
 package io.rondo.formats.parquet.write;
 
 import com.github.luben.zstd.Zstd;
+import io.rondo.formats.file.SnappyBlocks;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
-import org.xerial.snappy.Snappy;
 
 /** Compresses the pages of one file, one at a time. */
 final class PageCompressor {
@@ -71,8 +71,7 @@ final class PageCompressor {
             compressed.writeByte((length - 1) >>> 8);
             compressed.write(bytes, 0, length);
         } else {
-            compressed.ensure(Snappy.maxCompressedLength(length));
-            compressed.position = Snappy.compress(bytes, 0, length, compressed.bytes, 0);
+            SnappyBlocks.compress(bytes, 0, length, compressed);
         }
         byte[] body = Arrays.copyOf(compressed.bytes, compressed.position);
         compressed.clear();
