@@ -5,7 +5,7 @@
 # data sharing. A job starts in less than half the time with it. The archive is valid for these jars, their directory and this Java only,
 # so it is made again when one of them has changed. Without a valid one the JVM loads classes from the jars.
 archive_classes() {
-  local key directory=$root/.rondo${preloaded:+/with-$preloaded}
+  local key version directory=$root/.rondo${preloaded:+/with-$preloaded}
   key=$(class_archive_key)
   use_class_archive "$directory" "$key" && return 0
   if ! is_writable "$directory"; then # who may only read Rondo keeps an archive of their own
@@ -16,9 +16,13 @@ archive_classes() {
   fi
   lock "$directory"
   if ! use_class_archive "$directory" "$key"; then
-    make_class_archive "$directory"
-    printf '%s\n' "$key" >"$directory/classes.of" # last: an interrupted run is repeated, a failed one is not
-    use_class_archive "$directory" "$key"
+    version=$(without_user_options "$java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p') || true
+    [ "${version:-17}" -ge 17 ] || fail "$java is Java $version, and Rondo needs 17 or newer. Install one, and set JAVA_HOME."
+    if without_user_options make_class_archive "$directory" "${version:-17}"; then
+      # Last: an interrupted run is repeated, a failed one is not.
+      printf '%s\n' "$key $(archive_size "$directory")" >"$directory/classes.of" || true
+      use_class_archive "$directory" "$key" || true
+    fi
   fi
   unlock
 }
@@ -29,10 +33,10 @@ class_archive_key() {
   local name
   {
     printf '%s\n' "$root"
-    date -r "$java" +%s
+    identify_java
     if [ -n "$installed" ]; then
       for name in engine $preloaded; do
-        LC_ALL=C ls -f "$jars/$name"
+        jars_in_order "$jars/$name"
         cksum "$jars/$name"/rondo-*.jar | LC_ALL=C sort
       done
     else
@@ -41,10 +45,36 @@ class_archive_key() {
   } | cksum
 }
 
+# The java on the path may be a shim that starts whichever JDK is chosen, as on macOS and with jenv or asdf. A shim must be asked.
+identify_java() {
+  local home
+  home=$(readlink -f "$java") || true
+  home=${home%/bin/java}
+  if [ ! -f "$home/lib/modules" ]; then
+    home=$(without_user_options "$java" -XshowSettings:properties -version 2>&1 </dev/null | sed -n 's/^ *java\.home = //p') || true
+  fi
+  printf '%s\n' "$home"
+  if [ -r "$home/release" ]; then printf '%s\n' "$(<"$home/release")"; fi
+  date -r "$home/lib/modules" +%s 2>/dev/null || true
+}
+
+jars_in_order() { # directory
+  (cd "$1" && find . -name '*.jar')
+}
+
+archive_size() { # directory
+  local made
+  for made in "$1/classes.jsa" "$1/classes.aot"; do
+    if [ -r "$made" ]; then wc -c <"$made"; fi
+  done
+}
+
+# An archive that was cut short or changed after it was made can crash the JVM.
 use_class_archive() { # directory, key
   local made
-  [ -r "$1/classes.of" ] && read -r made <"$1/classes.of" && [ "$made" = "$2" ] || return 1
+  [ -r "$1/classes.of" ] && IFS='' read -r made <"$1/classes.of" && [ "$made" = "$2 $(archive_size "$1")" ] || return 1
   for made in "$1/classes.jsa" "$1/classes.aot"; do
+    if [ "$made" -nt "$1/classes.of" ]; then return 1; fi
     if [ -r "$made" ]; then archive=$made; fi
   done
 }
@@ -60,19 +90,19 @@ archive_flags() {
   esac
 }
 
-make_class_archive() { # directory
-  local work version name=classes.jsa trained=$classpath
-  version=$("$java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p') || true
-  [ "${version:-17}" -ge 17 ] || fail "$java is Java $version, and Rondo needs 17 or newer. Install one, and set JAVA_HOME."
+make_class_archive() { # directory, Java's major version
+  local work name=classes.jsa trained=$classpath
   printf 'Preparing a quick start at this place, once...\n' >&2
-  rm -f "$1/classes.of" "$1/classes.jsa" "$1/classes.aot"
+  rm -f "$1/classes.of" "$1/classes.jsa" "$1/classes.aot" || return 1
   work=$(mktemp -d) || return 0
   engine_flags 256
-  if [ "${version:-17}" -ge 25 ]; then
+  if [ "$2" -ge 25 ]; then
     name=classes.aot
     flags+=("-XX:AOTCacheOutput=$work/$name" "$results_export")
     # Profiles of such small jobs would have the compilers work on the wrong methods.
     flags+=(-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining)
+    # Java 25 would store machine code for this processor, and run it unchecked on any other (JDK-8388703).
+    flags+=(-XX:-AOTAdapterCaching -XX:-AOTStubCaching)
   else
     flags+=("-XX:ArchiveClassesAtExit=$work/$name" -XX:TieredStopAtLevel=1)
   fi
@@ -80,14 +110,15 @@ make_class_archive() { # directory
   # Java 17 archives no class of a jar whose real path would be escaped in a URL, as a space is. So the run takes copies, through a link
   # that leads to the real jars afterwards.
   if [[ $jars == *[!A-Za-z0-9/._-]* ]] && cp -pR "$jars/engine" "$work/jars" && ln -sfn "$work/jars" "$1/jars"; then
-    # shellcheck disable=SC2012 # only ls has the order of the directory
-    trained=$(ls -f "$jars/engine" | LINK=$1/jars awk '/\.jar$/ { print ENVIRON["LINK"] "/" $0 }' | paste -s -d : -)
+    trained=$(jars_in_order "$jars/engine" | LINK=$1/jars awk '{ print ENVIRON["LINK"] substr($0, 2) }' | paste -s -d : -)
   fi
   # The user's settings may name a cluster or certificates, so the run has a home of its own.
   if RONDO_SETTINGS='' RONDO_USER_HOME='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${quiet_flags[@]}" \
     -Duser.home="$work" -Djava.util.logging.config.file="$root/bin/lib/logging.properties" -cp "$trained" \
     io.rondo.cli.TrainingRun "$work" </dev/null >/dev/null 2>&1; then
-    mv -f "$work/$name" "$1/" 2>/dev/null || rm -f "$1/$name"
+    # The first move may be a copy, which the tasks of a running worker must not see half done. The archive's time must come from
+    # the same clock as that of classes.of.
+    { mv -f "$work/$name" "$1/$name.new" && touch "$1/$name.new" && mv -f "$1/$name.new" "$1/$name"; } 2>/dev/null || rm -f "$1/$name.new"
   fi
   if [ -L "$1/jars" ]; then ln -sfn "$jars/engine" "$1/jars"; fi
   chmod -R u+w "$work"

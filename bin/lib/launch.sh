@@ -19,6 +19,8 @@ done
 . "$root/bin/lib/build.sh"
 # shellcheck source=bin/lib/class-archive.sh
 . "$root/bin/lib/class-archive.sh"
+# shellcheck source=bin/lib/user-options.sh
+. "$root/bin/lib/user-options.sh"
 
 case "$*" in --version | '--version --json' | '--json --version')
   print_version "$root" "$json"
@@ -124,16 +126,11 @@ memory_limits() { # as above
 quiet_flags=(--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Xlog:disable '-Xlog:all=error,cds*=off:stderr')
 if [ -t 1 ]; then quiet_flags+=(-Dio.rondo.terminal-output=true); fi # see Terminal.java
 
-engine_flags() { # heap in MiB, unless RONDO_JAVA_OPTS has -Xmx; why these, see JvmFlags.java
-  if [[ " ${RONDO_JAVA_OPTS:-} " =~ ^.*[[:space:]]-Xmx([1-9][0-9]*)([kKmMgGtT]?)[[:space:]] ]]; then
-    case "${BASH_REMATCH[2]}" in
-    '') set -- $((BASH_REMATCH[1] >> 20)) ;;
-    [kK]) set -- $((BASH_REMATCH[1] >> 10)) ;;
-    [mM]) set -- "${BASH_REMATCH[1]}" ;;
-    [gG]) set -- $((BASH_REMATCH[1] << 10)) ;;
-    *) set -- $((BASH_REMATCH[1] << 20)) ;;
-    esac
-  fi
+engine_flags() { # heap in MiB, unless the user's options limit it; why these, see JvmFlags.java
+  heap_is_chosen=${RONDO_HEAP_MB:-}
+  read_user_options
+  find_heap_limit "$1"
+  set -- "${heap_limit:-$1}"
   # A large heap starts with room for the table of a broadcast join, which otherwise causes a full collection.
   flags=(-XX:+UseParallelGC -XX:+UseCondCardMark -XX:TLABSize=128k
     -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000
@@ -180,16 +177,13 @@ run() { # main class, arguments
   local main=$1
   shift
   same_locale
-  # The JVM does not start if options of class data sharing come with an AOT cache.
-  case "$archive ${RONDO_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
-  *'.aot '*-Xshare* | *'.aot '*-XX:Shared* | *'.aot '*-XX:AOT* | *'.aot '*-XX:DumpLoadedClassList*) archive='' ;;
-  esac
   archive_flags
+  flags=("${quiet_flags[@]}" "${flags[@]}" -Djava.util.logging.config.file="$root/bin/lib/logging.properties")
+  yield_to_user_options
   export RONDO_ROOT=$root RONDO_CLASS_ARCHIVE=$archive
   if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
   # shellcheck disable=SC2086 # RONDO_JAVA_OPTS has several words
-  exec "$java" "${quiet_flags[@]}" "${flags[@]}" \
-    -Djava.util.logging.config.file="$root/bin/lib/logging.properties" ${RONDO_JAVA_OPTS:-} -cp "$classpath" "$main" "$@"
+  exec "$java" "${flags[@]}" ${RONDO_JAVA_OPTS:-} -cp "$classpath" "$main" "$@"
 }
 
 # Makes the engine, its examples and the integrations ready. The JVM loads an integration when a job needs it.

@@ -42,12 +42,12 @@ has_spark() { # directory
   compgen -G "$1/jars/spark-core_2.13-4.*" >/dev/null || compgen -G "$1/jars/spark-core_2.1[23]-3.5.*" >/dev/null
 }
 
-# Under a local master the tasks run in the driver, which gets the engine's flags. A collector that the user names, and a heap that
+# Under a local master the tasks run in the driver, which gets the engine's flags. A collector in Spark's settings, and a heap that
 # Spark sizes, are left alone: the JVM would not start with two.
 flags_for_tasks() {
-  local flag all conf=${SPARK_CONF_DIR:-${SPARK_HOME:-}/conf} collector='-XX:\+Use[A-Za-z0-9]+GC' named=''
-  if [[ "${spark_options[*]} ${RONDO_JAVA_OPTS:-} ${SPARK_SUBMIT_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" =~ $collector ]] ||
-    grep -Eqs -e "$collector" "$conf/spark-defaults.conf" "$conf/spark-env.sh" "$conf/java-opts"; then named=1; fi
+  local flag all conf=${SPARK_CONF_DIR:-${SPARK_HOME:-}/conf} named=''
+  if [[ "${spark_options[*]} ${SPARK_SUBMIT_OPTS:-}" =~ $collector_option ]] ||
+    grep -Eqs -e "$collector_option" "$conf/spark-defaults.conf" "$conf/spark-env.sh" "$conf/java-opts"; then named=1; fi
   engine_flags "${RONDO_HEAP_MB:-$(heap_megabytes)}"
   all=("${flags[@]}") flags=()
   for flag in "${all[@]}"; do
@@ -80,9 +80,14 @@ run_on_spark() { # arguments
   if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
   flags=()
   if [[ $master == local* || -z $master${SPARK_HOME:-} ]]; then export SPARK_LOCAL_IP=${SPARK_LOCAL_IP:-127.0.0.1}; fi
-  if [[ $master == local* || -z $master ]]; then flags_for_tasks; fi
+  if [[ $master == local* || -z $master ]]; then
+    flags_for_tasks
+  elif [ -z "${SPARK_HOME:-}$heap" ]; then
+    flags=("-Xmx${RONDO_HEAP_MB:-$(heap_megabytes)}m") heap_is_chosen=${RONDO_HEAP_MB:-}
+  fi
   flags+=("${quiet_flags[@]}" -Dio.rondo.spark.own-process=true -Dlog4j2.configurationFile="$root/bin/lib/spark-logging.properties")
   if has_option --json "$@"; then reserve_standard_output; fi
+  yield_to_user_options
   set -- "${spark_options[@]}" "$jars/spark/rondo-spark.jar" "$@"
   if [ -n "${SPARK_HOME:-}" ]; then
     SPARK_SUBMIT_OPTS="$(printf '"%s" ' "${flags[@]}")${SPARK_SUBMIT_OPTS:-} ${RONDO_JAVA_OPTS:-}" \
@@ -91,6 +96,6 @@ run_on_spark() { # arguments
   export SPARK_HOME=$root/.rondo/spark-home SPARK_SCALA_VERSION=2.13
   fetch_spark "$SPARK_HOME"
   # shellcheck disable=SC2086 # RONDO_JAVA_OPTS has several words
-  exec "$java" "@$root/integrations/spark/runtime/java-options" "-Xmx${heap:-${RONDO_HEAP_MB:-$(heap_megabytes)}m}" "${flags[@]}" \
+  exec "$java" "@$root/integrations/spark/runtime/java-options" ${heap:+"-Xmx$heap"} "${flags[@]}" \
     ${RONDO_JAVA_OPTS:-} -cp "$SPARK_HOME/jars/*" org.apache.spark.deploy.SparkSubmit "$@"
 }

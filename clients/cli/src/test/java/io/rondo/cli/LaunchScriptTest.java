@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -88,6 +89,54 @@ class LaunchScriptTest {
                         "/lib/engine/* /.rondo/classes.jsa"),
                 bash.inputReader().lines().toList());
         assertEquals(0, bash.waitFor());
+    }
+
+    /** Runs commands in an installation whose java is a shim for the JDK in $JDK, and whose ls is as poor as BusyBox's. */
+    private List<String> behindShim(String commands) throws Exception {
+        write("lib/engine/rondo-engine.jar", "");
+        write("shims/bin/java", """
+                #!/bin/sh
+                echo "    java.home = /jdk-$JDK" >&2
+                echo "openjdk version \\"$JDK.0.1\\"" >&2
+                for word; do
+                  case $word in -XX:AOTCacheOutput=* | -XX:ArchiveClassesAtExit=*) echo "$JAVA_TOOL_OPTIONS $*" >"${word#*=}" ;; esac
+                done
+                """);
+        Process bash = bash("""
+                root=$1 jars=$1/lib installed=1 JAVA_HOME=$1/shims
+                chmod +x "$JAVA_HOME/bin/java"
+                ls() { echo 'ls: invalid option' >&2 && false; }
+                start() { (export JDK=$1; prepare 2>&1; echo "${archive##*/}") | cut -d ' ' -f 1 | xargs; }
+                """ + commands);
+        List<String> lines = bash.inputReader().lines().toList();
+        assertEquals(0, bash.waitFor());
+        return lines;
+    }
+
+    @Test
+    void theClassArchiveFollowsTheJdkBehindAShim() throws Exception {
+        assertEquals(
+                List.of("Preparing classes.aot", "classes.aot", "Preparing classes.jsa"),
+                behindShim("start 25; start 25; start 17"));
+    }
+
+    @Test
+    void aClassArchiveThatWasCutOrChangedIsMadeAgain() throws Exception {
+        assertEquals(Collections.nCopies(3, "Preparing classes.jsa"), behindShim("""
+                start 17
+                cd "$root/.rondo"
+                echo cut >classes.jsa && touch -r classes.of classes.jsa
+                start 17
+                touch -t 200001010000 classes.of
+                start 17
+                """));
+    }
+
+    @Test
+    void anAotCacheIsMadeWithoutMachineCodeAndWithoutTheUsersOptions() throws Exception {
+        behindShim("export JAVA_TOOL_OPTIONS=-javaagent:mine.jar; start 25");
+        String options = Files.readString(directory.resolve(".rondo/classes.aot"));
+        assertTrue(options.contains("-XX:-AOTAdapterCaching") && !options.contains("mine.jar"), options);
     }
 
     /** The lock is released when its holder is killed. */

@@ -5,6 +5,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.command.DaemonCommand;
 import io.rondo.worker.host.JvmFlags;
+import io.rondo.worker.host.UserOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,16 +37,12 @@ final class DaemonProcesses implements AutoCloseable {
     }
 
     Starting spawn(String name, Class<? extends DaemonCommand> command, int heapMegabytes, String... arguments) {
-        List<String> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseParallelGC",
-                "-Xmx" + heapMegabytes + "m"));
-        words.addAll(JvmFlags.ofEveryChild());
+        List<String> flags = new ArrayList<>(JvmFlags.ofEveryChild());
+        flags.add("-XX:+UseParallelGC");
+        List<String> words = new ArrayList<>();
+        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.addAll(UserOptions.ofDaemon(flags, (long) heapMegabytes << 20));
         words.addAll(List.of("-cp", System.getProperty("java.class.path")));
-        String logging = System.getProperty("java.util.logging.config.file");
-        if (logging != null) {
-            words.add("-Djava.util.logging.config.file=" + logging);
-        }
         words.add(command.getName());
         words.addAll(List.of(arguments));
         try {

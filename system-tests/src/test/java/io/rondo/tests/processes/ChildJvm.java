@@ -1,5 +1,6 @@
 package io.rondo.tests.processes;
 
+import io.rondo.base.config.JavaOptions;
 import io.rondo.worker.host.JvmFlags;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ public final class ChildJvm {
             command.add("-XX:+UseSerialGC");
         }
         command.addAll(JvmFlags.ofEveryChild());
+        command.addAll(JavaOptions.split(System.getenv().getOrDefault("RONDO_CHILD_JAVA_OPTS", "")));
         if (!List.of(words).contains("-cp")) {
             command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         }

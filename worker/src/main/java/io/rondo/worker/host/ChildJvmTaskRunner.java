@@ -197,7 +197,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     private ChildProcess start(
             String job, JobSubmission submission, Optional<AttemptId> alone, Optional<Bundle.Text> bundle, LogSink log)
             throws IOException {
-        TaskJvm jvm = TaskJvm.of(submission.requests(), processes.heapBytes(), memoryBytes, slots, alone);
+        TaskJvm jvm = TaskJvm.of(submission.requests(), processes, memoryBytes, slots, alone);
         Optional<TaskUser> user = Optional.empty();
         if (processes.users().isPresent()) {
             user = Optional.of(processes.users().get().take(scratch.resolve(job)));

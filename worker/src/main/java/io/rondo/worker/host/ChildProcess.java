@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 
 /** A job's process, from its start to its end. Between two attempts it may go to another job of the same series. */
 final class ChildProcess {
-    private static final String LOGGING = "java.util.logging.config.file";
+
     private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
     private static final long GRACE_SECONDS = 2;
     private static final int MAX_INTERIM_BYTES = 64 << 10;
@@ -142,23 +142,18 @@ final class ChildProcess {
                 List.of("/bin/sh", "-c", "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\"", "./.work-" + id.name())));
         command.addAll(TaskProcessMain.LAUNCHER);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(jvm.flags());
-        if (user.isPresent()) { // it has no account, and HDFS must see the same name as from the worker
-            command.addAll(List.of(
-                    "-Duser.name=" + System.getProperty("user.name"),
-                    "-Duser.home=" + directory,
-                    "-Djava.io.tmpdir=" + directory,
-                    TaskUserMark.FLAG,
-                    "-XX:-UsePerfData"));
+        List<String> flags = new ArrayList<>();
+        // A file with the report of a crash would be deleted with the job's other files.
+        flags.add("-XX:+ErrorFileToStderr");
+        flags.add("-Dslf4j.internal.verbosity=ERROR"); // remarks on the class path are nothing that a task has said
+        if (user.isPresent()) {
+            flags.addAll(List.of("-Duser.home=" + directory, "-Djava.io.tmpdir=" + directory, "-XX:-UsePerfData"));
         }
-        String logging = System.getProperty(LOGGING); // the same log level as in this process
-        if (logging != null) {
-            command.add("-D" + LOGGING + "=" + logging);
+        command.addAll(jvm.options(flags));
+        if (user.isPresent()) { // it has no account, and HDFS must see the same name as from the worker
+            command.addAll(List.of("-Duser.name=" + System.getProperty("user.name"), TaskUserMark.FLAG));
         }
         command.add(InheritedDescriptor.FLAG);
-        // A file with the report of a crash would be deleted with the job's other files.
-        command.add("-XX:+ErrorFileToStderr");
-        command.add("-Dslf4j.internal.verbosity=ERROR"); // remarks on the class path are nothing that a task has said
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));
         command.add(TaskProcessMain.class.getName());

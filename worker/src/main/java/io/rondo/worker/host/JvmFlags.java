@@ -40,6 +40,8 @@ public final class JvmFlags {
             "-Xlog:disable",
             "-Xlog:all=error,cds*=off:stderr");
 
+    private static final String LOGGING = "java.util.logging.config.file";
+
     /** Heap size in MiB above which the young generation does not grow. */
     private static final long LARGE_HEAP = 768;
 
@@ -65,15 +67,15 @@ public final class JvmFlags {
     private JvmFlags() {}
 
     /**
-     * Flags for each JVM that this one starts with its own class path, whether it runs jobs or not. Those of the variable
-     * {@code RONDO_CHILD_JAVA_OPTS} come last.
+     * Flags for each JVM that this one starts with its own class path, whether it runs jobs or not. They yield to the
+     * {@link UserOptions}.
      */
     public static List<String> ofEveryChild() {
         List<String> flags = new ArrayList<>(QUIET);
         flags.addAll(ClassArchive.flags());
-        String own = System.getenv("RONDO_CHILD_JAVA_OPTS");
-        if (own != null && !own.isBlank()) {
-            flags.addAll(List.of(own.strip().split("\\s+")));
+        String logging = System.getProperty(LOGGING); // the same log level as in this process
+        if (logging != null) {
+            flags.add("-D" + LOGGING + "=" + logging);
         }
         return List.copyOf(flags);
     }

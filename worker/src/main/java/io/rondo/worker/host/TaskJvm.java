@@ -17,26 +17,25 @@ import java.util.Optional;
  * The heap and the options of one process for a job's tasks: what the worker offers, raised to what the job asks for.
  *
  * @param engineBytes the part of the heap for the engine's tables, segments and buffers
- * @param own the job's options
+ * @param hasOwnOptions whether some of the user's options are the job's
  */
-record TaskJvm(long heapBytes, long engineBytes, List<String> own) {
+record TaskJvm(long heapBytes, long engineBytes, UserOptions user, boolean hasOwnOptions) {
     private static final double ENGINE_SHARE = 0.4;
 
     /** A heap that took more of the machine would be ended by the kernel before its collector felt any need. */
     private static final double MACHINE_SHARE = 0.75;
 
-    private static final String COLLECTOR = "-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC";
-
     /**
      * Throws RESOURCE {@code too-much-memory} if this machine is too small for one task.
      *
-     * @param offeredHeap the worker's {@code rondo.task-heap}
      * @param workerMemory the worker's {@code rondo.worker-memory}
      * @param alone the only attempt that the process will run, if so
      */
-    static TaskJvm of(TaskRequests asked, long offeredHeap, long workerMemory, int slots, Optional<AttemptId> alone) {
+    static TaskJvm of(TaskRequests asked, TaskProcesses how, long workerMemory, int slots, Optional<AttemptId> alone) {
         List<String> own = asked.javaOptions(
                 alone.filter(id -> id.kind() == StageKind.REDUCE).isPresent());
+        UserOptions user = new UserOptions(System.getenv(), how.users().isEmpty(), own);
+        long offeredHeap = user.taskHeap(how.heapBytes());
         long engine = Math.min(workerMemory, (long) (offeredHeap * ENGINE_SHARE)) / (alone.isPresent() ? slots : 1);
         // A site's files ask for the memory of YARN's machines, whatever a job needs.
         long each = asked.settings().containsKey(JobSubmission.HADOOP_JOB)
@@ -44,8 +43,8 @@ record TaskJvm(long heapBytes, long engineBytes, List<String> own) {
                 : asked.memory();
         long heap = each == 0 ? 0 : heapFor(each, alone.isPresent() ? 1 : slots, machineBytes());
         return heap > offeredHeap
-                ? new TaskJvm(heap, (long) (heap * ENGINE_SHARE), own)
-                : new TaskJvm(offeredHeap, engine, own);
+                ? new TaskJvm(heap, (long) (heap * ENGINE_SHARE), user, !own.isEmpty())
+                : new TaskJvm(offeredHeap, engine, user, !own.isEmpty());
     }
 
     static long heapFor(long each, int tasks, long machineBytes) {
@@ -61,23 +60,15 @@ record TaskJvm(long heapBytes, long engineBytes, List<String> own) {
     }
 
     /** In a container, its limit. */
-    private static long machineBytes() {
+    static long machineBytes() {
         return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     }
 
-    boolean hasOwnOptions() {
-        return !own.isEmpty();
-    }
-
-    /** Of two values for a flag the JVM takes the later, but it refuses two collectors. */
-    List<String> flags() {
+    /** Returns the options for the command line, with these flags among Rondo's. */
+    List<String> options(List<String> further) {
         List<String> flags = new ArrayList<>(JvmFlags.forHeapOf(heapBytes >> 20));
         flags.addAll(JvmFlags.ofEveryChild());
-        if (own.stream().anyMatch(option -> option.matches(COLLECTOR))) {
-            flags.removeIf(flag -> flag.matches(COLLECTOR));
-        }
-        flags.addAll(own);
-        flags.add("-Xmx" + (heapBytes >> 20) + "m");
-        return flags;
+        flags.addAll(further);
+        return user.over(flags, heapBytes);
     }
 }

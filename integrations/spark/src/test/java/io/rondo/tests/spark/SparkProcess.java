@@ -117,6 +117,7 @@ final class SparkProcess implements AutoCloseable {
                 "bin/lib/launch.sh",
                 "bin/lib/build.sh",
                 "bin/lib/class-archive.sh",
+                "bin/lib/user-options.sh",
                 "bin/lib/version.sh",
                 "bin/lib/spark.sh",
                 "bin/lib/spark-logging.properties",

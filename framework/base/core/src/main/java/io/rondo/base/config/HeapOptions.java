@@ -1,0 +1,53 @@
+package io.rondo.base.config;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The sizes that JVM options give to the heap, in bytes. The constants match the beginnings of options. */
+public record HeapOptions(List<String> options) {
+    public static final String SHARE = "-XX:(Max|Min)RAM";
+    public static final String YOUNG = "-Xmn|-XX:NewSize=|-XX:MaxNewSize=";
+
+    /** The JVM's default for {@code MaxRAMPercentage}. */
+    private static final double USUAL_SHARE = 0.25;
+
+    /** Returns the limit that the options set, or else {@link #withRoom} of {@code otherwise}. */
+    public long limit(long otherwise, LongSupplier machineBytes) {
+        return size("-Xmx|-XX:MaxHeapSize=").or(() -> share(machineBytes)).orElseGet(() -> withRoom(otherwise));
+    }
+
+    private Optional<Long> share(LongSupplier machineBytes) {
+        Optional<Long> memory = size("-XX:MaxRAM=");
+        return last("-XX:MaxRAMPercentage=(\\d+(?:\\.\\d*)?)")
+                .map(found -> Double.parseDouble(found.group(1)) / 100)
+                .or(() -> memory.map(given -> USUAL_SHARE))
+                .map(share -> (long) (share * memory.orElseGet(machineBytes::getAsLong)));
+    }
+
+    /** Raises a limit that is too low for the options' initial heap or young generation. */
+    public long withRoom(long limit) {
+        long heap = Math.max(
+                limit, size("-Xms|-XX:InitialHeapSize=|-XX:MinHeapSize=").orElse(0L));
+        long young = size(YOUNG).orElse(0L);
+        return young < heap ? heap : (long) (2.0 * young);
+    }
+
+    /** The arithmetic is that of doubles, so that an absurd size stays large instead of overflowing. */
+    private Optional<Long> size(String beginning) {
+        return last("(?:" + beginning + ")([1-9]\\d*)([kKmMgGtT]?)").map(found -> {
+            int power = " kmgt".indexOf(found.group(2).toLowerCase(Locale.ROOT));
+            return (long) Math.scalb(Double.parseDouble(found.group(1)), 10 * power);
+        });
+    }
+
+    private Optional<Matcher> last(String option) {
+        return options.stream()
+                .map(Pattern.compile(option)::matcher)
+                .filter(Matcher::matches)
+                .reduce((earlier, later) -> later);
+    }
+}
