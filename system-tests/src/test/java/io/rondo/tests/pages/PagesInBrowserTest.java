@@ -314,6 +314,7 @@ class PagesInBrowserTest {
     void workersNodesAndFilesAreShown() throws IOException {
         browser.open(site + "/workers");
         assertShows("#workers", "iB free");
+        assertShows("#workers", "feature level ");
         inspect("workers");
         browser.type("4");
         assertShows("#ring", "33%");

@@ -22,7 +22,7 @@ class ReleasedNamesTest {
             present.add("settings", (key.key() + "=" + key.defaultValue()).strip());
         }
         Stream.concat(scripts().stream(), sources().stream())
-                .flatMap(text -> found("(?:\\$\\{?|getenv\\(\")(RONDO_[A-Z_]+)", text))
+                .flatMap(text -> found("(?:\\$\\{?|(?:getenv|getOrDefault)\\(\")(RONDO_[A-Z_]+)", text))
                 .filter(name -> !name.matches("RONDO_(ROOT|TERMINAL)")) // from one of Rondo's scripts to its JVM
                 .filter(name -> !name.startsWith("RONDO_NEEDS_")) // from CI to the tests' servers
                 .forEach(name -> present.add("environment variables", name));
