@@ -185,6 +185,9 @@ public final class ChunkClient implements AutoCloseable {
             int required = required(upload.owners());
             Map<String, Exception> failures = upload.failures(required, answerTimeout);
             if (!upload.owners().isEmpty() && upload.owners().size() - failures.size() >= required) {
+                if (!failures.isEmpty()) {
+                    tables.refreshSoon(threads); // a restarted node may have another address
+                }
                 return upload.reference();
             }
             if (failures.values().stream().anyMatch(PendingChunk.IdleTimeout.class::isInstance)) {

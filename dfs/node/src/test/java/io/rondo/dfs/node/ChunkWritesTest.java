@@ -16,6 +16,7 @@ import io.rondo.dfs.node.chunks.ChunkStore;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.placement.SlotPlanner;
 import io.rondo.dfs.placement.SlotTable;
+import io.rondo.testing.Conditions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,6 +114,23 @@ class ChunkWritesTest {
             byte[] content = {1, 2, 3};
             assertArrayEquals(content, client.readAll(client.write("i1", 0, content, content.length)));
         }
+    }
+
+    @Test
+    void aWriterFindsANodeAtItsNewAddressThoughTheOthersMakeAQuorum() {
+        start(3);
+        writesAndReads(1);
+        servers.get(0).close();
+        ChunkStore moved = ChunkStore.open(directory.resolve("moved"), 0, false);
+        servers.set(
+                0,
+                network.serve(
+                        new Address(Address.IN_PROCESS, 0),
+                        new ChunkService(moved, (chunk, version) -> {}, chunk -> {})));
+        planned = SlotPlanner.plan(planned, List.of(info(0), info(1), info(2)), REPLICATION);
+        Conditions.until(
+                "the node gets chunks again",
+                () -> moved.has(chunks.write("i1", 0, new byte[1], 1).id()));
     }
 
     /** Seven of ten slots have only one live owner here; the writer must find the others. */
