@@ -82,9 +82,13 @@ final class CheckReport {
         clocks.put(HERE, 0L);
     }
 
+    void addStoreRefusal(String why) {
+        ofStore.add(new Problem(Cause.REFUSED, "", List.of(), why));
+    }
+
     void addStore(NamespaceReply.Ring ring) {
         if (!ring.lostJournal().isEmpty()) {
-            ofStore.add(new Problem(Cause.REFUSED, "", List.of(), ring.lostJournal()));
+            addStoreRefusal(ring.lostJournal());
             return;
         }
         for (NamespaceReply.RingNode node : ring.nodes()) {
@@ -100,6 +104,16 @@ final class CheckReport {
                                 "The copy of the namespace on " + title + " is " + Quantities.duration(lag)
                                         + " behind.\n  Check that the node runs and can write to its disk. The namespace leader's log has the reason."));
             }
+        }
+        if (ring.nodes().stream()
+                        .allMatch(node -> node.hasReported() && node.health().copyLagMillis() == null)
+                && !ring.nodes().isEmpty()) {
+            ofStore.add(
+                    new Problem(
+                            Cause.LAGGING_COPY,
+                            "",
+                            List.of(),
+                            "The namespace leader is of an earlier release, so no node has a current copy of the namespace.\n  Upgrade it, and keep using bin/ring export until then."));
         }
         if (ring.hasLostChunks()) {
             ofStore.add(new Problem(

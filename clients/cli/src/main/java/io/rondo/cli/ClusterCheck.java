@@ -82,10 +82,12 @@ final class ClusterCheck {
 
     private void askStore() {
         try {
-            report.addStore((NamespaceReply.Ring) new NamespaceClient(List.copyOf(masters), remote.rpc(), Duration.ZERO)
+            report.addStore((NamespaceReply.Ring) new NamespaceClient(List.copyOf(masters), remote.rpc(), PAUSE)
                     .call(new NamespaceRequest.DescribeRing(), CALL));
         } catch (RondoException e) {
-            // The tries of the storage nodes' addresses tell why.
+            if (e.is(ErrorCode.JOURNAL_UNREADABLE)) { // the tries of the addresses explain other failures
+                report.addStoreRefusal(e.getMessage());
+            }
         }
     }
 

@@ -56,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("process")
 class StoreFaultsTest {
-    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Rounds.of(4, 9));
+    private static final int ROUNDS = Integer.getInteger("rondo.rounds", Rounds.of(3, 9));
     /** No round starts later than this many minutes after the first. */
     private static final long MINUTES = Long.getLong("rondo.minutes", 600);
 

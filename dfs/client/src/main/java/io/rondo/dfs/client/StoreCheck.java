@@ -34,11 +34,13 @@ import java.util.function.Consumer;
 public final class StoreCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_CHUNKS = 2_000;
+    private static final int MAX_LOST = 10_000;
 
     private final NamespaceClient namespace;
     private final FileStore store;
     private final RpcNetwork rpc;
     private final SlotTable table;
+    private final boolean onlyLost;
     private final Map<NodeInfo, Set<ChunkId>> held = new HashMap<>();
     private final Set<String> unresponsive = new HashSet<>();
     private final List<Finding> findings = new ArrayList<>();
@@ -84,7 +86,8 @@ public final class StoreCheck {
         }
     }
 
-    private StoreCheck(NamespaceClient namespace, FileStore store, RpcNetwork rpc) {
+    private StoreCheck(NamespaceClient namespace, FileStore store, RpcNetwork rpc, boolean onlyLost) {
+        this.onlyLost = onlyLost;
         this.namespace = namespace;
         this.store = store;
         this.rpc = rpc;
@@ -94,7 +97,18 @@ public final class StoreCheck {
 
     /** Checks everything below a path. */
     public static Result of(NamespaceClient namespace, FileStore store, RpcNetwork rpc, String path) {
-        StoreCheck check = new StoreCheck(namespace, store, rpc);
+        return run(new StoreCheck(namespace, store, rpc, false), path);
+    }
+
+    /**
+     * Finds only the chunks that no node has, and at most 10,000 of them. It remembers no other chunk, so it fits into the
+     * leader's heap, but it asks again for the chunks that a snapshot shares.
+     */
+    public static Result ofLostChunks(NamespaceClient namespace, FileStore store, RpcNetwork rpc) {
+        return run(new StoreCheck(namespace, store, rpc, true), "/");
+    }
+
+    private static Result run(StoreCheck check, String path) {
         check.check(path);
         return new Result(
                 check.snapshots,
@@ -129,7 +143,7 @@ public final class StoreCheck {
         Deque<String> open = new ArrayDeque<>(List.of(top));
         List<Used> used = new ArrayList<>();
         Consumer<Used> use = one -> {
-            if (!shared || checked.add(one.chunk().id())) {
+            if (!shared || onlyLost || checked.add(one.chunk().id())) {
                 used.add(one);
             }
             if (used.size() == MAX_CHUNKS) {
@@ -206,7 +220,12 @@ public final class StoreCheck {
                 replicas += has && owners.contains(node) ? 1 : 0;
                 elsewhere += has && !owners.contains(node) ? 1 : 0;
             }
-            if (replicas < owners.size() || owners.isEmpty()) {
+            boolean found = onlyLost
+                    ? replicas + elsewhere == 0
+                            && findings.size() < MAX_LOST
+                            && checked.add(use.chunk().id())
+                    : replicas < owners.size() || owners.isEmpty();
+            if (found) {
                 findings.add(new Finding(use.path(), use.chunk().id(), replicas, elsewhere));
             }
         }

@@ -54,8 +54,11 @@ public final class PeerProtocol {
     /** Makes the node verify its copy of the namespace. */
     public record DescribeCopy() {}
 
-    /** @param end the last mark up to which the copy is whole; null if the node has no copy */
-    public record CopyStatus(CopySegment.Mark end) {}
+    /**
+     * @param end the last mark up to which the copy is whole; null if the node has no copy
+     * @param outdatedAt when the node last noted changes that its copy lacks, in ms since 1970; 0 if it knows of none
+     */
+    public record CopyStatus(CopySegment.Mark end, long outdatedAt) {}
 
     /** @param offset 0, or {@link CopyPage#next} */
     public record ReadCopy(long offset) {}

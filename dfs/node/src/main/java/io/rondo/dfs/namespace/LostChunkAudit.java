@@ -43,6 +43,7 @@ public final class LostChunkAudit implements AutoCloseable {
     private List<Holdings> checked = List.of();
     private Set<ChunkId> missed = Set.of();
     private long checkedAtMillis;
+    private int failures;
     private long dueNanos = System.nanoTime();
 
     /** What changes in a node's reports when it may have lost chunks. */
@@ -64,13 +65,19 @@ public final class LostChunkAudit implements AutoCloseable {
         if (!leader.leads() || begun - dueNanos < 0) {
             return;
         }
+        boolean confirms = !missed.isEmpty();
         try {
             audit((NamespaceReply.Ring)
                     leader.submit(new NamespaceCommand.ClientRequest(new NamespaceRequest.DescribeRing())));
+            failures = 0;
         } catch (RondoException e) {
-            LOG.debug("the lost chunks cannot be counted now: {}", e.toString());
+            if (++failures == 3) { // one failure is usual at an election
+                LOG.warn("The lost chunks cannot be counted: {}", e.getMessage());
+            }
         }
-        dueNanos = begun + (1 + PAUSE_FACTOR) * (System.nanoTime() - begun);
+        if (confirms || missed.isEmpty()) { // a first miss is confirmed without a pause
+            dueNanos = begun + (1 + PAUSE_FACTOR) * (System.nanoTime() - begun);
+        }
     }
 
     private void audit(NamespaceReply.Ring ring) {
@@ -96,10 +103,8 @@ public final class LostChunkAudit implements AutoCloseable {
             return;
         }
         Set<ChunkId> missedBefore = missed;
-        missed = result.findings().stream()
-                .filter(finding -> finding.replicas() + finding.elsewhere() == 0)
-                .map(StoreCheck.Finding::chunk)
-                .collect(Collectors.toSet());
+        missed = result.findings().stream().map(StoreCheck.Finding::chunk).collect(Collectors.toSet());
+
         checked = holdings;
         checkedAtMillis = clock.millis();
         long lost = missed.stream().filter(missedBefore::contains).count();

@@ -237,7 +237,7 @@ public final class NamespaceImport {
      * Asks the storage nodes for their high water marks. Waits up to the timeout for the nodes that have data of the
      * export.
      */
-    private Map<String, StorageReply.HighWaterMarks> highWaterMarks(ExportedNamespace exported, Set<String> without) {
+    Map<String, StorageReply.HighWaterMarks> highWaterMarks(ExportedNamespace exported, Set<String> without) {
         long end = System.nanoTime() + timeout.toNanos();
         while (true) {
             Map<String, StorageReply.HighWaterMarks> marks = highWaterMarks(BootstrapSlotTables.nodes(coordination));

@@ -40,6 +40,9 @@ public final class NamespaceRestore {
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /** Allows for clocks that differ. */
+    private static final long MAX_OUTDATED_MILLIS = 60_000;
+
     private final Coordination coordination;
     private final RpcNetwork rpc;
     private final int quorum;
@@ -63,7 +66,7 @@ public final class NamespaceRestore {
         }
     }
 
-    private record Copy(NodeInfo node, CopySegment.Mark end) {}
+    private record Copy(NodeInfo node, CopySegment.Mark end, long outdatedAt) {}
 
     /** The parameters are those of {@link NamespaceImport}. */
     public NamespaceRestore(Coordination coordination, RpcNetwork rpc, BulkNetwork bulk, int quorum, Duration timeout) {
@@ -79,7 +82,7 @@ public final class NamespaceRestore {
      * refused. It goes on without silent nodes if they are too few to have all replicas of a chunk.
      *
      * @param gone tells the ids of nodes that are gone for good
-     * @param replace whether a namespace that is being served may be replaced
+     * @param replace whether a namespace that is being served may be replaced, and an outdated copy be used
      */
     public Restored run(Predicate<String> gone, boolean replace) {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -98,6 +101,9 @@ public final class NamespaceRestore {
                     namespace = read(best);
                     newest = best;
                 }
+                if (namespace != null) {
+                    importer.highWaterMarks(namespace, Set.of()); // takes over the nodes' slot table, if that is newer
+                }
             }
             if (namespace != null) {
                 Set<String> silent = new TreeSet<>();
@@ -106,6 +112,9 @@ public final class NamespaceRestore {
                 if (late || silent.stream().allMatch(gone)) {
                     if (silent.size() >= Math.min(quorum, namespace.table().replicas())) {
                         silent.removeIf(gone.negate()); // the import refuses to go on without the others
+                    }
+                    if (!replace) {
+                        requireCurrent(newest);
                     }
                     importer.install(namespace, silent, replace, NamespaceImport.TIMEOUT, () -> {});
                     return new Restored(
@@ -124,16 +133,29 @@ public final class NamespaceRestore {
         }
     }
 
+    private static void requireCurrent(Copy copy) {
+        if (copy.outdatedAt() - copy.end().time() > MAX_OUTDATED_MILLIS) {
+            throw RondoException.user(
+                    ErrorCode.JOURNAL_LOST,
+                    "The newest whole copy of the namespace ends at "
+                            + Instant.ofEpochMilli(copy.end().time()) + ", but the store was changed until "
+                            + Instant.ofEpochMilli(copy.outdatedAt())
+                            + ". Import a newer export if you have one, or give up the later changes with bin/ring restore"
+                            + " --replace. Nothing was changed.");
+        }
+    }
+
     /** Asks the registered nodes that have not answered yet. Returns whether any has now. */
     private boolean askNewNodes(Map<String, Optional<Copy>> answers) {
         int before = answers.size();
         for (NodeInfo node : BootstrapSlotTables.nodes(coordination)) {
             try {
                 if (!answers.containsKey(node.id()) && importer.runs(node)) {
-                    CopySegment.Mark end = client(node)
-                            .await(PeerProtocol.DESCRIBE_COPY, new PeerProtocol.DescribeCopy(), NODE_TIMEOUT)
-                            .end();
-                    answers.put(node.id(), Optional.ofNullable(end).map(mark -> new Copy(node, mark)));
+                    PeerProtocol.CopyStatus status = client(node)
+                            .await(PeerProtocol.DESCRIBE_COPY, new PeerProtocol.DescribeCopy(), NODE_TIMEOUT);
+                    answers.put(
+                            node.id(),
+                            Optional.ofNullable(status.end()).map(mark -> new Copy(node, mark, status.outdatedAt())));
                 }
             } catch (RondoException e) {
                 if (e.is(ErrorCode.NO_SUCH_METHOD)) {

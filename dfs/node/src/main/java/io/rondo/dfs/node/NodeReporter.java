@@ -225,7 +225,8 @@ final class NodeReporter implements AutoCloseable {
     private void execute(NamespaceReply.Orders answer) {
         try {
             boolean deletes = !answer.orders().isEmpty() || checkpoint.deletedThrough() < answer.lastPurged();
-            if (deletes && !settings.isScratch()) {
+            boolean leaderSendsCopies = answer.replication() > 0;
+            if (deletes && leaderSendsCopies && !settings.isScratch()) {
                 copy.await(answer.journaled()); // or a restore could bring back files whose chunks are gone
             }
             orders.execute(answer);

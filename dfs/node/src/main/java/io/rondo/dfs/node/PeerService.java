@@ -37,12 +37,15 @@ final class PeerService {
         return services.on(PeerProtocol.IDENTIFY, (request, caller) -> CompletableFuture.completedFuture(self))
                 .on(PeerProtocol.SALVAGE, onDisk(store::salvage))
                 .on(PeerProtocol.APPEND_COPY, onDisk(this::append))
-                .on(
-                        PeerProtocol.DESCRIBE_COPY,
-                        onDisk(request ->
-                                new PeerProtocol.CopyStatus(copy.verify().orElse(null))))
+                .on(PeerProtocol.DESCRIBE_COPY, onDisk(request -> describeCopy()))
                 .on(PeerProtocol.READ_COPY, onDisk(request -> copy.read(request.offset())))
                 .on(PeerProtocol.JOIN_CLUSTER, onDisk(this::join));
+    }
+
+    private PeerProtocol.CopyStatus describeCopy() {
+        CopySegment.Mark end = copy.verify().orElse(null);
+        boolean outdated = end != null && checkpoint.journaled() > end.position();
+        return new PeerProtocol.CopyStatus(end, outdated ? checkpoint.writtenAt() : 0);
     }
 
     private synchronized PeerProtocol.Accepted append(CopySegment segment) throws IOException {

@@ -60,6 +60,9 @@ public final class StorageNode implements AutoCloseable {
     /** Shorter than the time for which a reader waits for a node. */
     private static final Duration KEY_TIMEOUT = Duration.ofSeconds(2);
 
+    /** A recovering leader does not know the store's replication, and its own setting may be too low. */
+    private static final int RECOVERY_REPLICAS = 3;
+
     private final Closer parts;
     private final Executor zooKeeperCalls = new DaemonThreads("node-describe").atMost(MAX_BLOCKING_CALLS);
     private final Executor diskCalls = new DaemonThreads("node-admin").atMost(MAX_BLOCKING_CALLS);
@@ -172,7 +175,9 @@ public final class StorageNode implements AutoCloseable {
         ChunkClient members =
                 parts.add(new ChunkClient(BootstrapSlotTables.of(coordination), bulk, settings.writeQuorum()));
         ChunkClient recovering = parts.add(new ChunkClient(
-                BootstrapSlotTables.planned(coordination, settings.replication()), bulk, settings.writeQuorum()));
+                BootstrapSlotTables.planned(coordination, Math.max(RECOVERY_REPLICAS, settings.replication())),
+                bulk,
+                settings.writeQuorum()));
         ChunkClient leading = parts.add(new ChunkClient(
                 BootstrapSlotTables.located(RondoFileStore.tables(calls), coordination), bulk, settings.writeQuorum()));
         namespace.campaign(
@@ -220,7 +225,7 @@ public final class StorageNode implements AutoCloseable {
     private StoreCheck.Result checkFiles(NamespaceClient calls, RpcNetwork rpc, BulkNetwork bulk) {
         StoreSettings forReads = new StoreSettings(1, 1, ChunkRef.MAX_LENGTH, TIMEOUT);
         try (RondoFileStore files = RondoFileStore.connect(List.of(address), rpc, bulk, forReads)) {
-            return StoreCheck.of(calls, files, rpc, "/");
+            return StoreCheck.ofLostChunks(calls, files, rpc);
         }
     }
 

@@ -36,7 +36,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -373,6 +375,44 @@ class NamespaceImportTest {
         assertRefused("node-answers", () -> importFile(false, away, nodes.get(0).id()));
         assertEquals(1, importFile(false, away));
         assertThere("/stays");
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void aRestoreRefusesSilentNodesAndAnOutdatedCopyUnlessItIsToldOtherwise() throws Exception {
+        write("/early");
+        deleteAFile();
+        Path copy = directory.resolve("node-0/namespace/copy");
+        byte[] outdated = Files.readAllBytes(copy);
+        write("/late");
+        deleteAFile();
+        deleteAFile();
+        String away = nodes.get(1).id();
+        stopNodes();
+        Files.write(copy, outdated);
+        Files.setLastModifiedTime(
+                directory.resolve("node-0/orders"), FileTime.from(Instant.now().plusSeconds(3_600)));
+        service = new MemoryService();
+        start(0);
+        store = connect(TIMEOUT);
+
+        try (Coordination session = service.connect()) {
+            NamespaceRestore restore = new NamespaceRestore(session, rpc, bulk, 1, Duration.ZERO);
+            assertRefused("node-silent", () -> restore.run(node -> false, true));
+            assertRefused("journal-lost", () -> restore.run(away::equals, false));
+            NamespaceRestore withQuorumOfTwo = new NamespaceRestore(session, rpc, bulk, 2, Duration.ZERO);
+            assertEquals(Set.of(away), withQuorumOfTwo.run(node -> false, true).without());
+        }
+        assertThere("/early");
+        assertEquals(Optional.empty(), store.status("/late"));
+    }
+
+    /** Returns when the nodes have deleted its chunk, which they do only once their copies have all earlier changes. */
+    private void deleteAFile() throws IOException {
+        write("/deleted");
+        ChunkRef chunk = store.listWithChunks("/deleted").get(0).chunks().get(0);
+        store.delete("/deleted", false);
+        Conditions.until("the chunk is deleted", () -> !isThere(chunk));
     }
 
     @Test

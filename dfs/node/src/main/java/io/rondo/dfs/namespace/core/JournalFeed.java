@@ -17,7 +17,8 @@ public final class JournalFeed {
     /** Bounds the memory. A follower that is behind by half as many records gets a new checkpoint. */
     private static final int MAX_RECORDS = 200_000;
 
-    private static final long MAX_SILENCE_MILLIS = 120_000;
+    /** Longer than the transfer of a checkpoint, during which its follower asks for nothing. */
+    private static final long MAX_SILENCE_MILLIS = 15 * 60_000;
 
     private final NamespaceState state;
     private final int level;

@@ -46,7 +46,7 @@ public final class ChunkStore {
     private static final int MAX_SALVAGED = 8 << 20;
 
     /** Below this free space there may be no room for a chunk of a leader's snapshot, or for recording a deletion. */
-    private static final long MIN_WORKING_BYTES = 20 << 20;
+    public static final long MIN_WORKING_BYTES = 20 << 20;
 
     private final List<Volume> volumes;
     private final long reserveBytes;
@@ -308,7 +308,7 @@ public final class ChunkStore {
     /** Includes hidden files, since a failed volume cannot move a damaged replica to its quarantine. */
     private ReplicaFiles files(ChunkId id) {
         List<Path> files = new ArrayList<>();
-        volumes.forEach(volume -> files.addAll(volume.damaged().files(id)));
+        volumes.forEach(volume -> files.addAll(volume.quarantine().files(id)));
         volumes.forEach(volume -> files.add(volume.file(id)));
         return new ReplicaFiles(id, files, volumes.get(0).disk());
     }
@@ -325,13 +325,14 @@ public final class ChunkStore {
 
     public List<ChunkId> quarantined() {
         return volumes.stream()
-                .flatMap(volume -> volume.damaged().chunks().stream())
+                .flatMap(volume -> volume.quarantine().chunks().stream())
                 .distinct()
                 .toList();
     }
 
     public boolean isQuarantined(ChunkId id) {
-        return volumes.stream().anyMatch(volume -> !volume.damaged().files(id).isEmpty());
+        return volumes.stream()
+                .anyMatch(volume -> !volume.quarantine().files(id).isEmpty());
     }
 
     /** Makes the counts and digests those of the files on the disks. Returns whether they were not. */
@@ -352,11 +353,11 @@ public final class ChunkStore {
     /** Deletes damaged files of which this node has a good replica again. Others may be the last copies. */
     public void cleanQuarantine() {
         for (Volume volume : volumes) {
-            for (ChunkId id : volume.damaged().chunks()) {
+            for (ChunkId id : volume.quarantine().chunks()) {
                 if (isGood(id)) {
                     synchronized (lock) {
                         if (has(id)) { // otherwise the new replica has just gone into quarantine too
-                            volume.damaged().delete(id);
+                            volume.quarantine().delete(id);
                         }
                     }
                 }
@@ -392,7 +393,7 @@ public final class ChunkStore {
             for (Volume volume : volumes) {
                 synchronized (lock) { // or a repair could bring the chunk back between the two steps
                     volume.delete(id);
-                    volume.damaged().delete(id);
+                    volume.quarantine().delete(id);
                 }
             }
         }

@@ -308,8 +308,18 @@ final class Volume {
             Map<ChunkId, Long> files = sizes(directory);
             boolean differs = !index.matches(ChunkPaths.slots(directory), files);
             index.replace(ChunkPaths.slots(directory), files);
-            return differs;
+            if (!differs) {
+                return false;
+            }
         }
+        for (ChunkId id : inDirectory(directory)) {
+            try {
+                reading(id, file -> ChunkFile.open(file, id)); // sets aside a file that was cut or extended
+            } catch (IOException | RondoException e) {
+                LOG.debug("the footer of {} cannot be read: {}", id, e.toString());
+            }
+        }
+        return true;
     }
 
     private Map<ChunkId, Long> sizes(int directory) throws IOException {
@@ -338,7 +348,7 @@ final class Volume {
         try {
             return reading.from(file);
         } catch (ChunkFile.CorruptChunk e) {
-            quarantine(id);
+            setAside(id);
             throw e;
         } catch (IOException e) {
             if (DiskFailure.isPermanent(e)) {
@@ -350,7 +360,7 @@ final class Volume {
 
     private void markUnreadable(ChunkId id, IOException cause) {
         markFailed("it could not be read: " + cause.getMessage());
-        quarantine(id);
+        setAside(id);
     }
 
     private FileChannel openToRead(ChunkId id) throws IOException {
@@ -424,7 +434,7 @@ final class Volume {
     }
 
     /** Keeps the file, which may be all that is left of the data; the chunk counts as missing. */
-    private void quarantine(ChunkId id) {
+    private void setAside(ChunkId id) {
         deleteOrFail(id, () -> quarantine.add(file(id)));
     }
 
@@ -492,7 +502,7 @@ final class Volume {
         }
     }
 
-    Quarantine damaged() {
+    Quarantine quarantine() {
         return quarantine;
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.dfs.node.copy;
 
 import io.rondo.base.disk.DiskOperations;
+import io.rondo.dfs.node.chunks.ChunkStore;
 import io.rondo.dfs.protocol.CopySegment;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.dfs.protocol.PeerProtocol;
@@ -32,11 +33,17 @@ public final class NamespaceCopy implements AutoCloseable {
     private final DiskOperations disk;
     private final boolean sync;
 
-    /** Notified at each mark. It is never held during a write, so that a hanging disk holds up no waiter. */
+    /** Notified at each segment. It is never held during a write, so that a hanging disk holds up no waiter. */
     private final Object progress = new Object();
 
     private volatile CopySegment.Mark end;
     private volatile long currentAtNanos = System.nanoTime();
+    private volatile long receivedAtNanos = currentAtNanos;
+
+    /** Whether a write has failed since the last mark. */
+    private volatile boolean failing;
+
+    private long begunAtNanos;
     private CopyFile whole;
 
     /** The file that takes the next segment; null if only a new copy is accepted. */
@@ -93,12 +100,18 @@ public final class NamespaceCopy implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - currentAtNanos);
     }
 
-    /** Waits until the copy has this many records, unless it lags. */
+    /**
+     * Waits until the copy has this many records. Gives up if no segment arrives for ten seconds, or if the copy cannot
+     * be written, since a full disk needs deletions.
+     */
     public void await(long position) throws InterruptedException {
+        long begun = System.nanoTime();
         synchronized (progress) {
             while (end().filter(mark -> mark.position() >= position).isEmpty()) {
-                long left = NamespaceRequest.NodeHealth.MAX_COPY_LAG_MILLIS - lagMillis();
-                if (left <= 0) {
+                long now = System.nanoTime();
+                long silence = TimeUnit.NANOSECONDS.toMillis(Math.min(now - begun, now - receivedAtNanos));
+                long left = NamespaceRequest.NodeHealth.MAX_COPY_LAG_MILLIS - silence;
+                if (left <= 0 || failing) {
                     return;
                 }
                 progress.wait(left);
@@ -117,17 +130,22 @@ public final class NamespaceCopy implements AutoCloseable {
             } else if (disk.size(open.path()) != size) {
                 throw new IOException(open.path() + " was changed by something other than this node");
             }
+            long currentAt = open.equals(whole) ? System.nanoTime() : begunAtNanos;
             write(segment);
+            nextIndex = segment.index() + 1;
+            if (segment.mark() != null) {
+                currentAtNanos = currentAt;
+                failing = false;
+            }
         } catch (IOException e) {
             open = null;
+            failing = true;
             failures++;
             deleteAll(UNFINISHED);
             throw e;
-        }
-        nextIndex = segment.index() + 1;
-        if (segment.mark() != null) {
+        } finally {
             synchronized (progress) {
-                currentAtNanos = System.nanoTime();
+                receivedAtNanos = System.nanoTime();
                 progress.notifyAll();
             }
         }
@@ -140,6 +158,7 @@ public final class NamespaceCopy implements AutoCloseable {
         open = new CopyFile(root.resolve(UNFINISHED), disk);
         size = 0;
         copy = id;
+        begunAtNanos = System.nanoTime();
         disk.makePrivateDirectory(open.path().getParent());
         force(root);
     }
@@ -155,6 +174,10 @@ public final class NamespaceCopy implements AutoCloseable {
                     && mark.time() - end.time() < IDLE_MARK_MILLIS) {
                 return;
             }
+        }
+        if (segment.checkpoint().length > 0
+                && disk.usableSpace(open.path().getParent()) < ChunkStore.MIN_WORKING_BYTES) {
+            throw new IOException("the disk of " + open.path() + " is full");
         }
         size = open.append(size, segment, sync && mark != null);
         if (mark == null) {

@@ -213,4 +213,12 @@ public final class OrderCheckpoint {
     public String cluster() {
         return cluster;
     }
+
+    /** When this was last written, in ms since 1970. That is within seconds of the last change that the node heard of. */
+    public long writtenAt() {
+        return directories.get().stream()
+                .mapToLong(directory -> directory.resolve("orders").toFile().lastModified())
+                .max()
+                .orElse(0);
+    }
 }

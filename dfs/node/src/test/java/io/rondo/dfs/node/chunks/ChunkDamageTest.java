@@ -74,6 +74,15 @@ class ChunkDamageTest {
     }
 
     @Test
+    void aScanOfTheDirectoriesNoticesAFileThatWasCut() throws IOException {
+        put(SMALL);
+        assertFalse(store.recount());
+        disk.overwrite(FILE, Arrays.copyOf(stored, 10));
+        assertTrue(store.recount());
+        assertEquals(List.of(0L, 0L, 1L), List.of(store.chunks(), store.bytes(), store.damaged()));
+    }
+
+    @Test
     void aDamagedFileIsDeletedWithItsChunk() throws IOException {
         put(SMALL);
         assertNoticed(Arrays.copyOf(stored, stored.length - 1), "cut");
