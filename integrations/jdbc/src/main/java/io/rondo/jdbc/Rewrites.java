@@ -48,7 +48,7 @@ final class Rewrites {
     private static final int FIRST_VERSION_WITH_PARTITION_ROOT = 12;
 
     private static final String PARENTS = WITH_READ
-            + "SELECT 1 FROM rondo_read JOIN pg_class c ON c.oid = relation WHERE relkind = 'p' OR relhassubclass";
+            + "SELECT 1 FROM rondo_read JOIN pg_class c ON c.oid = relation WHERE relkind = 'r' AND relhassubclass OR relkind = 'p'";
 
     /** The table itself, or its nearest ancestor that the user may query. */
     private static final String NEAREST_READABLE = """
@@ -88,10 +88,22 @@ final class Rewrites {
         if (session.dialect() == Dialect.POSTGRES) {
             Rewrites rewrites = new Rewrites(session, shared);
             rewrites.checkTables();
-            if (session.connection().getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION_WITH_PARTITION_ROOT) {
+            if (rewrites.knowsPartitionRoots()) {
                 rewrites.checkPartitions();
             }
         }
+    }
+
+    private boolean knowsPartitionRoots() throws SQLException {
+        return session.connection().getMetaData().getDatabaseMajorVersion() >= FIRST_VERSION_WITH_PARTITION_ROOT;
+    }
+
+    /** Whether a table that is newer than the snapshot may have been read through a parent. */
+    private boolean mayBePartition(Table table) throws SQLException {
+        List<String> parents = knowsPartitionRoots()
+                ? session.texts(PARENTS + " AND pg_partition_root(relation) = pg_partition_root(?::oid)", table.oid)
+                : session.texts(PARENTS);
+        return !parents.isEmpty();
     }
 
     private void checkTables() throws SQLException {
@@ -103,7 +115,7 @@ final class Rewrites {
                 case REFRESHED -> report("The materialized view " + table.name + " was refreshed", false);
                 case REPLACED -> report("The table " + table.name + " was replaced", true);
                 case CREATED -> {
-                    if (session.texts(PARENTS).isEmpty()) { // a new partition hides no older row
+                    if (!mayBePartition(table)) { // a new partition hides no older row
                         report("The table " + table.name + " was created or replaced", true);
                     }
                 }

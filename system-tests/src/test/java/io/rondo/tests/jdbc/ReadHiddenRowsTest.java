@@ -159,6 +159,7 @@ class ReadHiddenRowsTest extends ReadDatabases {
     @CsvSource(delimiter = '|', textBlock = """
             plain  | INSERT INTO next TABLE high; ALTER TABLE plain RENAME TO old; ALTER TABLE next RENAME TO plain
             viewed | CREATE TABLE fresh AS TABLE plain; CREATE OR REPLACE VIEW viewed AS SELECT n FROM fresh
+            viewed | CREATE TABLE fresh AS TABLE plain; CREATE OR REPLACE VIEW viewed AS SELECT n FROM fresh JOIN parted USING (n)
             parted | CREATE TABLE fresh AS TABLE high; DROP TABLE high; ALTER TABLE parted ATTACH PARTITION fresh DEFAULT
             """)
     void soDoesATableThatTakesThePlaceOfAnother(String relation, String swap) {
