@@ -87,6 +87,20 @@ read_option_name() { # option; sets option_name
   esac
 }
 
+# A log that names no output goes to standard error, since standard output may carry a file or JSON.
+repeat_user_option() { # option
+  local without_output='^(-Xlog:[^:]*):?$|^(-Xlog:[^:]*):(:.*)$'
+  case "$1" in
+  --* | -Xlog:disable | -Xlog:async*) ;; # these need no repetition, and the value of a module option may be the next word
+  -verbose:gc) flags+=(-Xlog:gc:stderr) ;;
+  -verbose | -verbose:class) flags+=(-Xlog:class+load:stderr) ;;
+  *)
+    if [[ $1 =~ $without_output ]]; then set -- "${BASH_REMATCH[1]:-}${BASH_REMATCH[2]:-}:stderr${BASH_REMATCH[3]:-}"; fi
+    flags+=("$1")
+    ;;
+  esac
+}
+
 # Changes flags, which RONDO_JAVA_OPTS is to follow on the command line.
 yield_to_user_options() {
   local i flag names=' ' own=("${flags[@]}") collector="^$collector_option"
@@ -105,7 +119,7 @@ yield_to_user_options() {
   for ((i = 0; i < early_options; i++)); do
     flag=${user_options[i]}
     read_option_name "$flag"
-    if [[ $names == *" $option_name "* ]]; then flags+=("$flag"); fi
+    if [[ $names == *" $option_name "* ]]; then repeat_user_option "$flag"; fi
     if [[ $flag =~ $collector ]] && has_user_option "$collector_option" && [ "$user_option" != "$flag" ]; then flags+=("${flag/+/-}"); fi
   done
 }

@@ -146,12 +146,15 @@ final class ChildProcess {
         // A file with the report of a crash would be deleted with the job's other files.
         flags.add("-XX:+ErrorFileToStderr");
         flags.add("-Dslf4j.internal.verbosity=ERROR"); // remarks on the class path are nothing that a task has said
-        if (user.isPresent()) {
-            flags.addAll(List.of("-Duser.home=" + directory, "-Djava.io.tmpdir=" + directory, "-XX:-UsePerfData"));
-        }
+
         command.addAll(jvm.options(flags));
         if (user.isPresent()) { // it has no account, and HDFS must see the same name as from the worker
-            command.addAll(List.of("-Duser.name=" + System.getProperty("user.name"), TaskUserMark.FLAG));
+            command.addAll(List.of(
+                    "-Duser.name=" + System.getProperty("user.name"),
+                    "-Duser.home=" + directory,
+                    "-Djava.io.tmpdir=" + directory,
+                    TaskUserMark.FLAG,
+                    "-XX:-UsePerfData"));
         }
         command.add(InheritedDescriptor.FLAG);
         command.add("-cp");

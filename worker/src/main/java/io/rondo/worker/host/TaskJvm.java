@@ -35,7 +35,8 @@ record TaskJvm(long heapBytes, long engineBytes, UserOptions user, boolean hasOw
         List<String> own = asked.javaOptions(
                 alone.filter(id -> id.kind() == StageKind.REDUCE).isPresent());
         UserOptions user = new UserOptions(System.getenv(), how.users().isEmpty(), own);
-        long offeredHeap = user.taskHeap(how.heapBytes());
+        // A job's own options do not enlarge the heap, or they would get around its queue's limit.
+        long offeredHeap = new UserOptions(System.getenv(), how.users().isEmpty(), List.of()).taskHeap(how.heapBytes());
         long engine = Math.min(workerMemory, (long) (offeredHeap * ENGINE_SHARE)) / (alone.isPresent() ? slots : 1);
         // A site's files ask for the memory of YARN's machines, whatever a job needs.
         long each = asked.settings().containsKey(JobSubmission.HADOOP_JOB)

@@ -1,6 +1,5 @@
 package io.rondo.worker.host;
 
-import io.rondo.base.config.HeapOptions;
 import io.rondo.base.config.JavaOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -107,7 +106,7 @@ public final class UserOptions {
         });
         Set<String> names = words.stream().map(UserOptions::name).collect(Collectors.toSet());
         all.subList(0, early).stream()
-                .filter(option -> names.contains(name(option)))
+                .filter(option -> !option.startsWith("--") && names.contains(name(option))) // module options add up
                 .forEach(words::add);
         words.addAll(commandLine);
         List<String> collectors =

@@ -94,6 +94,20 @@ class UserOptionsTest {
     }
 
     @Test
+    void aModuleOptionOfTwoWordsStaysWhole() throws Exception {
+        assertOfScript(
+                "UseSerialGC = true",
+                "client_flags; flags+=(--add-exports=java.base/sun.nio.ch=ALL-UNNAMED)",
+                Map.of("JDK_JAVA_OPTIONS", "--add-exports java.base/sun.nio.ch=ALL-UNNAMED"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-verbose:gc", "-Xlog:gc", "-Xlog:gc::tags"})
+    void aLogForAllJvmsGoesToStandardError(String option) throws Exception {
+        assertOfScript("[gc] Using", "client_flags; exec >/dev/null", Map.of("JAVA_TOOL_OPTIONS", option));
+    }
+
+    @Test
     void theMoreSpecificOfTheUsersChoicesWins() throws Exception {
         String all = "JAVA_TOOL_OPTIONS";
         assertOfTask("UseSerialGC = true", Map.of(all, "-XX:+UseG1GC"), "-XX:+UseSerialGC");

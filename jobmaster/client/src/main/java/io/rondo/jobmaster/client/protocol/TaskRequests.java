@@ -1,6 +1,5 @@
 package io.rondo.jobmaster.client.protocol;
 
-import io.rondo.base.config.HeapOptions;
 import io.rondo.base.config.JavaOptions;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -35,12 +34,6 @@ public record TaskRequests(Map<String, String> settings) {
     /** The least heap for each task in bytes, or 0. */
     public long memory() {
         return Settings.ofJob(SettingKey.TASK_MEMORY, settings).bytes(SettingKey.TASK_MEMORY);
-    }
-
-    /** The least heap in bytes that the job's JVM options need, as with {@code -Xms}, or 0. */
-    public long memoryOfOptions() {
-        return Math.max(
-                new HeapOptions(javaOptions(false)).withRoom(0), new HeapOptions(javaOptions(true)).withRoom(0));
     }
 
     /** @param reduceAlone whether the JVM runs one reduce attempt and nothing else */

@@ -58,16 +58,14 @@ final class QueueRules {
                     "Permission denied: user=" + job.user() + " may not submit to the queue "
                             + TextLimits.shortened(queue) + ". bin/jobs queue shows who may.");
         }
-        long memory = job.requests().memory();
-        long asked = Math.max(memory, job.requests().memoryOfOptions());
+        long asked = job.requests().memory();
         long most = inForce(queue).memoryLimit().orElse(asked);
         if (asked > most) {
             throw RondoException.user(
                     "too-much-memory",
                     "The job asks for " + Quantities.bytes(asked) + " for each task, and the queue "
                             + TextLimits.shortened(queue) + " allows " + Quantities.bytes(most)
-                            + ". Lower " + (asked == memory ? "rondo.task-memory" : "the sizes in its JVM options")
-                            + ", or choose another queue: bin/jobs queue lists their limits.");
+                            + ". Lower rondo.task-memory, or choose another queue: bin/jobs queue lists their limits.");
         }
     }
 

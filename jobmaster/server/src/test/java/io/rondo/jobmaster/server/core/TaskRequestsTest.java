@@ -75,9 +75,6 @@ class TaskRequestsTest {
                 "The job asks for 3 GiB for each task, and the queue user.ann allows 2 GiB. Lower rondo.task-memory,"
                         + " or choose another queue: bin/jobs queue lists their limits.",
                 refusal("rondo.task-memory", "3g").getMessage());
-        assertEquals(
-                refusal("rondo.task-memory", "3g").code(),
-                refusal("rondo.task-java-options", "-Xms3g").code());
         driver.send(set("user.ann memory=none"));
         submit(1, 0, "rondo.task-memory", "3g");
     }

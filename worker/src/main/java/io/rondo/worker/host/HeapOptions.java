@@ -1,4 +1,4 @@
-package io.rondo.base.config;
+package io.rondo.worker.host;
 
 import java.util.List;
 import java.util.Locale;
@@ -8,15 +8,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The sizes that JVM options give to the heap, in bytes. The constants match the beginnings of options. */
-public record HeapOptions(List<String> options) {
-    public static final String SHARE = "-XX:(Max|Min)RAM";
-    public static final String YOUNG = "-Xmn|-XX:NewSize=|-XX:MaxNewSize=";
+record HeapOptions(List<String> options) {
+    static final String SHARE = "-XX:(Max|Min)RAM";
+    static final String YOUNG = "-Xmn|-XX:NewSize=|-XX:MaxNewSize=";
 
     /** The JVM's default for {@code MaxRAMPercentage}. */
     private static final double USUAL_SHARE = 0.25;
 
     /** Returns the limit that the options set, or else {@link #withRoom} of {@code otherwise}. */
-    public long limit(long otherwise, LongSupplier machineBytes) {
+    long limit(long otherwise, LongSupplier machineBytes) {
         return size("-Xmx|-XX:MaxHeapSize=").or(() -> share(machineBytes)).orElseGet(() -> withRoom(otherwise));
     }
 
@@ -29,7 +29,7 @@ public record HeapOptions(List<String> options) {
     }
 
     /** Raises a limit that is too low for the options' initial heap or young generation. */
-    public long withRoom(long limit) {
+    long withRoom(long limit) {
         long heap = Math.max(
                 limit, size("-Xms|-XX:InitialHeapSize=|-XX:MinHeapSize=").orElse(0L));
         long young = size(YOUNG).orElse(0L);
