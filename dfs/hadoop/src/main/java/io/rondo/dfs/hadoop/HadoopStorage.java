@@ -185,7 +185,11 @@ public final class HadoopStorage implements OutputStorage {
         if (status instanceof HdfsLocatedFileStatus located && located.getLocatedBlocks() != null) {
             return located.getLocatedBlocks().isUnderConstruction();
         }
-        return status.isFile() && system instanceof DistributedFileSystem hdfs && !hdfs.isFileClosed(status.getPath());
+        return status.isFile()
+                && system instanceof DistributedFileSystem hdfs
+                && (!hdfs.isFileClosed(status.getPath())
+                        // It may have been closed since the status was taken.
+                        || hdfs.getFileStatus(status.getPath()).getModificationTime() != status.getModificationTime());
     }
 
     /** Only the data nodes know it. A failure must not stop a listing, whose caller may not want this file. */
@@ -213,6 +217,11 @@ public final class HadoopStorage implements OutputStorage {
     private static String identity(FileStatus status, long length, boolean open) {
         String content = length + "@" + status.getModificationTime();
         return status instanceof HdfsFileStatus file ? file.getFileId() + (open ? OPEN : "/") + content : content;
+    }
+
+    @Override
+    public boolean isBeingWritten(Entry file) {
+        return file.identity().contains(OPEN);
     }
 
     /** The last slice ends with the file, since the name node does not know the length of an open block. */

@@ -210,4 +210,33 @@ class HdfsJobsTest {
         }
         assertEquals("line\t100\n", read("/lines/part-r-00000") + read("/lines/part-r-00001"));
     }
+
+    static final class Incremental implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0) + "/in").incremental("rondo:/position"))
+                    .write(Text.values(args.get(0) + args.get(1)));
+        }
+    }
+
+    private static String readNew(String output) throws IOException {
+        cluster.run(Incremental.class, 1, root + "/daily", output);
+        StringBuilder text = new StringBuilder();
+        for (FileStatus part : system.globStatus(new Path("/daily" + output + "/part-*"))) {
+            text.append(read(part.getPath().toString()));
+        }
+        return text.toString();
+    }
+
+    @Test
+    void anIncrementalInputWaitsUntilAFileIsClosed() throws IOException {
+        write("/daily/in/closed", "whole\n");
+        try (FSDataOutputStream open = system.create(new Path("/daily/in/open"))) {
+            open.writeBytes("one half");
+            open.hflush();
+            assertEquals("whole\n", readNew("/first"));
+            open.writeBytes(" and the other\n");
+        }
+        assertEquals("one half and the other\n", readNew("/second"));
+    }
 }

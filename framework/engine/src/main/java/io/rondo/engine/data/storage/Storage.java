@@ -41,6 +41,11 @@ public interface Storage {
         return file.identity().substring(file.identity().lastIndexOf('/') + 1);
     }
 
+    /** Whether a writer is known to have had the file open when it was listed. */
+    default boolean isBeingWritten(Entry file) {
+        return false;
+    }
+
     /** Splits a file at its block boundaries: one slice for each block, with the block's hosts. */
     List<FileSlice> blocks(Entry file) throws IOException;
 

@@ -54,12 +54,12 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting, boo
             Version now = version(found);
             boolean changed = before.isPresent() && !now.isSame(before.get());
             boolean waits = before.isEmpty()
-                    ? uploads.hasTemporaryName(found.file()) || uploads.isTooYoung(found.file())
-                    : changed && policy == Changed.READ && uploads.isTooYoung(found.file());
+                    ? uploads.hasTemporaryName(found.file()) || uploads.mayGrow(found)
+                    : changed && policy == Changed.READ && uploads.mayGrow(found);
             if (waits) {
                 waiting++;
                 before.ifPresent(read -> next.add(uri, read));
-                if (uploads.isOverdue(found.file())) {
+                if (uploads.isOverdue(found)) {
                     overdue.add(PositionDirectory.readable(uri));
                 }
                 continue;
@@ -79,7 +79,8 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting, boo
         }
         if (!overdue.isEmpty()) {
             Warnings.give("Not read, as if still being uploaded, but over a day old or a day ahead of the clock: "
-                    + some(overdue) + " If such a file is whole, give it its final name or its right time.");
+                    + some(overdue)
+                    + " If such a file is whole, close it, or give it its final name or its right time.");
         }
         warnOfRepeats(files, next, consumed);
         next.keepUnseen(consumed);

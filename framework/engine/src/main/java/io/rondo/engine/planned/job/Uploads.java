@@ -2,12 +2,13 @@ package io.rondo.engine.planned.job;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.Storage.Entry;
+import io.rondo.engine.planned.job.InputFiles.Found;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Tells which files of an incremental input may still be growing, by their names and their ages. */
+/** Tells which files of an incremental input may still be growing, by their names, their ages and their writers. */
 final class Uploads {
     /** How {@code hadoop fs -put}, WinSCP, rclone, Flume, gsutil, browsers and others end a name until the file is whole. */
     private static final List<String> SUFFIXES = List.of(
@@ -52,7 +53,11 @@ final class Uploads {
         return suffixes.stream().anyMatch(suffix -> endsWith(file.uri(), suffix));
     }
 
-    boolean isTooYoung(Entry file) {
+    boolean mayGrow(Found found) {
+        return found.storage().isBeingWritten(found.file()) || isTooYoung(found.file());
+    }
+
+    private boolean isTooYoung(Entry file) {
         if (minAge.isZero()) {
             return false;
         } else if (file.modifiedMillis() == 0 && !file.uri().startsWith("file:")) {
@@ -64,9 +69,10 @@ final class Uploads {
         return age(file).compareTo(minAge) < 0;
     }
 
-    /** Whether a file that waits would wait for ever, or nearly: it is old and keeps its name, or is dated far ahead. */
-    boolean isOverdue(Entry file) {
-        return hasTemporaryName(file)
+    /** Whether a file that waits would wait for ever, or nearly: it is old and stays unfinished, or is dated far ahead. */
+    boolean isOverdue(Found found) {
+        Entry file = found.file();
+        return hasTemporaryName(file) || found.storage().isBeingWritten(file)
                 ? age(file).compareTo(OVERDUE) > 0
                 : age(file).negated().compareTo(OVERDUE) > 0;
     }
