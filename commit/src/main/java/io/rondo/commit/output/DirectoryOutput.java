@@ -52,4 +52,9 @@ public sealed interface DirectoryOutput permits ForeignOutput, BucketOutput, Buc
     default Optional<String> hiddenInBucket() {
         return Optional.empty();
     }
+
+    /** Prepares the output so that any worker with the job's feature level can take the later steps. */
+    default String prepareAtLevel(int level, List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
+        return prepare(chosen, counters);
+    }
 }

@@ -10,12 +10,14 @@ import io.rondo.engine.data.storage.OutputGuard;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.planned.job.PositionDirectory;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.SuccessFile;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -35,7 +37,8 @@ import java.util.regex.Pattern;
  * .NAME.rondo-claim-ID/     renamed to reserved, and back before it is deleted, so that reserved always names its job
  * .NAME.rondo-ID/attempts/  the attempts' private files
  * .NAME.rondo-ID/ready/     the chosen files and _SUCCESS; renamed to NAME
- * .NAME.rondo-old-ID/       the replaced output, with --overwrite, until the end
+ * .NAME.rondo-replacing-ID/ for a job that overwrites NAME: holds the replaced output as out/ until the end
+ * .NAME.rondo-old-ID/       replacing or adding while it is deleted; or the replaced output, if replacing cannot take it
  * .NAME.rondo-adding-ID/    for a job that adds to NAME: holds it as out/ while files are moved in, and replaced files
  * .NAME.rondo-run-…/        the record and decision of a run without a cluster, beside its first output
  * </pre>
@@ -56,11 +59,11 @@ import java.util.regex.Pattern;
  * reserved, attempts             tasks write              prepare; after an abort, clean
  * ready, without _SUCCESS        partly prepared          prepare; after an abort, clean
  * ready, with _SUCCESS           prepared                 publish after COMMIT; else prepare again, or clean
- * ready, old                     old output set aside     publish: rename ready to NAME
+ * ready, replacing/out or old    old output set aside     publish: rename ready to NAME
  * ready, adding/out              being added to           publish: move the rest of ready in
  * adding/out, no ready           added to                 publish: rename out to NAME
  * attempts, no ready or out      published, if committed  clean; refuse if an earlier output has no successor
- * old/out                        set aside too late       clean: rename out to NAME
+ * old/out, with this job's files set aside too late       clean: rename out to NAME
  * reserved or claim alone        nearly cleaned           clean
  * </pre>
  */
@@ -96,6 +99,7 @@ public final class ForeignOutput implements DirectoryOutput {
     private final String hidden;
     private final String old;
     private final String adding;
+    private final String replacing;
     private final Guard guard;
     private final PreparedDirectory prepared;
     private final OutputProtection protection;
@@ -142,6 +146,7 @@ public final class ForeignOutput implements DirectoryOutput {
         this.hidden = sibling + owner.submission();
         this.old = sibling + HiddenNames.OLD + owner.submission();
         this.adding = sibling + HiddenNames.ADDING + owner.submission();
+        this.replacing = sibling + HiddenNames.REPLACING + owner.submission();
         this.guard = new Guard();
         this.prepared = new PreparedDirectory(storage, hidden, owner);
         this.protection = new OutputProtection(storage, destination);
@@ -289,16 +294,29 @@ public final class ForeignOutput implements DirectoryOutput {
         String aside = sibling + HiddenNames.ADDING + job.submission() + HiddenNames.SET_ASIDE;
         try {
             if (storage.stat(aside).isEmpty()) {
-                aside = sibling + HiddenNames.OLD + job.submission();
-                if (storage.stat(aside).isEmpty() || storage.stat(destination).isPresent()) {
+                Optional<String> replaced = replacedBy(job);
+                if (replaced.isEmpty() || storage.stat(destination).isPresent()) {
                     return "";
                 }
+                aside = replaced.get();
             }
         } catch (IOException e) {
             return ""; // who cannot look there cannot remove it
         }
         return " Before you remove anything, move " + PositionDirectory.readable(aside) + " back to "
                 + PositionDirectory.readable(destination) + ": it holds the files of all earlier jobs.";
+    }
+
+    /** Where a job that overwrites has set the earlier output aside, if it has. */
+    private Optional<String> replacedBy(Owner job) throws IOException {
+        for (String aside : List.of(
+                sibling + HiddenNames.REPLACING + job.submission() + HiddenNames.SET_ASIDE,
+                sibling + HiddenNames.OLD + job.submission())) {
+            if (storage.stat(aside).isPresent()) {
+                return Optional.of(aside);
+            }
+        }
+        return Optional.empty();
     }
 
     static RondoException reservedBy(Optional<Owner> holder, String destination, String reserved) {
@@ -343,6 +361,11 @@ public final class ForeignOutput implements DirectoryOutput {
      */
     @Override
     public String prepare(List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
+        return prepareAtLevel(JobLevel.CURRENT, chosen, counters);
+    }
+
+    @Override
+    public String prepareAtLevel(int level, List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {
         if (published()
                 || kept.any() && storage.stat(adding + HiddenNames.SET_ASIDE).isPresent()) {
             return "";
@@ -362,9 +385,20 @@ public final class ForeignOutput implements DirectoryOutput {
         } else if (storage.stat(destination).filter(this::mayOverwrite).isPresent()) {
             protection.requireReplaceable(hidden);
             protection.requireRoomFor(ready());
+            if (!singleFile && level > JobLevel.LAST_UNSTATED && canChangeParent()) { // 0.4.0 knows only old
+                storage.makeDirectories(replacing);
+            }
         }
         FaultPoint.OUTPUT_READY.reached();
         return "";
+    }
+
+    private boolean canChangeParent() {
+        try {
+            return storage.obstacleToMoves(destination, hidden).isEmpty();
+        } catch (IOException e) {
+            return false; // as in a chroot, whose mounts are unknown
+        }
     }
 
     /** Returns false if there is nothing to add to. */
@@ -392,7 +426,11 @@ public final class ForeignOutput implements DirectoryOutput {
 
     /** Whether this job published the destination, according to its _SUCCESS. */
     private boolean containsOurs() throws IOException {
-        Optional<Entry> entry = storage.stat(destination + "/" + SuccessFile.NAME);
+        return containsOurs(destination);
+    }
+
+    private boolean containsOurs(String directory) throws IOException {
+        Optional<Entry> entry = storage.stat(directory + "/" + SuccessFile.NAME);
         return entry.isPresent()
                 && SuccessFile.isOf(owner.submission(), PreparedDirectory.readStart(storage, entry.get()));
     }
@@ -437,21 +475,39 @@ public final class ForeignOutput implements DirectoryOutput {
 
     /** Leaves the destination free, and the prepared directory with the protection of the old one. */
     private void setOldAside() throws IOException {
+        boolean sheltered = storage.stat(replacing).isPresent();
+        Optional<String> replaced = replacedBy(owner);
         Optional<Entry> present = storage.stat(destination);
         if (storage.stat(ready()).isEmpty()) {
             throw new NoSuchFileException(ready()); // another call has just published what is present
-        } else if (storage.stat(old).isPresent()) {
-            protection.passOn(old, ready());
+        } else if (replaced.isPresent()) {
+            protection.passOn(replaced.get(), ready());
         } else if (present.isPresent()) {
             if (!mayOverwrite(present.get()) || !looksLikeOutput()) { // it has changed since the reservation
                 throw prepared.blockedAt(destination, null);
             }
             protection.passOn(destination, ready());
+            if (sheltered && moveIntoReplacing()) {
+                return;
+            }
             storage.move(destination, old);
             if (storage.stat(attempts()).isEmpty() && storage.stat(ready()).isEmpty()) {
                 storage.move(old, destination); // this call came after the cleaning, and has taken a newer output
                 throw new NoSuchFileException(ready());
             }
+        }
+    }
+
+    /**
+     * Fails in a late call, since the place is taken until the cleaning removes its parent. Returns false if this user
+     * lacks a right: a directory must be writable to get another parent.
+     */
+    private boolean moveIntoReplacing() throws IOException {
+        try {
+            storage.move(destination, replacing + HiddenNames.SET_ASIDE);
+            return true;
+        } catch (AccessDeniedException e) {
+            return false;
         }
     }
 
@@ -463,9 +519,11 @@ public final class ForeignOutput implements DirectoryOutput {
         if (containsOurs()) {
             return;
         }
-        if (!kept.any() && storage.stat(old).isPresent()) {
+        Optional<String> replaced = replacedBy(owner);
+        if (!kept.any() && replaced.isPresent()) {
             throw prepared.damaged("is gone, and is not at the destination. If it has been moved from there, remove "
-                    + PositionDirectory.readable(old) + ", which holds the earlier output; otherwise move that back");
+                    + PositionDirectory.readable(replaced.get())
+                    + ", which holds the earlier output; otherwise move that back");
         }
         boolean ofAnotherJob = (overwrite || kept.any())
                 && storage.stat(destination + "/" + SuccessFile.NAME).isPresent();
@@ -560,7 +618,9 @@ public final class ForeignOutput implements DirectoryOutput {
             guard.endSettingAside(adding, old);
         }
         storage.deleteTree(attempts()); // first, since that tells a late publication that there is nothing to do
-        storage.deleteTree(old);
+        if (!kept.any()) {
+            guard.endSettingAside(replacing, old);
+        }
         emptySuccessOfTable();
         storage.deleteTree(hidden);
         FaultPoint.OUTPUT_CLEANING.reached();
@@ -627,9 +687,16 @@ public final class ForeignOutput implements DirectoryOutput {
 
         @Override
         protected void putBackFrom(String shelter) throws IOException {
-            if (exists(shelter + HiddenNames.SET_ASIDE)) {
-                putBack(shelter + HiddenNames.SET_ASIDE);
+            String aside = shelter + HiddenNames.SET_ASIDE;
+            if (kept.any() ? exists(aside) : isNewOutput(aside)) {
+                putBack(aside);
+            } else if (isNewOutput(shelter)) {
+                putBack(shelter);
             }
+        }
+
+        private boolean isNewOutput(String aside) throws IOException {
+            return overwrite && exists(aside) && !exists(destination) && containsOurs(aside);
         }
     }
 }

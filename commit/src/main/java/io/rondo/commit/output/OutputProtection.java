@@ -5,11 +5,13 @@ import io.rondo.base.log.ProcessLog;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Protection;
+import io.rondo.engine.data.storage.Protection.Loss;
 import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.data.storage.Usage;
 import io.rondo.engine.planned.job.PositionDirectory;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,13 +29,12 @@ final class OutputProtection {
 
     /**
      * Makes a directory for the job's files, in its hidden directory. If the output exists, the hidden directory is
-     * private, since a partition may be less open than the output as a whole.
+     * closed to those who may only read it, since a partition may be less open than the output as a whole.
      */
     void makeDirectory(String hidden, String directory) throws IOException {
         Optional<Entry> present = storage.stat(destination);
         if (present.isPresent()) {
-            storage.makeDirectories(hidden);
-            storage.makePrivate(hidden);
+            storage.protection().makeForWriters(destination, hidden);
         }
         if (present.filter(Entry::directory).isPresent()) {
             storage.protection().makeLike(destination, directory);
@@ -72,7 +73,14 @@ final class OutputProtection {
     /** Called just before the rename, so that what was set while the job ran counts too. */
     void passOn(String old, String replacement) throws IOException {
         storage.protection().copyQuota(old, replacement);
-        if (!storage.protection().copy(old, replacement)) {
+        Set<Loss> lost = storage.protection().copy(old, replacement);
+        if (lost.contains(Loss.OWNER)) {
+            LOG.warn(
+                    "The output {} cannot keep its owner, since only the superuser may set one. Check that its former"
+                            + " owner can still use it, for example as a member of its group.",
+                    PositionDirectory.readable(destination));
+        }
+        if (lost.contains(Loss.GROUP_OR_MODE)) {
             LOG.warn(
                     "The output {} cannot keep its group and mode, since this user may not set them. Check who can read"
                             + " it, and run the job as a member of that group.",

@@ -12,6 +12,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.OutputStorage;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.StageKind;
@@ -148,6 +149,7 @@ class ForeignOutputTest {
         "NONE,             old-8d1f,        part-r-00001",
         "NONE,             old-8d1f,        ''",
         "NONE,             old-8d1f,        ..",
+        "NONE,             replacing-8d1f/out, ..",
         "OTHER_PARTITIONS, adding-8d1f/out, part-r-00001",
         "OTHER_PARTITIONS, adding-8d1f/out, _SUCCESS",
         "OTHER_PARTITIONS, adding-8d1f/out, ''"
@@ -296,7 +298,7 @@ class ForeignOutputTest {
     }
 
     private Path aside() {
-        return parent.resolve(".out ä.rondo-old-" + SUBMISSION);
+        return parent.resolve(".out ä.rondo-replacing-" + SUBMISSION + "/out");
     }
 
     @Test
@@ -335,7 +337,7 @@ class ForeignOutputTest {
         ForeignOutput second = preparedOverAnOutput(storage, Kept.NONE);
         second.publish();
         Files.move(destination, parent.resolve("taken"));
-        String old = second.hiddenPrefix() + "old-" + SUBMISSION;
+        String old = second.hiddenPrefix() + "replacing-" + SUBMISSION + "/out";
         String refusal = assertThrows(RondoException.class, second::publish).getMessage();
         assertTrue(refusal.contains("remove " + LocalStorage.path(old)), refusal);
         storage.deleteTree(old);
@@ -674,12 +676,15 @@ class ForeignOutputTest {
         assertEquals(latest.get("gid"), Files.getAttribute(destination.resolve(PARTS.get(0)), "unix:gid"));
     }
 
-    @Test
-    void aRecoveryTakesTheProtectionFromTheOutputThatWasSetAside() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"old-8d1f", "replacing-8d1f/out"})
+    void aRecoveryTakesTheProtectionFromTheOutputThatWasSetAside(String aside) throws IOException {
         ForeignOutput second = preparedOverAnOutput(storage, Kept.NONE);
         Map<String, Object> before = protect(0700);
-        Files.move(destination, aside());
+        Files.move(destination, LocalStorage.path(second.hiddenPrefix() + aside));
         second.publish();
+        second.clean();
+        assertEquals(List.of("out ä"), names(parent));
         assertEquals(before, protection());
     }
 
@@ -727,5 +732,61 @@ class ForeignOutputTest {
             assertTrue(whole(), "after " + calls);
             assertEquals(List.of("out"), names(destination.getParent()));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLateOverwriteThatDiesAfterItsRenameLosesNothing(boolean cleaned) throws IOException {
+        publishedTable("first").clean();
+        ForeignOutput other = output(storage, SUBMISSION, true);
+        other.reserve();
+        other.prepare(table(other), COUNTERS);
+        AtomicBoolean woken = new AtomicBoolean();
+        OutputStorage late = new CrashingStorage(storage, 0, () -> {
+            if (woken.getAndSet(true)) {
+                throw new IOException("dead");
+            } else if (cleaned) {
+                other.publish();
+                other.clean();
+            } else {
+                Disk.deleteTree(destination); // so that the other call sets nothing aside
+                other.publish();
+            }
+        });
+        assertThrows(IOException.class, output(late, SUBMISSION, true)::publish);
+        assertEquals(cleaned, Files.exists(destination));
+        other.clean();
+        assertEquals(List.of("_SUCCESS", "part-r-00000.csv"), names(destination));
+        assertEquals(List.of("out ä"), names(parent));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGroupThatMayWriteTheOutputMayWorkInTheHiddenDirectory(boolean file) throws IOException {
+        Files.createDirectories(file ? parent : destination);
+        if (file) {
+            Files.createFile(destination);
+        }
+        Object group = protect(file ? 0664 : 02775).get("gid");
+        (file ? file(storage, true) : output(storage, SUBMISSION, true)).reserve();
+        Path hidden = LocalStorage.path(output().attempts()).getParent();
+        assertEquals("2770", mode(hidden));
+        assertEquals(group, Files.getAttribute(hidden, "unix:gid"));
+    }
+
+    @Test
+    void aJobOfAnEarlierLevelSetsTheOutputAsideWhereAllItsWorkersLook() throws IOException {
+        publishedTable("first").clean();
+        ForeignOutput output = output(storage, SUBMISSION, true);
+        output.reserve();
+        output.prepareAtLevel(JobLevel.LAST_UNSTATED, write(output), COUNTERS);
+        output.publish();
+        Path old = LocalStorage.path(output.hiddenPrefix() + "old-" + SUBMISSION);
+        assertEquals(List.of("_SUCCESS", "part-r-00000.csv"), names(old));
+        assertFalse(Files.exists(aside().getParent()));
+        output.clean();
+        Files.move(destination, old); // as a late call does
+        output.clean();
+        assertTrue(whole());
     }
 }

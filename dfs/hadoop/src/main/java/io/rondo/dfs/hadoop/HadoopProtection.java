@@ -3,17 +3,24 @@ package io.rondo.dfs.hadoop;
 import io.rondo.engine.data.storage.Protection;
 import io.rondo.engine.data.storage.Usage;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.QuotaUsage;
 import org.apache.hadoop.fs.permission.AclEntry;
+import org.apache.hadoop.fs.permission.AclEntryScope;
+import org.apache.hadoop.fs.permission.AclEntryType;
 import org.apache.hadoop.fs.permission.AclUtil;
 import org.apache.hadoop.fs.permission.FsAction;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.hdfs.DistributedFileSystem;
+import org.apache.hadoop.hdfs.protocol.AclException;
 import org.apache.hadoop.hdfs.protocol.HdfsConstants;
 import org.apache.hadoop.security.AccessControlException;
 import org.apache.hadoop.security.UserGroupInformation;
@@ -53,46 +60,94 @@ public final class HadoopProtection implements Protection {
 
     @Override
     public void makeLike(String model, String directory) throws IOException {
+        make(model, directory, mode -> mode);
+    }
+
+    @Override
+    public void makeForWriters(String model, String directory) throws IOException {
+        make(model, directory, Protection::forWriters);
+    }
+
+    private void make(String model, String directory, IntUnaryOperator rights) throws IOException {
         Path path = new Path(directory);
         if (!HdfsRefusal.translate(() -> systems.of(path).mkdirs(path))) {
             throw new IOException("The directory " + directory + " cannot be made.");
         }
-        copy(model, directory);
+        HdfsRefusal.translate(() -> copy(new Path(model), path, rights));
     }
 
     @Override
-    public boolean copy(String model, String entry) throws IOException {
-        return HdfsRefusal.translate(() -> copy(new Path(model), new Path(entry)));
+    public Set<Loss> copy(String model, String entry) throws IOException {
+        return HdfsRefusal.translate(() -> copy(new Path(model), new Path(entry), mode -> mode));
     }
 
-    private boolean copy(Path model, Path entry) throws IOException {
+    private Set<Loss> copy(Path model, Path entry, IntUnaryOperator rights) throws IOException {
         FileSystem system = systems.of(entry);
         FileStatus wanted = system.getFileStatus(model);
         FileStatus found = system.getFileStatus(entry);
         boolean sameGroup = found.getGroup().equals(wanted.getGroup())
                 || isAllowed(() -> system.setOwner(entry, null, wanted.getGroup()));
-        int mode = wanted.getPermission().toShort();
+        int mode = rights.applyAsInt(wanted.getPermission().toShort());
         int allowed = sameGroup ? mode : Protection.forAnotherGroup(mode);
         FsPermission permission = new FsPermission((short) allowed);
-        if (found.hasAcl()) {
-            system.removeAcl(entry); // inherited from its parent
+        Set<Loss> lost = EnumSet.noneOf(Loss.class);
+        // The entry may belong to another user, who has taken an earlier step of the job.
+        if (!isAllowed(() -> setRights(system, found, wanted, permission)) || allowed != mode) {
+            lost.add(Loss.GROUP_OR_MODE);
         }
-        if (wanted.hasAcl()) {
-            List<AclEntry> extended = system.getAclStatus(model).getEntries();
-            system.setAcl(entry, AclUtil.getAclFromPermAndEntries(permission, extended));
-        }
-        if (found.hasAcl() || !found.getPermission().equals(permission)) {
-            system.setPermission(entry, permission);
-        }
-        if (!found.getOwner().equals(wanted.getOwner())) {
-            isAllowed(() -> system.setOwner(entry, wanted.getOwner(), null));
+        if (!found.getOwner().equals(wanted.getOwner())
+                && !isAllowed(() -> system.setOwner(entry, wanted.getOwner(), null))
+                && Protection.favoursOwner(allowed)
+                && !grantOwnersRights(system, entry, wanted.getOwner(), permission)) {
+            lost.add(Loss.OWNER);
         }
         if (found.isDirectory()
                 && permission.getUserAction() != FsAction.ALL
                 && !isAllowed(() -> system.access(entry, FsAction.ALL))) {
             system.setPermission(entry, new FsPermission((short) (allowed | 0700)));
         }
-        return allowed == mode;
+        return lost;
+    }
+
+    private static void setRights(FileSystem system, FileStatus entry, FileStatus model, FsPermission permission)
+            throws IOException {
+        if (entry.hasAcl()) {
+            system.removeAcl(entry.getPath()); // inherited from its parent
+        }
+        if (model.hasAcl()) {
+            List<AclEntry> extended = system.getAclStatus(model.getPath()).getEntries();
+            system.setAcl(entry.getPath(), AclUtil.getAclFromPermAndEntries(permission, extended));
+        }
+        if (entry.hasAcl() || !entry.getPermission().equals(permission)) {
+            system.setPermission(entry.getPath(), permission);
+        }
+    }
+
+    /** The user's ACL entry widens the mask, so the other entries are cut to what the mask has allowed them. */
+    private static boolean grantOwnersRights(FileSystem system, Path path, String user, FsPermission permission)
+            throws IOException {
+        try {
+            List<AclEntry> entries = new ArrayList<>();
+            entries.add(access(AclEntryType.USER, user, permission.getUserAction()));
+            for (AclEntry other : system.getAclStatus(path).getEntries()) {
+                boolean ofUser = other.getType() == AclEntryType.USER && user.equals(other.getName());
+                if (other.getScope() == AclEntryScope.ACCESS && !ofUser) {
+                    FsAction effective = other.getPermission().and(permission.getGroupAction());
+                    entries.add(access(other.getType(), other.getName(), effective));
+                }
+            }
+            return isAllowed(() -> system.modifyAclEntries(path, entries));
+        } catch (AclException | UnsupportedOperationException e) {
+            return false;
+        }
+    }
+
+    private static AclEntry access(AclEntryType type, String name, FsAction rights) {
+        return new AclEntry.Builder()
+                .setType(type)
+                .setName(name)
+                .setPermission(rights)
+                .build();
     }
 
     @Override

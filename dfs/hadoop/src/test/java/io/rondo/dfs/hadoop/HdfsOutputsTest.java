@@ -26,6 +26,8 @@ import java.util.zip.CRC32C;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.permission.AclEntry;
+import org.apache.hadoop.fs.permission.FsAction;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.hdfs.DistributedFileSystem;
 import org.apache.hadoop.hdfs.protocol.HdfsConstants;
@@ -84,7 +86,11 @@ class HdfsOutputsTest {
     }
 
     private static void asAnn(Step step) throws Exception {
-        UserGroupInformation.createUserForTesting("ann", new String[] {"staff", "finance"})
+        as("ann", step);
+    }
+
+    private static void as(String user, Step step) throws Exception {
+        UserGroupInformation.createUserForTesting(user, new String[] {"staff", "finance"})
                 .doAs((PrivilegedExceptionAction<Void>) () -> {
                     step.run();
                     return null;
@@ -225,5 +231,43 @@ class HdfsOutputsTest {
         assertTrue(denial.toString().startsWith(expected), denial::toString);
         assertEquals(1, denial.toString().lines().count());
         assertNull(denial.getCause());
+    }
+
+    @Test
+    void anOwnerWhoCannotBeKeptKeepsHisRightsAndNobodyGainsAny() throws Exception {
+        singleFile = true;
+        makeOldOutput();
+        admin.setOwner(out, "bob", null);
+        admin.modifyAclEntries(out, AclEntry.parseAclSpec("user:eve:rwx,mask::r--", true));
+        asAnn(() -> prepared("a").publish());
+        assertEquals(
+                "[user:bob:rwx, user:eve:r--, group::r--]",
+                admin.getAclStatus(out).getEntries().toString());
+        as("bob", () -> out.getFileSystem(new Configuration()).access(out, FsAction.ALL));
+    }
+
+    @Test
+    void membersOfTheOutputsGroupMayTakeTheStepsOfOneJob() throws Exception {
+        admin.setPermission(out.getParent(), new FsPermission("775"));
+        admin.setPermission(out, new FsPermission("775"));
+        asAnn(output(storage)::reserve);
+        as("bob", () -> output(new HadoopStorage(new Configuration())).prepare(List.of(), Map.of()));
+        asAnn(output(storage)::publish);
+        assertEquals("bob:finance rwxrwxr-x", protection());
+        assertEquals(
+                "[user:ann:rwx, group::rwx]",
+                admin.getAclStatus(out).getEntries().toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"out, 1, -1", "out, -1, 1", "absent/out, 1, -1", "absent/out, -1, 1"})
+    void aFullQuotaFarAboveRefusesTheReservation(String name, long names, long space) throws IOException {
+        Path top = out.getParent();
+        admin.mkdirs(new Path(top, "a/b/out"));
+        out = new Path(top, "a/b/" + name);
+        admin.setQuota(top, names, space);
+        String refusal = assertThrows(AccessDeniedException.class, output(storage)::reserve)
+                .toString();
+        assertTrue(refusal.contains("quota") && refusal.contains(top.getName()), refusal);
     }
 }

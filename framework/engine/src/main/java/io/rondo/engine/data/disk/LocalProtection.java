@@ -11,38 +11,65 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
 
 /** The owners, groups and modes of local files. */
 final class LocalProtection implements Protection {
     private static final String ATTRIBUTES = "unix:mode,uid,gid";
 
-    /** Java has no access to POSIX ACLs, but on Linux the copy of a directory, which is empty, gets them. */
     @Override
     public void makeLike(String model, String directory) throws IOException {
+        make(model, directory, mode -> mode);
+    }
+
+    /** With the setgid bit, what one member of the group makes in the directory is open to the others. */
+    @Override
+    public void makeForWriters(String model, String directory) throws IOException {
+        make(model, directory, mode -> Protection.forWriters(mode) | ((mode & 020) == 0 ? 0 : 02000));
+    }
+
+    /** Java has no access to POSIX ACLs, but on Linux the copy of a directory, which is empty, gets them. */
+    private static void make(String model, String directory, IntUnaryOperator rights) throws IOException {
         Path path = LocalStorage.path(directory).toAbsolutePath();
         try {
-            Files.copy(LocalStorage.path(model), path, StandardCopyOption.COPY_ATTRIBUTES);
+            if (Files.isDirectory(LocalStorage.path(model))) {
+                Files.copy(LocalStorage.path(model), path, StandardCopyOption.COPY_ATTRIBUTES);
+            } else {
+                Files.createDirectory(path);
+            }
         } catch (FileAlreadyExistsException e) {
             // The step is being repeated.
         }
-        copy(model, directory);
+        copy(model, directory, rights);
         Disk.syncDirectory(path.getParent());
     }
 
     @Override
-    public boolean copy(String model, String entry) throws IOException {
+    public Set<Loss> copy(String model, String entry) throws IOException {
+        return copy(model, entry, mode -> mode);
+    }
+
+    private static Set<Loss> copy(String model, String entry, IntUnaryOperator rights) throws IOException {
         Path path = LocalStorage.path(entry);
         if (!path.getFileSystem().supportedFileAttributeViews().contains("unix")) {
-            return true;
+            return Set.of();
         }
         Map<String, Object> wanted = Files.readAttributes(LocalStorage.path(model), ATTRIBUTES);
         boolean directory = Files.isDirectory(path);
-        int mode = (int) wanted.get("mode") & (directory ? 07777 : 0777); // a job's data must not become setuid
+        // A job's data must not become setuid.
+        int mode = rights.applyAsInt((int) wanted.get("mode")) & (directory ? 07777 : 0777);
         int allowed = trySet(path, "gid", wanted.get("gid")) ? mode : Protection.forAnotherGroup(mode);
         trySet(path, "mode", allowed);
-        trySet(path, "uid", wanted.get("uid"));
-        boolean kept = (((int) Files.getAttribute(path, "unix:mode") ^ mode) & 0777) == 0;
+        Set<Loss> lost = EnumSet.noneOf(Loss.class);
+        if (!trySet(path, "uid", wanted.get("uid")) && Protection.favoursOwner(allowed)) {
+            lost.add(Loss.OWNER);
+        }
+        if ((((int) Files.getAttribute(path, "unix:mode") ^ mode) & 0777) != 0) {
+            lost.add(Loss.GROUP_OR_MODE);
+        }
         if (directory && !(Files.isReadable(path) && Files.isWritable(path) && Files.isExecutable(path))) {
             trySet(path, "mode", allowed | 0700);
         }
@@ -53,7 +80,7 @@ final class LocalProtection implements Protection {
                 file.force(true);
             }
         }
-        return kept;
+        return lost;
     }
 
     /** Returns false if this user may not set the attribute, or if the mount sets it, as on FAT. */

@@ -17,7 +17,10 @@ public final class HiddenNames {
     /** Comes before a submission's id in the name of the directory that it needs to add to the output. */
     public static final String ADDING = "adding-";
 
-    /** Where the output lies in that directory while files are moved into it. */
+    /** Comes before a submission's id in the name of the directory that takes the output which it replaces. */
+    public static final String REPLACING = "replacing-";
+
+    /** Where the output lies in either of these two directories. */
     public static final String SET_ASIDE = "/out";
 
     private static final Pattern OF_ADDITION = Pattern.compile("(?s)\\.(.+)\\.rondo-" + ADDING + "[^.]+");

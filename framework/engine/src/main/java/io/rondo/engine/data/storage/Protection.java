@@ -2,6 +2,7 @@ package io.rondo.engine.data.storage;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What guards the entries of a file system: owners, groups, modes, ACLs and quotas. A commit passes it on from an output
@@ -13,10 +14,23 @@ public interface Protection {
      * Gives an entry the group and permissions of a model, and its owner if this user is the superuser. A directory stays
      * writable for this user, who has yet to fill and rename it.
      *
-     * @return false if this user may not set them. The rights of the model's group then go to no other group
+     * @return what this user could not pass on
      */
-    default boolean copy(String model, String entry) throws IOException {
-        return true;
+    default Set<Loss> copy(String model, String entry) throws IOException {
+        return Set.of();
+    }
+
+    /** What an entry lacks of its model. */
+    enum Loss {
+        /** The rights of the model's group go to no other group. */
+        GROUP_OR_MODE,
+        /** The model's owner has only the rights of any other user, or of a member of the group. */
+        OWNER
+    }
+
+    /** Makes a directory unless it exists, and opens it only to those who may write the model, which may be a file. */
+    default void makeForWriters(String model, String directory) throws IOException {
+        makeLike(model, directory);
     }
 
     /**
@@ -47,5 +61,15 @@ public interface Protection {
     static int forAnotherGroup(int mode) {
         int common = (mode >> 3) & mode & 07;
         return (mode & 01700) | (common << 3) | common;
+    }
+
+    /** The mode of a directory for its owner, and for the group and all others if they may write with this mode. */
+    static int forWriters(int mode) {
+        return 0700 | ((mode & 020) == 0 ? 0 : 070) | ((mode & 02) == 0 ? 0 : 07);
+    }
+
+    /** Whether the owner has a right that not everybody has. */
+    static boolean favoursOwner(int mode) {
+        return ((mode >> 6) & ~((mode >> 3) & mode) & 07) != 0;
     }
 }

@@ -174,7 +174,13 @@ public final class PositionDirectory {
     }
 
     private List<String> replaced() throws IOException {
-        String old = HiddenNames.beside(uri) + HiddenNames.OLD;
+        List<String> replaced = new ArrayList<>(siblings(HiddenNames.OLD));
+        siblings(HiddenNames.REPLACING).forEach(shelter -> replaced.add(shelter + HiddenNames.SET_ASIDE));
+        return replaced;
+    }
+
+    private List<String> siblings(String kind) throws IOException {
+        String old = HiddenNames.beside(uri) + kind;
         String parent = old.substring(0, old.lastIndexOf('/') + 1);
         if (storage.stat(parent).filter(Entry::directory).isEmpty()) {
             return List.of();
