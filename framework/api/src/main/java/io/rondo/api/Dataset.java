@@ -81,6 +81,25 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     /** The records whose value passes the test. */
     Dataset<K, V> filter(Function1<? super V, Boolean> test);
 
+    /**
+     * Declares that the step before this call needs all its records in one task, in their order, since it keeps state
+     * from one to the next: {@code rows.map(gaps::fill).sequential()}. Steps up to the next shuffle run in that task too.
+     *
+     * @throws IllegalPlan if that step has no function, mapper, reducer or command that one task could run in turn, as
+     *     with a fold or {@link #mapConcurrent}
+     */
+    default Dataset<K, V> sequential() {
+        throw LaterSteps.missing(this, "sequential");
+    }
+
+    /**
+     * Declares that each task may have its own copy of the state of the step before this call: {@code
+     * rows.filter(seen::add).perTask()}. That state then causes no warning, and does not make the step sequential.
+     */
+    default Dataset<K, V> perTask() {
+        throw LaterSteps.missing(this, "perTask");
+    }
+
     /** The same values under new keys. */
     <K2> Dataset<K2, V> keyBy(Function1<? super V, K2> key);
 

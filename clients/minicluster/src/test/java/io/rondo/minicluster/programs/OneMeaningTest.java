@@ -294,6 +294,7 @@ class OneMeaningTest {
     private List<String> run(Class<? extends Program> program, Object choice, String splitSize) throws Exception {
         TestJob job = TestJob.of(program, directory.resolve("rows.csv"), directory.resolve("out"), choice)
                 .setting("rondo.split-size", splitSize)
+                .setting("rondo.fail-on-warning", program == Habits.class && choice != Habit.STATIC_SCRATCH)
                 .reducers(3);
         return LocalJobRunner.run(job)
                 .text("main")

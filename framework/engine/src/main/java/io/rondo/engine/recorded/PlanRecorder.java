@@ -21,6 +21,7 @@ import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.NoOutput;
 import io.rondo.engine.recorded.graph.OutputPlan;
+import io.rondo.engine.recorded.graph.StateScope;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.engine.recorded.graph.TaskBinding;
@@ -39,6 +40,8 @@ import java.util.TreeMap;
 final class PlanRecorder implements Plan {
     /** In the order of the program. */
     private final List<Step> steps = new ArrayList<>();
+
+    private final StateDeclarations declarations = new StateDeclarations(steps);
 
     private final List<InputPlan<?, ?>> inputs = new ArrayList<>();
     private final List<OutputPlan<?, ?>> outputs = new ArrayList<>();
@@ -227,24 +230,27 @@ final class PlanRecorder implements Plan {
                 asked.add(ownLookups.get(function));
             }
         }
-        Step step = new Step(steps.size(), verb, from, asked, action, types, given, withCall(earlier, verb, ""));
+        Step step = new Step(
+                steps.size(),
+                verb,
+                from,
+                asked,
+                action,
+                types,
+                given,
+                withCall(earlier, verb, ""),
+                StateScope.UNDECLARED);
         instances.add(step, functions);
         steps.add(step);
         return step;
     }
 
     void showAs(Step step, List<Call> calls) {
-        steps.set(
-                step.id(),
-                new Step(
-                        step.id(),
-                        step.verb(),
-                        step.inputs(),
-                        step.lookups(),
-                        step.action(),
-                        step.types(),
-                        step.functions(),
-                        calls));
+        steps.set(step.id(), step.with(calls, steps.get(step.id()).state()));
+    }
+
+    StateDeclarations declarations() {
+        return declarations;
     }
 
     <K, V> Lookup<K, V> lookup(Step table) {

@@ -23,6 +23,7 @@ import io.rondo.engine.recorded.graph.Action.Code;
 import io.rondo.engine.recorded.graph.ColumnDirectories;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JoinType;
+import io.rondo.engine.recorded.graph.StateScope;
 import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.engine.recorded.pipe.PipeMapper;
 import io.rondo.engine.recorded.pipe.TaskCommand;
@@ -42,11 +43,23 @@ final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V>
     private final Flow flow;
     private final LastShuffle last;
 
+    /** The last step of the call that has returned this dataset. */
+    private final int madeBy;
+
     /** @param last the shuffle that these records come straight from; null if there is none */
     RecordedDataset(Flow flow, LastShuffle last) {
         this.flow = flow;
         this.last = last;
+        this.madeBy = flow.step().id();
         flow.plan().looseEnds().add(this, flow.step().verb());
+        flow.plan().declarations().endsCall(madeBy, true);
+    }
+
+    /** The same records, as returned by a check or a write that has just been recorded with its function. */
+    private RecordedDataset(RecordedDataset<K, V> records) {
+        this.flow = records.flow;
+        this.last = records.last;
+        this.madeBy = flow.plan().declarations().lastStep();
     }
 
     RecordedDataset(Flow flow) {
@@ -135,6 +148,18 @@ final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V>
     @Override
     public Dataset<K, V> filter(Function1<? super V, Boolean> test) {
         return new RecordedDataset<>(MapSteps.filter(use("filter", test), ofObjects(test)));
+    }
+
+    @Override
+    public Dataset<K, V> sequential() {
+        flow.plan().declarations().declare(madeBy, StateScope.SEQUENTIAL);
+        return this;
+    }
+
+    @Override
+    public Dataset<K, V> perTask() {
+        flow.plan().declarations().declare(madeBy, StateScope.PER_TASK);
+        return this;
     }
 
     @Override
@@ -406,7 +431,9 @@ final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V>
             throw new IllegalPlan(verb + " needs keys of one type, and its functions return different kinds of numbers."
                     + " Convert one of them, as in order -> (long) order.customer().");
         }
-        return new RecordedDataset<>(keyed);
+        RecordedDataset<K2, V> side = new RecordedDataset<>(keyed);
+        flow.plan().declarations().endsCall(side.madeBy, false);
+        return side;
     }
 
     private Flow joined(String verb, JoinType type, Dataset<?, ?> other, Function2<?, ?, ?> result) {
@@ -489,7 +516,7 @@ final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V>
                 throw TooManyRejects.byCheck(claim, value);
             }
         });
-        return this;
+        return new RecordedDataset<>(this);
     }
 
     @Override
@@ -508,7 +535,7 @@ final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V>
     public Dataset<K, V> write(Output<? super K, ? super V> sink, Function1<? super V, String> directory) {
         Refusals.requireArgument(directory, "write");
         flow.plan().write(use("write", sink), sink, Optional.of((Function1<Object, String>) directory));
-        return this;
+        return new RecordedDataset<>(this);
     }
 
     @Override
@@ -571,6 +598,6 @@ final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V>
         Output<?, ?> files = new Output<>(
                 sink.path(), sink.format().withoutColumns(List.copyOf(columns)), sink.mode(), sink.singleFile());
         flow.plan().write(written, files, Optional.of(directories));
-        return this;
+        return new RecordedDataset<>(this);
     }
 }

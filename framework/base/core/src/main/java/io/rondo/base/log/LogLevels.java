@@ -55,7 +55,9 @@ record LogLevels(Map<String, LogLevel> byName) {
     }
 
     LogLevel of(String logger) {
-        return byName.get(nearest(logger));
+        LogLevel level = byName.get(nearest(logger));
+        // A user who sees warnings sees notices too.
+        return level == LogLevel.WARN && logger.equals(ProcessLog.NOTICES) ? LogLevel.INFO : level;
     }
 
     /** Whether a logger belongs to Rondo or to one of its libraries. */

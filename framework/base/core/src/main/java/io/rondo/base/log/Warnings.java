@@ -33,6 +33,11 @@ public final class Warnings {
         }
     }
 
+    /** Tells the user of something that may well be right, and so never fails a job. */
+    public static void notice(String message) {
+        LoggerFactory.getLogger(ProcessLog.NOTICES).info("{}", message);
+    }
+
     /** Returns false if the command has it already. */
     static synchronized boolean keep(String message) {
         if (kept == null || ProcessLog.isOfDaemon()) {

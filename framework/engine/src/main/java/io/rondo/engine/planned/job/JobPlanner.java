@@ -267,6 +267,7 @@ public final class JobPlanner {
         List<ObjectStep> objectSteps = ObjectSteps.of(plan, effects);
         FewerTasks.readAlone(plan, objectSteps, byInput);
         JobSizes sizes = sizes(plan, byInput, objectSteps, request);
+        ObjectStep.noteLargeInputs(plan, sizes, request.splitBytes());
         if (paths.local() && ReducerCount.bytes(splits) >= bytes(SettingKey.BATCH_THRESHOLD, request)) {
             FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps, true), request.reducers());
             ofTasks = fewer.splits(byInput);

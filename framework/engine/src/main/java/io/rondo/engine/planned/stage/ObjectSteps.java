@@ -2,7 +2,6 @@ package io.rondo.engine.planned.stage;
 
 import io.rondo.engine.planned.usage.Effects;
 import io.rondo.engine.planned.usage.PlanEffects;
-import io.rondo.engine.planned.usage.RunningCounts;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -10,6 +9,7 @@ import io.rondo.engine.recorded.graph.Step;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -22,7 +22,8 @@ import java.util.function.Predicate;
  *   <li>Two steps reach something that can change, and one of them may change it. They, and all between them, take
  *       objects.
  *   <li>A step compares references. It takes objects, as do all back to the first whose function gave a key or value.
- *   <li>A step counts its records. Its records go through one task, from the first step on that the rules above tie to it.
+ *   <li>A step is {@linkplain StateRule sequential}.
+ *       Its records go through one task, from the first step on that the rules above tie to it.
  *       If a step of that task needs their places in a file, which a shuffle would lose, it reads them too.
  * </ol>
  *
@@ -45,11 +46,15 @@ public final class ObjectSteps {
         List<Step> needed = plan.needed().stream().mapToObj(plan.steps()::get).toList();
         needed.forEach(steps::examine);
         // Last, since the shuffle into one task must come before all that a later step ties to the counting one.
+        StateRule rule = new StateRule(
+                plan,
+                effects,
+                needed,
+                (first, last) -> steps.sameTask(last, step -> true).get(first.id()));
         for (Step step : needed) {
-            if (mayCount(step)
-                    && effects.of(step).leavesTrace()
-                    && step.functions().stream().anyMatch(RunningCounts::occurIn)) {
-                steps.isolate(step, step.shown() + " depends on the records before");
+            Optional<String> cause = rule.apply(step);
+            if (cause.isPresent()) {
+                steps.isolate(step, cause.get());
             }
         }
         needed.forEach(steps::keepPlaces);
@@ -86,7 +91,7 @@ public final class ObjectSteps {
     }
 
     /** The state of a mapper or reducer belongs to its task, as in Hadoop, and so does that in a partition of the user's. */
-    private static boolean mayCount(Step step) {
+    static boolean mayCount(Step step) {
         if (step.action() instanceof Action.Gather gather) {
             return gather.reducer().isPresent()
                     && gather.code() != Action.Code.USER
@@ -116,7 +121,9 @@ public final class ObjectSteps {
         for (int id :
                 sameTask(last, step -> found.containsKey(step.id())).stream().toArray()) {
             Step step = plan.steps().get(id);
-            if (mayCount(step) || (step.action() instanceof Action.Each each && each.code() == Action.Code.USER)) {
+            if (id == last.id()
+                    || mayCount(step)
+                    || (step.action() instanceof Action.Each each && each.code() == Action.Code.USER)) {
                 intoOneTask(step, cause);
             }
         }

@@ -89,12 +89,17 @@ final class Accesses {
                 .map(i -> code.indexOf(((JumpInsnNode) code.get(i)).label));
     }
 
+    /** Whether this method of the JDK overwrites an array that it is given. */
+    static boolean fills(String method) {
+        return FILLING.matcher(method).matches();
+    }
+
     /** Returns whether the JDK gets a container that remembers. It may also fill an array. */
     boolean handOver(MethodInsnNode call, AbstractInsnNode at, List<? extends BasicValue> arguments) {
         boolean remembers = false;
         for (String place :
                 arguments.stream().map(Mark::placeOf).filter(Objects::nonNull).toList()) {
-            if (FILLING.matcher(call.name).matches()) {
+            if (fills(call.name)) {
                 reset(place + "[", at);
                 places.markScratch(Places.contentOf(place));
             }

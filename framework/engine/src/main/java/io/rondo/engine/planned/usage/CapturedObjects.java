@@ -55,6 +55,9 @@ final class CapturedObjects {
             effects.unseen("the many objects that it holds");
             return;
         }
+        if (inEngine && !type.isArray() && !KnownClasses.isOfJdk(type) && !KnownClasses.isOfRondo(type)) {
+            effects.calls(object);
+        }
         depth++;
         if (type.isArray() || KnownClasses.isOfJdk(type)) {
             visitOfJdk(object, inEngine);

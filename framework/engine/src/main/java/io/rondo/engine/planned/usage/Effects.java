@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.usage;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Set;
 public final class Effects {
     private final Set<Constant> constantsCompared = new LinkedHashSet<>();
     private final Set<Constant> constantsPassed = new LinkedHashSet<>();
+    private final List<Object> functions = new ArrayList<>();
     private String shared;
     private boolean changes;
     private boolean compares;
@@ -78,6 +80,15 @@ public final class Effects {
     /** Those that they use otherwise, and may return. */
     Set<Constant> constantsPassed() {
         return Collections.unmodifiableSet(constantsPassed);
+    }
+
+    /** The user's objects that the engine itself calls. */
+    public List<Object> functions() {
+        return Collections.unmodifiableList(functions);
+    }
+
+    void calls(Object function) {
+        functions.add(function);
     }
 
     void shares(String what) {

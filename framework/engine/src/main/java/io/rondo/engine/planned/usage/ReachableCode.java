@@ -134,7 +134,7 @@ final class ReachableCode {
         }
     }
 
-    private static List<MethodNode> methodsOf(Class<?> type) {
+    static List<MethodNode> methodsOf(Class<?> type) {
         ClassFile file = ClassFile.of(type).orElseThrow();
         List<MethodNode> methods = new ArrayList<>();
         methods.add(file.method(INITIALISER, "()V"));
@@ -298,7 +298,7 @@ final class ReachableCode {
         }
     }
 
-    private static Field field(Class<?> named, String name) throws NoSuchFieldException {
+    static Field field(Class<?> named, String name) throws NoSuchFieldException {
         for (Class<?> type = named; type != null; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (field.getName().equals(name)) {

@@ -40,10 +40,12 @@ import org.objectweb.asm.tree.analysis.BasicValue;
  * }</pre>
  *
  * It marks what is read of a place that is captured or static as a count, and follows the mark to the result or to a
- * branch, also through the program's own methods and lambdas. A branch does not count in a method that prints or logs,
- * since that one reports its progress. A place that is reset before it is read is no memory, nor is a cache. A field
- * counts only if it is computed from itself, since one that is merely assigned is mostly initialised late. Each object
- * interprets one method.
+ * branch, also through the program's own methods and lambdas. A branch in a method that prints or logs may only
+ * report progress, so it is left to {@link StateUse}, which finds out what the branch decides.
+ *
+ * <p>Released programs rely on what this class recognises, and that list is closed. A place that is reset before it is
+ * read is no memory, nor is a cache. A field counts only if it is computed from itself, since one that is merely
+ * assigned is mostly initialised late. Each object interprets one method.
  */
 public final class RunningCounts extends BasicInterpreter {
     private static final Pattern REPORTING = Pattern.compile("print.*|log|trace|debug|info|warn.*|fine.*");
@@ -114,6 +116,24 @@ public final class RunningCounts extends BasicInterpreter {
         }
     }
 
+    /** Whether only arrays and the engine's lambdas lie between one of a step's objects and a function of the user. */
+    public static boolean leadsTo(Object given, Object function) {
+        if (given == null || given == function) {
+            return given != null;
+        } else if (given instanceof Object[] several) {
+            return Arrays.stream(several).anyMatch(one -> leadsTo(one, function));
+        }
+        SerializedLambda lambda = KnownClasses.isOfRondo(given.getClass()) ? FunctionUse.lambda(given) : null;
+        return lambda != null
+                && IntStream.range(0, lambda.getCapturedArgCount())
+                        .anyMatch(i -> leadsTo(lambda.getCapturedArg(i), function));
+    }
+
+    /** Whether a method has the name of a logger's. */
+    static boolean reports(String method) {
+        return REPORTING.matcher(method).matches();
+    }
+
     /** All places are suspects at first, and then those that a suspect was carried into, until these stay. */
     private static boolean occurIn(Callee body, List<Object> held) throws AnalyzerException {
         if (body == null) {
@@ -155,7 +175,7 @@ public final class RunningCounts extends BasicInterpreter {
         return KnownClasses.isOfRondo(named) ? null : Callee.of(caller, call, receiver);
     }
 
-    private static String domain(String internalName) {
+    static String domain(String internalName) {
         return BELOW_DOMAIN.matcher(internalName).replaceFirst("$1");
     }
 
@@ -286,7 +306,7 @@ public final class RunningCounts extends BasicInterpreter {
         } else if (call.owner.startsWith("java/")) {
             takesCount |= accesses.handOver(call, at, arguments);
         }
-        reports |= REPORTING.matcher(call.name).matches();
+        reports |= reports(call.name);
         inResult |= takesCount && call.name.equals("<init>");
         RunningCounts called = domain(call.owner).equals(pass.domain) ? follow(call, at, arguments) : null;
         if (called != null && call.desc.endsWith(")V")) {

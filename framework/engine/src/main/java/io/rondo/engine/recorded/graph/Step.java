@@ -22,7 +22,27 @@ public record Step(
         Action action,
         StepTypes types,
         List<Object> functions,
-        List<Call> calls) {
+        List<Call> calls,
+        StateScope state) {
+    public Step with(List<Call> shownAs, StateScope declared) {
+        return new Step(id, verb, inputs, lookups, action, types, functions, shownAs, declared);
+    }
+
+    /** Whether it runs code of the user that one task can call for all records in turn. */
+    public boolean canBeSequential() {
+        if (action instanceof Action.Gather gather) {
+            return gather.reducer().isPresent()
+                    && !functions.isEmpty()
+                    && gather.format().partitioner().isEmpty();
+        } else if (action instanceof Action.Each each) {
+            return each.form() instanceof Form.Pipe
+                    || !(functions.isEmpty()
+                            || each.form() instanceof Form.Start
+                            || each.form() instanceof Form.MapConcurrently);
+        }
+        return action instanceof Action.Join;
+    }
+
     /** Its name in a message, such as {@code filter at Sales.java:12}. */
     public String shown() {
         Call call = calls.isEmpty() ? null : calls.get(calls.size() - 1);

@@ -3,6 +3,8 @@ package io.rondo.engine.planned.usage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.Function1;
+import io.rondo.engine.recorded.graph.StateScope;
+import io.rondo.engine.recorded.graph.Step;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -297,7 +299,16 @@ class RunningCountsTest {
 
     private List<String> those(boolean counting) {
         return functions.keySet().stream()
-                .filter(name -> RunningCounts.occurIn(functions.get(name)) == counting)
+                .filter(name -> RunningCounts.occurIn(functions.get(name)) == counting
+                        || dependsOnState(functions.get(name)) == counting)
                 .toList();
+    }
+
+    private static boolean dependsOnState(Object function) {
+        Step step = new Step(
+                0, "map", List.of(), List.of(), null, null, List.of(function), List.of(), StateScope.UNDECLARED);
+        StateUse use = StateUse.of(List.of(step), Step::functions).get(0);
+        assertEquals(Optional.empty(), use.unreadable());
+        return !use.inResult().isEmpty();
     }
 }

@@ -1,0 +1,156 @@
+package io.rondo.engine.planned.stage;
+
+import io.rondo.api.Combiner;
+import io.rondo.api.Mapper;
+import io.rondo.api.Partitioner;
+import io.rondo.api.Reducer;
+import io.rondo.base.log.Warnings;
+import io.rondo.engine.planned.usage.PlanEffects;
+import io.rondo.engine.planned.usage.RunningCounts;
+import io.rondo.engine.planned.usage.StateUse;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.StateScope;
+import io.rondo.engine.recorded.graph.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * State belongs to a task unless its step is sequential. A step is sequential if the program declares it, or if it uses
+ * one of the idioms that the manual lists. Any other state that a result depends on gets a warning.
+ */
+final class StateRule {
+    private final PlanEffects effects;
+    private final BiPredicate<Step, Step> inOneTask;
+    private final List<StateUse> uses;
+    private final Set<String> said = new HashSet<>();
+
+    /** The functions of declared steps that a later call has recorded again, as {@code reducers} does with a sort. */
+    private final Set<Object> perTask = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** @param inOneTask whether the first step hands its objects on to the second, or is that step */
+    StateRule(JobPlan plan, PlanEffects effects, List<Step> needed, BiPredicate<Step, Step> inOneTask) {
+        this.effects = effects;
+        this.inOneTask = inOneTask;
+        boolean changes = false;
+        for (Step step : needed) {
+            changes |= effects.of(step).leavesTrace() && !functionsOf(step).isEmpty();
+        }
+        this.uses = changes ? StateUse.of(needed, this::functionsOf) : List.of();
+        for (Step step : plan.steps()) {
+            if (step.state() == StateScope.PER_TASK && !plan.needed().get(step.id())) {
+                perTask.addAll(effects.of(step).functions());
+            }
+        }
+    }
+
+    /** The step that finishes an aggregate has the same functions as the one that starts it. */
+    private List<Object> functionsOf(Step step) {
+        if (effects.of(step).shared().isEmpty() || Layouts.isStart(step)) {
+            return List.of();
+        }
+        return effects.of(step).functions().stream()
+                .filter(function -> !(function instanceof Partitioner))
+                .filter(function ->
+                        function.getClass().isHidden() || !(function instanceof Mapper || function instanceof Reducer))
+                .toList();
+    }
+
+    /** Gives the step's warnings and notices, and returns why it is sequential, if it is. */
+    Optional<String> apply(Step step) {
+        if (step.state() == StateScope.PER_TASK) {
+            return Optional.empty();
+        }
+        List<StateUse> own = new ArrayList<>();
+        boolean hasIdiom = effects.of(step).leavesTrace()
+                && ObjectSteps.mayCount(step)
+                && step.functions().stream().anyMatch(RunningCounts::occurIn);
+        for (StateUse use : uses) {
+            if (use.step().id() == step.id() && !perTask.contains(use.function())) {
+                own.add(use);
+                hasIdiom |= hasIdiom(use);
+            }
+        }
+        boolean declared = step.state() == StateScope.SEQUENTIAL;
+        for (StateUse use : own) {
+            report(use, (declared || hasIdiom) && isDirect(use));
+        }
+        return declared || hasIdiom
+                ? Optional.of(step.shown() + (declared ? " is declared sequential" : " depends on the records before"))
+                : Optional.empty();
+    }
+
+    private boolean hasIdiom(StateUse use) {
+        return ObjectSteps.mayCount(use.step())
+                && isDirect(use)
+                && Stream.concat(use.inResult().stream(), use.inEffects().stream())
+                        .anyMatch(state -> state.kind() == StateUse.Kind.IDIOM
+                                && state.writer().step().state() != StateScope.PER_TASK
+                                && inOneTask.test(state.writer().step(), use.step()));
+    }
+
+    /** The functions of an aggregate, a fold or an order also run before their step's shuffle. */
+    private static boolean isDirect(StateUse use) {
+        return !(use.function() instanceof Combiner)
+                && RunningCounts.leadsTo(use.step().functions().toArray(), use.function());
+    }
+
+    private void report(StateUse use, boolean isSequential) {
+        Step step = use.step();
+        Optional<String> unreadable = use.unreadable();
+        for (StateUse.State state : use.inResult()) {
+            Step writer = state.writer().step();
+            if (state.kind() == StateUse.Kind.UNKNOWN) {
+                unreadable = Optional.of("all the code that uses " + state.name());
+            } else if (writer.state() == StateScope.PER_TASK && !isSequential) {
+                continue;
+            } else if (!isSequential
+                    && (writer.state() != StateScope.SEQUENTIAL || !isDirect(use) || !inOneTask.test(writer, step))) {
+                warn(
+                        step,
+                        "depends on " + state.name()
+                                + ", which changes from record to record. Each task or process has its own, so the result may change with the size of the input. "
+                                + advice(use));
+            } else if (step.state() == StateScope.UNDECLARED && !isTogether(use, state.writer())) {
+                warn(
+                        step,
+                        "depends on " + state.name() + ", which " + writer.shown()
+                                + " changes too, perhaps in another task with its own copy. Use it in one step, as after a union. If each step may have its own, add .sequential() or .perTask() after each.");
+            }
+        }
+        if (!isSequential && use.race().isPresent()) {
+            warn(
+                    step,
+                    "uses " + use.race().get()
+                            + ", which is static and not thread-safe, and tasks share a process. Create it in define, so that each task has its own. Or add .sequential() after the step, or .perTask() if each task has its own JVM.");
+        }
+        if (!isSequential && unreadable.isPresent() && said.add("unread " + step.shown())) {
+            Warnings.notice(step.shown() + " was not checked for state, since Rondo cannot read " + unreadable.get()
+                    + ". " + advice(use));
+        }
+    }
+
+    private boolean isTogether(StateUse one, StateUse other) {
+        return inOneTask.test(one.step(), other.step()) || inOneTask.test(other.step(), one.step());
+    }
+
+    private static String advice(StateUse use) {
+        return (isDirect(use) && use.step().canBeSequential()
+                        ? "Add .sequential() after the step"
+                        : "Move the state into a map with .sequential()")
+                + " to give one task all records in their order, or add .perTask() if each task may have its own state.";
+    }
+
+    private void warn(Step step, String problem) {
+        String message = step.shown() + " " + problem;
+        if (said.add(message)) {
+            Warnings.give(message);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.rondo.engine.planned.usage;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** A field, an array's element or a container's content, with all that the functions of a plan write to it. */
+final class Cell {
+    /** Names the cell for all elements of an array or a container. */
+    static final String CONTENT = "[]";
+
+    enum Change {
+        /** Replaces what the cell held. */
+        ASSIGN,
+        /** Stores a value under a key or an index. */
+        PUT,
+        PUT_IF_ABSENT,
+        /** Builds on what the cell held, as {@code add} does. */
+        UPDATE
+    }
+
+    /** What one instruction writes. */
+    static final class Write {
+        final Set<Object> key = new HashSet<>();
+        final Set<Object> value = new HashSet<>();
+        Change change;
+        StateUse function;
+        StateUse.Kind kind;
+
+        /** The arms that it stands in, the outermost first. */
+        List<Condition.Arm> control;
+
+        boolean leadsToFalse;
+    }
+
+    final HeapObject owner;
+    final String name;
+    final Map<Object, Write> writes = new LinkedHashMap<>();
+
+    /** What it holds before the first call. */
+    Traced initial = Traced.NOTHING;
+
+    /** All that is written to it. */
+    Traced content = Traced.NOTHING;
+
+    /** Whether a call may end without having emptied it. */
+    boolean isLeftChanged;
+
+    /** Whether a loop or the JDK overwrites it, as is done to a buffer. */
+    boolean isBuffer;
+
+    /** Whether values are fetched from it by key. A map of which none are serves as a set. */
+    boolean isFetched;
+
+    boolean isBoolean;
+
+    /** Whether one call both tests and sets it, as {@code compareAndSet} does. */
+    boolean isLatch;
+
+    Cell(HeapObject owner, String name) {
+        this.owner = owner;
+        this.name = name;
+    }
+
+    boolean outlivesCall() {
+        return isLeftChanged && !isBuffer;
+    }
+
+    /** Whether a write only stores what any later call would compute too, as in a cache or a lazy initialisation. */
+    boolean isMemo(Write write) {
+        boolean ofRecord = Traced.hasArguments(write.value) || Traced.hasArguments(write.key);
+        boolean accumulates =
+                write.change == Change.UPDATE || (write.value.contains(this) && !write.key.contains(this));
+        if (ofRecord && (accumulates || (write.change != Change.ASSIGN && !isFetched))) {
+            return false;
+        } else if (write.change == Change.PUT_IF_ABSENT) {
+            return Traced.argumentsWithin(write.value, write.key);
+        }
+        Set<Object> needed = new HashSet<>(write.value);
+        for (int i = write.control.size() - 1; i >= 0; i--) {
+            Condition condition = write.control.get(i).condition();
+            Set<Object> tested = condition.tested();
+            boolean repeats = accumulates
+                    && (Traced.hasArguments(tested) || (write.change == Change.ASSIGN && tested.contains(this)));
+            if (write.control.get(i).isMiss()
+                    && !repeats
+                    && Traced.argumentsWithin(needed, condition.orders ? Set.of() : tested)) {
+                return true;
+            }
+            needed.addAll(condition.origins);
+        }
+        return false;
+    }
+
+    /** Some origins, and in turn those of the cells and conditions among them that pass the test. */
+    static Set<Object> closure(Set<Object> origins, Predicate<Object> through) {
+        Set<Object> all = new LinkedHashSet<>();
+        for (Deque<Object> open = new ArrayDeque<>(origins); !open.isEmpty(); ) {
+            Object origin = open.remove();
+            if (all.add(origin) && through.test(origin)) {
+                if (origin instanceof Cell cell) {
+                    open.addAll(cell.content.origins());
+                } else if (origin instanceof Condition condition) {
+                    open.addAll(condition.origins);
+                }
+            }
+        }
+        return all;
+    }
+}

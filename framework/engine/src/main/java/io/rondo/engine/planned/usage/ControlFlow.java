@@ -1,0 +1,208 @@
+package io.rondo.engine.planned.usage;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.IincInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.VarInsnNode;
+import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+import org.objectweb.asm.tree.analysis.BasicInterpreter;
+import org.objectweb.asm.tree.analysis.BasicValue;
+import org.objectweb.asm.tree.analysis.Frame;
+
+/** The control flow graph of a method, and the instructions that each branch controls. Nodes are instruction indexes. */
+final class ControlFlow {
+    /**
+     * What lies between a branch and its immediate post-dominator.
+     *
+     * @param arms for each successor, the instructions that it leads to before the join
+     * @param assigned the local variables that the arms assign
+     * @param leavesValue whether the arms leave a value on the stack, as those of {@code ?:} do
+     * @param returnsAlike whether all returns in the arms name the same variable or constant
+     */
+    record Fork(int branch, int join, List<BitSet> arms, BitSet assigned, boolean leavesValue, boolean returnsAlike) {}
+
+    private final InsnList code;
+    private final int exit;
+    private final BitSet[] successors;
+    private final BitSet[] handlers;
+
+    /** The successors, and an edge from the start of each try block to its handler. */
+    private final BitSet[] edges;
+
+    private final BitSet inLoop = new BitSet();
+    private final List<Fork> forks = new ArrayList<>();
+
+    ControlFlow(Callee method) throws AnalyzerException {
+        code = method.code().instructions;
+        exit = code.size();
+        successors = emptySets();
+        handlers = emptySets();
+        edges = emptySets();
+        Frame<BasicValue>[] frames = new Analyzer<>(new BasicInterpreter()) {
+            @Override
+            protected void newControlFlowEdge(int from, int to) {
+                successors[from].set(to);
+                edges[from].set(to);
+                if (to <= from) {
+                    inLoop.set(to, from + 1);
+                }
+            }
+
+            @Override
+            protected boolean newControlFlowExceptionEdge(int from, TryCatchBlockNode block) {
+                handlers[from].set(code.indexOf(block.handler));
+                edges[code.indexOf(block.start)].set(code.indexOf(block.handler));
+                return true;
+            }
+        }.analyze(Type.getInternalName(method.owner()), method.code());
+        BitSet[] postDominators = postDominators();
+        for (int at = 0; at < exit; at++) {
+            if (successors[at].cardinality() > 1) {
+                forks.add(fork(at, nearest(at, postDominators), frames));
+            }
+        }
+    }
+
+    private BitSet[] emptySets() {
+        BitSet[] sets = new BitSet[exit];
+        Arrays.setAll(sets, at -> new BitSet());
+        return sets;
+    }
+
+    /** Paths that throw do not count, so a precondition does not control the rest of its method. */
+    private BitSet[] postDominators() {
+        BitSet[] sets = emptySets();
+        for (int at = 0; at < exit; at++) {
+            boolean returns = isReturn(code.get(at));
+            sets[at].set(returns ? at : 0, returns ? at + 1 : exit + 1);
+        }
+        for (boolean changed = true; changed; ) {
+            changed = false;
+            for (int at = exit - 1; at >= 0; at--) {
+                int before = sets[at].cardinality();
+                for (int next : members(edges[at])) {
+                    sets[at].and(sets[next]);
+                }
+                sets[at].set(at);
+                changed |= sets[at].cardinality() != before;
+            }
+        }
+        return sets;
+    }
+
+    private int nearest(int branch, BitSet[] postDominators) {
+        for (int at : members(postDominators[branch])) {
+            if (at < exit && postDominators[at].cardinality() == postDominators[branch].cardinality() - 1) {
+                return at;
+            }
+        }
+        return exit;
+    }
+
+    private Fork fork(int branch, int join, Frame<BasicValue>[] frames) {
+        List<BitSet> arms = new ArrayList<>();
+        BitSet assigned = new BitSet();
+        Set<Object> returned = new HashSet<>();
+        for (int first : members(successors[branch])) {
+            BitSet arm = reached(first, join);
+            arms.add(arm);
+            for (int at : members(arm)) {
+                AbstractInsnNode instruction = code.get(at);
+                if (instruction instanceof VarInsnNode store && store.getOpcode() >= Opcodes.ISTORE) {
+                    assigned.set(store.var);
+                } else if (instruction instanceof IincInsnNode increment) {
+                    assigned.set(increment.var);
+                } else if (isReturn(instruction)) {
+                    AbstractInsnNode operand = operandOf(instruction);
+                    returned.add(operand instanceof VarInsnNode load ? (Object) load.var : constantOr(operand));
+                }
+            }
+        }
+        boolean alike =
+                returned.size() == 1 && !(returned.iterator().next() instanceof Integer local && assigned.get(local));
+        // Kotlin's ?: keeps the tested value on the stack, and replaces it in one arm.
+        int kept = code.get(branch).getPrevious().getOpcode() == Opcodes.DUP ? 1 : 0;
+        int height = frames[successors[branch].nextSetBit(0)].getStackSize() - kept;
+        return new Fork(branch, join, arms, assigned, join < exit && frames[join].getStackSize() > height, alike);
+    }
+
+    private static Object constantOr(AbstractInsnNode operand) {
+        return operand.getOpcode() > Opcodes.NOP && operand.getOpcode() <= Opcodes.DCONST_1
+                ? "constant " + operand.getOpcode()
+                : operand;
+    }
+
+    private static AbstractInsnNode operandOf(AbstractInsnNode returning) {
+        AbstractInsnNode operand = returning.getPrevious();
+        boolean boxes = operand instanceof MethodInsnNode call && call.desc.equals("(Z)Ljava/lang/Boolean;");
+        return boxes ? operand.getPrevious() : operand;
+    }
+
+    private BitSet reached(int first, int join) {
+        BitSet reached = new BitSet();
+        BitSet open = new BitSet();
+        for (int at = first; at >= 0 && at != join; at = open.nextSetBit(0)) {
+            reached.set(at);
+            open.or(edges[at]);
+            open.andNot(reached);
+            open.clear(join);
+        }
+        return reached;
+    }
+
+    static int[] members(BitSet set) {
+        int[] members = new int[set.cardinality()];
+        for (int i = 0, at = -1; i < members.length; i++) {
+            at = set.nextSetBit(at + 1);
+            members[i] = at;
+        }
+        return members;
+    }
+
+    static boolean isReturn(AbstractInsnNode instruction) {
+        return instruction.getOpcode() >= Opcodes.IRETURN && instruction.getOpcode() <= Opcodes.RETURN;
+    }
+
+    /** In the order of the code, so that an outer one precedes those within it. */
+    List<Fork> forks() {
+        return forks;
+    }
+
+    int[] successors(int at) {
+        return members(successors[at]);
+    }
+
+    int[] handlers(int at) {
+        return members(handlers[at]);
+    }
+
+    boolean isInLoop(int at) {
+        return inLoop.get(at);
+    }
+
+    /** Whether the method can only return false from here on. */
+    boolean leadsToFalse(int from) {
+        BitSet ahead = reached(from, exit);
+        boolean returns = false;
+        for (int at : members(ahead)) {
+            if (isReturn(code.get(at))) {
+                returns = true;
+                if (operandOf(code.get(at)).getOpcode() != Opcodes.ICONST_0) {
+                    return false;
+                }
+            }
+        }
+        return returns;
+    }
+}
