@@ -20,7 +20,7 @@ final class MapSteps {
     private MapSteps() {}
 
     static StepTypes resultsOf(Flow flow, String verb, Serializable function) {
-        return flow.types().withValues(() -> ResultTypes.of(function, verb));
+        return flow.types().withValues(() -> ResultTypes.ofValues(function, verb));
     }
 
     static Flow map(Flow flow, Function1<Object, Object> function) {

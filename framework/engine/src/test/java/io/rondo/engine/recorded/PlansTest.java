@@ -121,8 +121,8 @@ class PlansTest {
                         rows -> rows.combine(ADD).sortedBy(value -> value).count(),
                         "combine leaves one value for each key, so sortedBy has nothing to sort. Leave out one of the two."),
                 refused(
-                        rows -> rows.map(value -> Set.of(value)).distinct(),
-                        "The function of map returns java.util.Set, and Java keeps no more of its type. Return a record"
+                        rows -> rows.groupBy(value -> Set.of(value)).count(),
+                        "The function of groupBy returns java.util.Set, and Java keeps no more of its type. Return a record"
                                 + " without type parameters, or write a method that declares the full type and name that: MyClass::myMethod."),
                 refused(
                         rows -> rows.reduce(SUM).sorted(),

@@ -40,8 +40,15 @@ final class ExpectedClasses extends DefaultClassResolver {
         if (!isExpected(type)) {
             throw new IllegalArgumentException("it holds a " + type.getName());
         }
-        Optional<Serializer<?>> own = JdkSerializers.ofReadOnly(type);
+        Optional<Serializer<?>> own = serializerOf(type);
         return own.isPresent() ? register(new Registration(type, own.get(), NAME)) : super.registerImplicit(type);
+    }
+
+    /** Empty if Kryo finds the serializer, as it does for a public class with a registered codec. */
+    Optional<Serializer<?>> serializerOf(Class<?> type) {
+        return hasCodec.test(type) && Modifier.isPublic(type.getModifiers())
+                ? Optional.empty()
+                : JdkSerializers.of(type);
     }
 
     private boolean isExpected(Class<?> type) {
@@ -53,7 +60,7 @@ final class ExpectedClasses extends DefaultClassResolver {
                 || PLAIN_PACKAGES.contains(type.getPackageName())) {
             return true;
         } else if (type.getClassLoader() == null) {
-            return JdkSerializers.isPlainCollection(type);
+            return JdkSerializers.isSupported(type);
         }
         return type.getClassLoader() == value.getClassLoader() && !type.isHidden() && isWrittenWhole(type);
     }

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,14 +44,17 @@ final class JdkSerializers {
         kryo.addDefaultSerializer(URI.class, new DefaultSerializers.URISerializer());
     }
 
-    /** Empty unless the class is that of a collection that cannot be changed, and needs a serializer of ours. */
-    static Optional<Serializer<?>> ofReadOnly(Class<?> type) {
-        return Optional.ofNullable(READ_ONLY.get(type));
+    /** Empty unless exactly this class needs a serializer of ours. */
+    static Optional<Serializer<?>> of(Class<?> type) {
+        if (type == EnumMap.class) {
+            return Optional.of(new EnumMapSerializer());
+        }
+        return Optional.ofNullable(
+                StatisticsSerializer.TYPES.contains(type) ? new StatisticsSerializer() : READ_ONLY.get(type));
     }
 
-    static boolean isPlainCollection(Class<?> type) {
-        return READ_ONLY.containsKey(type)
-                || PLAIN_COLLECTION.matcher(type.getName()).matches();
+    static boolean isSupported(Class<?> type) {
+        return of(type).isPresent() || PLAIN_COLLECTION.matcher(type.getName()).matches();
     }
 
     /** Writes a copy of the elements, and reads them as a new view. It has no state. */

@@ -13,6 +13,7 @@ import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.sql.Timestamp;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,12 +37,14 @@ public final class KryoCodecs implements FallbackCodecs {
         return Optional.of(new KryoCodec<>(type));
     }
 
-    private static Kryo kryo(Class<?> type) {
+    private static Kryo kryo(Class<?> type, FieldSerializers fields, TimestampSerializer timestamps) {
         List<RegisteredCodec> registered = RegisteredCodec.all(RegisteredCodec.jobLoader());
         Predicate<Class<?>> hasCodec =
                 one -> registered.stream().anyMatch(codec -> codec.type().isAssignableFrom(one));
-        Kryo kryo = new Kryo(new ExpectedClasses(type, hasCodec), null);
+        ExpectedClasses classes = new ExpectedClasses(type, hasCodec);
+        Kryo kryo = new Kryo(classes, null);
         kryo.setRegistrationRequired(false);
+        kryo.setDefaultSerializer(fields);
         JdkSerializers.addTo(kryo);
         for (RegisteredCodec codec : registered) {
             if (codec.type().isAssignableFrom(type)) {
@@ -51,12 +54,14 @@ public final class KryoCodecs implements FallbackCodecs {
             }
             kryo.addDefaultSerializer(codec.type(), new CodecSerializer(codec));
         }
+        kryo.addDefaultSerializer(Timestamp.class, timestamps);
         kryo.setReferences(true);
-        kryo.setClassLoader(type.getClassLoader() == null ? KryoCodecs.class.getClassLoader() : type.getClassLoader());
+        kryo.setClassLoader(type.getClassLoader() == null ? RegisteredCodec.jobLoader() : type.getClassLoader());
         kryo.setInstantiatorStrategy(new DefaultInstantiatorStrategy(new StdInstantiatorStrategy()));
         Set<Class<?>> reachable = new LinkedHashSet<>();
         collect(type, hasCodec, reachable);
-        reachable.forEach(one -> register(one, type, kryo));
+        reachable.forEach(one -> classes.serializerOf(one)
+                .ifPresentOrElse(own -> kryo.register(one, own), () -> register(one, type, kryo)));
         for (Class<?> common : new Class<?>[] {
             java.util.ArrayList.class, java.util.LinkedList.class, java.util.HashMap.class,
                     java.util.LinkedHashMap.class,
@@ -75,7 +80,8 @@ public final class KryoCodecs implements FallbackCodecs {
         try {
             kryo.register(one);
         } catch (RuntimeException e) {
-            throw new IllegalPlan(notSerialisable(type, "a field in it is a " + one.getName()));
+            throw new IllegalPlan(notSerialisable(
+                    type, one == type ? "its fields are not accessible" : "a field in it is a " + one.getName()));
         }
     }
 
@@ -106,18 +112,21 @@ public final class KryoCodecs implements FallbackCodecs {
         private static final byte SUBCLASS = 0;
 
         private final Class<T> type;
+        private final FieldSerializers fields = new FieldSerializers();
+        private final TimestampSerializer timestamps = new TimestampSerializer();
         private final Kryo kryo;
         private final Output output = new Output(256, -1);
         private final Input input = new Input();
 
         KryoCodec(Class<T> type) {
             this.type = type;
-            this.kryo = kryo(type);
+            this.kryo = kryo(type, fields, timestamps);
         }
 
         @Override
         public void write(T value, ByteOutput out) {
             output.reset();
+            timestamps.reset();
             try {
                 if (value.getClass() != type && kryo.getRegistration(value.getClass()) != kryo.getRegistration(type)) {
                     output.writeByte(SUBCLASS);
@@ -126,20 +135,49 @@ public final class KryoCodecs implements FallbackCodecs {
                     kryo.writeObject(output, value);
                 }
             } catch (KryoException | IllegalArgumentException e) {
-                throw new IllegalArgumentException(
-                        notSerialisable(type, e.getMessage().lines().findFirst().orElse("")), e);
+                throw refusal(e);
             }
+            timestamps.writeTrailer(output);
             out.write(output.getBuffer(), 0, output.position());
         }
 
         @Override
         public T read(ByteInput in) {
+            timestamps.reset();
+            T value = readObject(in);
+            if (timestamps.readTrailer(input)) {
+                value = readObject(in);
+            }
+            in.position = in.limit;
+            return value;
+        }
+
+        private T readObject(ByteInput in) {
             input.setBuffer(in.bytes, in.position, in.remaining());
             boolean ofSubclass = in.remaining() > 0 && in.bytes[in.position] == SUBCLASS;
             input.skip(ofSubclass ? 1 : 0);
-            T value = ofSubclass ? type.cast(kryo.readClassAndObject(input)) : kryo.readObject(input, type);
-            in.position = in.limit;
-            return value;
+            return ofSubclass ? type.cast(kryo.readClassAndObject(input)) : kryo.readObject(input, type);
+        }
+
+        @Override
+        public T copy(T value) {
+            try {
+                return fields.copy(value, this);
+            } catch (KryoException e) {
+                throw refusal(e);
+            }
+        }
+
+        private IllegalArgumentException refusal(RuntimeException e) {
+            Throwable reason = e.getCause() instanceof IllegalArgumentException ? e.getCause() : e;
+            return new IllegalArgumentException(
+                    notSerialisable(
+                            type,
+                            String.valueOf(reason.getMessage())
+                                    .lines()
+                                    .findFirst()
+                                    .orElse("")),
+                    e);
         }
 
         @Override

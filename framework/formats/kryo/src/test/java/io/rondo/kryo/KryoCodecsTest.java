@@ -1,5 +1,6 @@
 package io.rondo.kryo;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,6 +14,7 @@ import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -178,5 +181,23 @@ class KryoCodecsTest {
 
         assertEquals(2, moved.doubled[0]);
         assertEquals(Instant.ofEpochSecond(1), moved.due.toInstant());
+    }
+
+    static final class Visit {
+        Timestamp first;
+        Set<Timestamp> all = new HashSet<>();
+        transient int count;
+    }
+
+    @Test
+    void timestampsKeepTheirNanosecondsAndTheirStoredForm() {
+        Visit visit = new Visit();
+        visit.first = Timestamp.from(Instant.ofEpochSecond(-1, 1));
+        visit.all.addAll(List.of(visit.first, Timestamp.from(Instant.ofEpochSecond(-1, 2)), new Timestamp(5)));
+        assertEquals(visit.all, moved(Visit.class, visit).all);
+        visit.count = 3;
+        Visit copy = Codecs.value(Visit.class).copy(visit);
+        assertEquals(List.of(visit.all, 3), List.of(copy.all, copy.count));
+        assertArrayEquals(new byte[] {1, 5}, Codecs.value(Timestamp.class).encode(new Timestamp(5)));
     }
 }

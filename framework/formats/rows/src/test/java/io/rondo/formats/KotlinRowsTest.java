@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.io.OutputFormat;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.bytecode.LoadedFiles;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.IgnoredCode;
 import io.rondo.formats.AllFormatsTest.Format;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -52,6 +54,11 @@ class KotlinRowsTest {
             data class Counted(val id: Long, val n: UInt)
             data class Stocked(val sku: Sku, val id: Long)
             data class Visited(val id: Long) { var visits = 0 }
+            data class Tagged(val id: Long) { val tags = mutableListOf<String>() }
+            data class Person(val id: Long, val name: String) {
+                override fun equals(other: Any?) = other is Person && other.id == id
+                override fun hashCode() = id.hashCode()
+            }
 
             val sales = listOf(
                 Sale(1, "Köln, alt", 0.5, LocalDate.of(2024, 3, 5), Sku("007")),
@@ -180,5 +187,17 @@ class KotlinRowsTest {
         String refusal =
                 assertThrows(IllegalPlan.class, () -> input(Format.CSV, name)).getMessage();
         assertTrue(refusal.contains(words), refusal);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Tagged, property tags", "Person, equals is ignored", "Sale,", "Order,", "Defaults,", "Counted,"})
+    void codeThatAKeyIgnoresIsWarnedOf(String name, String warning) throws Exception {
+        IgnoredCode ignored = IgnoredCode.watch();
+        try (ignored;
+                Warnings.Watch watch = Warnings.watch(false)) {
+            Codecs.key(classes.loadClass(name));
+            assertEquals(warning == null ? 0 : 1, watch.given().size(), watch.given()::toString);
+            watch.given().forEach(given -> assertTrue(given.contains(warning), given));
+        }
     }
 }

@@ -4,9 +4,11 @@ import io.rondo.api.codec.NoCodecException;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Currency;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Finds the codec of a type. */
@@ -17,6 +19,9 @@ public final class Codecs {
      */
     private static final int MAX_DEPTH = 100;
 
+    /** Abstract classes whose values are encoded by their own classes. Java infers Record for a choice of two records. */
+    private static final Set<String> OPEN = Set.of("java.lang.Record", "com.fasterxml.jackson.databind.JsonNode");
+
     private Codecs() {}
 
     /** Whether a codec is for keys, or for values. */
@@ -26,10 +31,12 @@ public final class Codecs {
         SORT_KEY,
         /** Keys whose decimals keep their scales. */
         EXACT_KEY,
-        VALUE;
+        VALUE,
+        /** Values whose declared types tell the classes of all that they hold. */
+        DECLARED_VALUE;
 
         boolean isKey() {
-            return this != VALUE;
+            return this != VALUE && this != DECLARED_VALUE;
         }
     }
 
@@ -55,12 +62,14 @@ public final class Codecs {
     /** The codec of {@link #key} if that is ordered. Otherwise one in which lists are, though other types may not be. */
     public static <T> Codec<T> sortKey(DataType type) {
         Codec<T> codec = key(type);
+        IgnoredCode.inOrder(type);
         return codec.ordered() ? codec : find(type, Use.SORT_KEY, List.of());
     }
 
     /** That of {@link #sortKey}, and null. */
     public static <T> Codec<T> sortedShuffleKey(DataType type) {
         Codec<T> codec = shuffleKey(type);
+        IgnoredCode.inOrder(type);
         return codec.ordered() ? codec : new NullKeyCodec<>(sortKey(type));
     }
 
@@ -90,6 +99,11 @@ public final class Codecs {
         return new NullableCodec<>(codec);
     }
 
+    /** A codec for values other than null, unless only the values themselves can tell whether they have one. */
+    static Codec<Object> declaredValue(DataType type) {
+        return find(type, Use.DECLARED_VALUE, List.of());
+    }
+
     /** @param around the records that contain the type, the outermost first */
     @SuppressWarnings("unchecked")
     private static <T> Codec<T> find(DataType type, Use use, List<DataType> around) {
@@ -116,7 +130,12 @@ public final class Codecs {
                 type,
                 use.isKey(),
                 use == Use.SORT_KEY || (use.isKey() && type.isOpen()),
-                part -> find(part, use, around));
+                part -> find(
+                        use == Use.VALUE && part.type() == Object.class && raw.getClassLoader() == null
+                                ? DataType.unknown()
+                                : part,
+                        use,
+                        around));
         if (structured != null) {
             return (Codec<T>) structured;
         }
@@ -134,6 +153,7 @@ public final class Codecs {
             }
             List<DataType> within = new ArrayList<>(around);
             within.add(type);
+            IgnoredCode.inEncoding(properties.get(), use.isKey());
             Function<DataType, Codec<Object>> parts = part -> find(part, use, within);
             if (ScalaTypes.isCaseClass(raw)) {
                 if (use.isKey()) {
@@ -160,6 +180,12 @@ public final class Codecs {
             return provided.get();
         }
         ScalaTypes.refuseUnsupported(type, use.isKey());
+        if (use.isKey() && raw == Currency.class) {
+            return (Codec<T>) ScalarCodecs.currency();
+        }
+        if (use == Use.VALUE && OPEN.contains(raw.getName())) {
+            return (Codec<T>) open(use);
+        }
         if (use.isKey()) {
             throw new NoCodecException("The type " + type + " cannot be a key: Rondo compares the bytes of keys, and"
                     + " those of equal values may differ."

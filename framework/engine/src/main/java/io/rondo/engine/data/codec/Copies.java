@@ -9,13 +9,22 @@ public final class Copies {
 
     /** Copies values of a type by its codec, or returns them as they are if they are immutable. For one thread. */
     public static UnaryOperator<Object> of(DataType type) {
+        return of(type, false);
+    }
+
+    /** The same, but throws NoCodecException if the type admits objects without a codec, as a list of Object does. */
+    public static UnaryOperator<Object> ofDeclared(DataType type) {
+        return of(type, true);
+    }
+
+    private static UnaryOperator<Object> of(DataType type, boolean declared) {
         if (!needed(type)) {
             return UnaryOperator.identity();
         }
         if (type.type() == ByteView.class) {
             return Copies::detached;
         }
-        Codec<Object> codec = Codecs.value(type);
+        Codec<Object> codec = declared ? Codecs.declaredValue(type) : Codecs.value(type);
         return value -> of(value, codec);
     }
 

@@ -88,6 +88,11 @@ final class OpenCodec implements Codec<Object> {
         Kind kind = kinds.get(exact);
         if (kind == null) {
             Class<?> type = general(exact);
+            if (type.isHidden() || type.isAnonymousClass()) {
+                throw new NoCodecException(
+                        "A " + type.getName() + " cannot be serialised, since a lambda or an anonymous"
+                                + " class would lose what it has captured. Use a record.");
+            }
             kind = new Kind(type, find.apply(DataType.open(type)));
             if (ordered && !kind.codec.ordered()) {
                 throw new NoCodecException("A list or a pair that is sorted holds a " + type.getName()

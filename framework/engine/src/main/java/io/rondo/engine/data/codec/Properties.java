@@ -41,6 +41,9 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
 
     private static final int ROUNDING_ULPS = 16;
 
+    /** The most slots of parameters that a constructor's method handle can have. A long or a double takes two. */
+    private static final int MAX_SLOTS = 253;
+
     /** Each task asks again, and new method handles would have to be compiled again too. */
     private static final ClassValue<Optional<Properties>> KNOWN = new ClassValue<>() {
         @Override
@@ -356,6 +359,16 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
 
     private static MethodHandle builder(Constructor<?> constructor) throws IllegalAccessException {
         constructor.setAccessible(true);
+        int slots = 0;
+        for (Class<?> parameter : constructor.getParameterTypes()) {
+            slots += parameter == long.class || parameter == double.class ? 2 : 1;
+        }
+        if (slots > MAX_SLOTS) {
+            throw new NoCodecException(
+                    "The class " + constructor.getDeclaringClass().getName() + " has too many components: at most "
+                            + MAX_SLOTS
+                            + " are possible, and a long or a double counts twice. Move some into a nested record, or use a bean.");
+        }
         return MethodHandles.lookup()
                 .unreflectConstructor(constructor)
                 .asSpreader(Object[].class, constructor.getParameterCount())

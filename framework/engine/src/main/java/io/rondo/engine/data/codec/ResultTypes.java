@@ -7,6 +7,7 @@ import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +37,15 @@ public final class ResultTypes {
      * @throws IllegalPlan if Java has kept too little
      */
     public static DataType of(Serializable function, String step) {
+        return of(function, step, false);
+    }
+
+    /** The same for results that become values. Of these, a set, a map, an optional and an unknown class are open too. */
+    public static DataType ofValues(Serializable function, String step) {
+        return of(function, step, true);
+    }
+
+    private static DataType of(Serializable function, String step, boolean values) {
         Type type = KNOWN.get(function.getClass())
                 .updateAndGet(known -> known != null
                         ? known
@@ -47,8 +57,19 @@ public final class ResultTypes {
             Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
             if (raw instanceof Class<?> plain && isListOrTuple(plain)) {
                 return DataType.open(plain);
+            } else if (values
+                    && raw instanceof Class<?> plain
+                    && (StructuredCodecs.isSetOrMap(plain) || plain == Optional.class)) {
+                return DataType.open(plain);
+            } else if (values && (raw == Object.class || raw instanceof TypeVariable)) {
+                return DataType.unknown();
             } else if (raw == Object.class && function.getClass().getName().contains("$sam$")) {
                 return DataType.unknown(); // Kotlin wraps a lambda whose type has no name, as that of listOf("a", 1)
+            }
+            if (type instanceof ParameterizedType generic
+                    && List.of(generic.getActualTypeArguments()).contains(Object.class)) {
+                throw new IllegalPlan("The function of " + step + " returns " + type.getTypeName()
+                        + ", and Object does not tell what it holds. Name a class in its place, or return a record.");
             }
             throw new IllegalPlan("The function of " + step + " returns " + type.getTypeName()
                     + ", and Java keeps no more of its type. Return a record without type parameters, or write a"

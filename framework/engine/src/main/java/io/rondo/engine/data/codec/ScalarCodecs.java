@@ -20,6 +20,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.Currency;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,7 +37,16 @@ final class ScalarCodecs {
 
     /** Null if the type is not one of these. */
     static Codec<?> of(Class<?> type) {
-        return ALL.get(type);
+        return type == Date.class ? new DateCodec() : ALL.get(type);
+    }
+
+    /** Only for keys, and only if the job has no codec of its own: stored values have Kryo's bytes, or that codec's. */
+    static Codec<Currency> currency() {
+        return new FunctionCodec<>(
+                "currency",
+                true,
+                (currency, out) -> BytesCodec.STRING.write(currency.getCurrencyCode(), out),
+                in -> Currency.getInstance(BytesCodec.STRING.read(in)));
     }
 
     private static Map<Class<?>, Codec<?>> all() {
@@ -66,7 +76,6 @@ final class ScalarCodecs {
                         true,
                         id -> new long[] {id.getMostSignificantBits(), id.getLeastSignificantBits()},
                         n -> new UUID(n[0], n[1])));
-        codecs.put(Date.class, new NumberCodec<>("date-time", 8, Date::getTime, Date::new));
         addTimes(codecs);
         addTimesWithZones(codecs);
         return Map.copyOf(codecs);

@@ -35,7 +35,14 @@ final class StructuredCodecs {
     private static final Set<Class<?>> PAIRS =
             Set.of(Map.Entry.class, AbstractMap.SimpleEntry.class, AbstractMap.SimpleImmutableEntry.class);
 
+    /** Java has these from version 21 on. */
+    private static final Set<String> SEQUENCED = Set.of("java.util.SequencedSet", "java.util.SequencedMap");
+
     private StructuredCodecs() {}
+
+    static boolean isSetOrMap(Class<?> type) {
+        return SETS.contains(type) || MAPS.contains(type) || SEQUENCED.contains(type.getName());
+    }
 
     static boolean isListOrPair(Class<?> type) {
         return LISTS.containsKey(type) || PAIRS.contains(type);
@@ -56,8 +63,8 @@ final class StructuredCodecs {
             return list(type, LISTS.get(raw), sorted, find);
         } else if (PAIRS.contains(raw)) {
             return pair(type, key, find);
-        } else if (SETS.contains(raw) || MAPS.contains(raw)) {
-            return new SetOrMapCodec(type, key, elements(type, SETS.contains(raw) ? 1 : 2, find));
+        } else if (isSetOrMap(raw)) {
+            return new SetOrMapCodec(type, key, elements(type, Set.class.isAssignableFrom(raw) ? 1 : 2, find));
         }
         return raw.isSealed() ? sealed(type, find) : ScalaTypes.container(type, key, find);
     }

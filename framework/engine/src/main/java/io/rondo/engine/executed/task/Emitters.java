@@ -6,6 +6,7 @@ import io.rondo.api.Mapper;
 import io.rondo.api.codec.NoCodecException;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.codec.UntypedCopies;
 import io.rondo.engine.executed.operator.Unchecked;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.List;
@@ -43,8 +44,14 @@ public final class Emitters {
 
     /** Gives copies of mutable records. */
     public static Emitter<Object, Object> copying(StepTypes types, Emitter<Object, Object> out) {
-        Optional<UnaryOperator<Object>> keys = copies(types.keys());
-        Optional<UnaryOperator<Object>> values = copies(types.values());
+        return copying(types, UntypedCopies::of, out);
+    }
+
+    /** @param untyped copies what has no codec */
+    static Emitter<Object, Object> copying(
+            StepTypes types, UnaryOperator<Object> untyped, Emitter<Object, Object> out) {
+        Optional<UnaryOperator<Object>> keys = copies(types.keys(), untyped);
+        Optional<UnaryOperator<Object>> values = copies(types.values(), untyped);
         if (keys.isEmpty() && values.isEmpty()) {
             return out;
         }
@@ -55,23 +62,27 @@ public final class Emitters {
 
     /** Empty for a type that needs none. */
     static Optional<UnaryOperator<Object>> copies(Supplier<DataType> type) {
+        return copies(type, UntypedCopies::of);
+    }
+
+    private static Optional<UnaryOperator<Object>> copies(Supplier<DataType> type, UnaryOperator<Object> untyped) {
         try {
             if (type.get().isOpen()) {
-                return Optional.of(UntypedCopies::of); // its elements may have no codec
+                return Optional.of(untyped); // its elements may have no codec
             } else if (type.get().type() == Map.Entry.class) { // its codec would change its class
-                UnaryOperator<Object> keys = copiesOfArgument(type.get(), 0);
-                UnaryOperator<Object> values = copiesOfArgument(type.get(), 1);
+                UnaryOperator<Object> keys = copiesOfArgument(type.get(), 0, untyped);
+                UnaryOperator<Object> values = copiesOfArgument(type.get(), 1, untyped);
                 return Optional.of(pair -> UntypedCopies.ofPair((Map.Entry<?, ?>) pair, keys, values));
             }
-            return Optional.of(type.get()).filter(Copies::needed).map(Copies::of);
+            return Optional.of(type.get()).filter(Copies::needed).map(Copies::ofDeclared);
         } catch (IllegalPlan | NoCodecException e) {
-            return Optional.of(UntypedCopies::of); // within a stage, records need no codec
+            return Optional.of(untyped); // within a stage, records need no codec
         }
     }
 
-    private static UnaryOperator<Object> copiesOfArgument(DataType type, int index) {
+    private static UnaryOperator<Object> copiesOfArgument(DataType type, int index, UnaryOperator<Object> untyped) {
         return type.arguments().isEmpty()
-                ? UntypedCopies::of
-                : copies(() -> type.arguments().get(index)).orElse(UnaryOperator.identity());
+                ? untyped
+                : copies(() -> type.arguments().get(index), untyped).orElse(UnaryOperator.identity());
     }
 }

@@ -7,6 +7,7 @@ import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.BatchWriter;
+import io.rondo.engine.data.codec.BranchCopies;
 import io.rondo.engine.data.codec.Pair;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.LookupTable;
@@ -23,6 +24,7 @@ import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.Step;
+import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.engine.recorded.pipe.PipeMapper;
 import io.rondo.engine.recorded.reject.RejectTally;
 import io.rondo.engine.recorded.reject.RejectTap;
@@ -146,8 +148,12 @@ public final class Pipeline implements AutoCloseable {
             }
         }
         for (int i = 0; i < mappers.size(); i++) {
-            boolean copy = ofUser || i < mappers.size() - 1;
-            all.add(copy ? Emitters.copying(operator.step().types(), mappers.get(i)) : mappers.get(i));
+            StepTypes types = operator.step().types();
+            if (i < mappers.size() - 1) {
+                all.add(Emitters.copying(types, new BranchCopies(), mappers.get(i)));
+            } else {
+                all.add(ofUser ? Emitters.copying(types, mappers.get(i)) : mappers.get(i));
+            }
         }
         return ofUser && !onlyHost ? guarded(Emitters.toAll(all)) : Emitters.toAll(all);
     }

@@ -10,6 +10,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
+import io.rondo.engine.data.codec.IgnoredCode;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.JobStorages;
@@ -397,7 +398,8 @@ public final class JobPlanner {
     /** Everything that the program throws is reported as a USER error. */
     private static JobPlan define(JobRequest request) {
         Program program = request.program().program();
-        try {
+        IgnoredCode ignored = IgnoredCode.watch();
+        try (ignored) {
             // A mapper may read an argument later, so unread ones are refused only where a mistake destroys data.
             if (request.mode() == SaveMode.ERROR_IF_EXISTS) {
                 JobPlan plan = Plans.defineWithLines(program, request.arguments(), request.settings());

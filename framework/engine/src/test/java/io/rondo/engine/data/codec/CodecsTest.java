@@ -14,6 +14,7 @@ import io.rondo.plan.bytes.Utf8;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Arrays;
+import java.util.Currency;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -337,5 +338,11 @@ class CodecsTest {
             Codecs.value(type);
         }
         Codecs.key(Digest.class); // compares what the bytes say
+    }
+
+    @Test
+    void aCurrencyIsAKey() {
+        Codec<Currency> codec = Codecs.key(Currency.class);
+        assertEquals(Currency.getInstance("NOK"), codec.decode(codec.encode(Currency.getInstance("NOK"))));
     }
 }

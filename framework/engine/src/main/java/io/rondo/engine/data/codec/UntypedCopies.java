@@ -1,8 +1,7 @@
-package io.rondo.engine.executed.task;
+package io.rondo.engine.data.codec;
 
 import static java.util.Map.entry;
 
-import io.rondo.engine.data.codec.Copies;
 import java.lang.reflect.Array;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.AbstractMap.SimpleImmutableEntry;
@@ -30,7 +29,7 @@ import java.util.function.UnaryOperator;
  * Copies values that have no codec, such as the list that a lambda returns. It knows arrays, views, pairs and the JDK's
  * usual mutable collections, within each other too. Any other object, the elements of sets and queues, and a map's keys stay shared.
  */
-final class UntypedCopies {
+public final class UntypedCopies {
     /** A clone keeps the comparator or the order of its original. */
     private static final Map<Class<?>, UnaryOperator<Object>> SHALLOW = Map.ofEntries(
             entry(ArrayList.class, list -> ((ArrayList<?>) list).clone()),
@@ -53,30 +52,40 @@ final class UntypedCopies {
 
     private UntypedCopies() {}
 
+    public static Object of(Object value) {
+        return of(value, UntypedCopies::of, Copies::detached);
+    }
+
+    /**
+     * Copies one level of a value.
+     *
+     * @param elements copies what the value holds
+     * @param others copies a value of a class that is not known here
+     */
     @SuppressWarnings("unchecked") // each element is replaced by one of its own class
-    static Object of(Object value) {
+    static Object of(Object value, UnaryOperator<Object> elements, UnaryOperator<Object> others) {
         if (value == null) {
             return null;
         } else if (value instanceof EnumSet<?> constants) {
             return constants.clone();
         } else if (value instanceof Map.Entry<?, ?> pair) {
-            return ofPair(pair, UntypedCopies::of, UntypedCopies::of);
+            return ofPair(pair, elements, elements);
         }
         UnaryOperator<Object> shallow = SHALLOW.get(value.getClass());
         if (shallow == null) {
-            return value.getClass().isArray() ? ofArray(value) : Copies.detached(value);
+            return value.getClass().isArray() ? ofArray(value, elements) : others.apply(value);
         }
         Object copy = shallow.apply(value);
         if (copy instanceof List<?> list) {
-            ((List<Object>) list).replaceAll(UntypedCopies::of);
+            ((List<Object>) list).replaceAll(elements);
         } else if (copy instanceof Map<?, ?> map) {
-            ((Map<?, Object>) map).replaceAll((key, element) -> of(element));
+            ((Map<?, Object>) map).replaceAll((key, element) -> elements.apply(element));
         }
         return copy;
     }
 
     /** A copy of the same class. The entry of a map, or one of the program's own class, stays shared. */
-    static Object ofPair(Map.Entry<?, ?> pair, UnaryOperator<Object> keys, UnaryOperator<Object> values) {
+    public static Object ofPair(Map.Entry<?, ?> pair, UnaryOperator<Object> keys, UnaryOperator<Object> values) {
         Class<?> type = pair == null ? null : pair.getClass();
         if (type != SimpleEntry.class && type != SimpleImmutableEntry.class && type != PAIR_WITHOUT_NULLS) {
             return pair;
@@ -89,12 +98,12 @@ final class UntypedCopies {
         return type == PAIR_WITHOUT_NULLS ? entry(key, value) : new SimpleImmutableEntry<>(key, value);
     }
 
-    private static Object ofArray(Object array) {
+    private static Object ofArray(Object array, UnaryOperator<Object> copies) {
         int length = Array.getLength(array);
         Object copy = Array.newInstance(array.getClass().getComponentType(), length);
         System.arraycopy(array, 0, copy, 0, length);
         if (copy instanceof Object[] elements) {
-            Arrays.asList(elements).replaceAll(UntypedCopies::of);
+            Arrays.asList(elements).replaceAll(copies);
         }
         return copy;
     }

@@ -1,4 +1,4 @@
-package io.rondo.engine.executed.task;
+package io.rondo.engine.data.codec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

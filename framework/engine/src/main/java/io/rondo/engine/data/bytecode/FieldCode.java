@@ -1,0 +1,97 @@
+package io.rondo.engine.data.bytecode;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/** Tells what a class's own code does with its fields. Each answer is false if the code cannot be read. */
+public final class FieldCode {
+    /** What the {@code equals} of Kotlin's compiler calls. */
+    private static final Set<String> COMPARISONS = Set.of("areEqual", "compare", "equals-impl0");
+
+    private FieldCode() {}
+
+    /** Whether a getter reads the field, branches, and assigns it, as one fills a cache. An empty collection is none. */
+    public static boolean isCache(Field field) {
+        for (Method method : field.getDeclaringClass().getDeclaredMethods()) {
+            if (method.getReturnType() == void.class || method.getParameterCount() > 0) {
+                continue;
+            }
+            boolean read = false;
+            boolean tested = false;
+            for (AbstractInsnNode instruction :
+                    code(field.getDeclaringClass(), method.getName(), Type.getMethodDescriptor(method))) {
+                read |= accesses(instruction, Opcodes.GETFIELD, field.getName());
+                tested |= read && instruction instanceof JumpInsnNode;
+                if (tested && accesses(instruction, Opcodes.PUTFIELD, field.getName())) {
+                    return !followsEmptyCollection(instruction);
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Whether a constructor gives the field a new, empty collection or map of the JDK. */
+    public static boolean startsEmpty(Field field) {
+        if (!Collection.class.isAssignableFrom(field.getType()) && !Map.class.isAssignableFrom(field.getType())) {
+            return false;
+        }
+        for (Constructor<?> constructor : field.getDeclaringClass().getDeclaredConstructors()) {
+
+            for (AbstractInsnNode instruction :
+                    code(field.getDeclaringClass(), "<init>", Type.getConstructorDescriptor(constructor))) {
+                if (accesses(instruction, Opcodes.PUTFIELD, field.getName()) && followsEmptyCollection(instruction)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Whether the {@code equals} of a Kotlin data class does anything but compare all of these fields. */
+    public static boolean comparesOtherwise(Class<?> type, List<String> fields) {
+        AbstractInsnNode[] equals = code(type, "equals", "(Ljava/lang/Object;)Z");
+        Set<String> read = new HashSet<>();
+        for (AbstractInsnNode instruction : equals) {
+            if (instruction instanceof FieldInsnNode field) {
+                read.add(field.name);
+            } else if (instruction instanceof MethodInsnNode call && !COMPARISONS.contains(call.name)) {
+                return true;
+            }
+        }
+        return equals.length > 0 && !read.equals(Set.copyOf(fields));
+    }
+
+    private static boolean followsEmptyCollection(AbstractInsnNode assignment) {
+        AbstractInsnNode before = assignment.getPrevious();
+        while (before.getOpcode() <= Opcodes.NOP || before.getOpcode() == Opcodes.CHECKCAST) {
+            before = before.getPrevious();
+        }
+        return before instanceof MethodInsnNode call
+                && call.owner.startsWith("java/util/")
+                && call.name.equals("<init>")
+                && call.desc.equals("()V");
+    }
+
+    private static boolean accesses(AbstractInsnNode instruction, int opcode, String field) {
+        return instruction.getOpcode() == opcode && ((FieldInsnNode) instruction).name.equals(field);
+    }
+
+    private static AbstractInsnNode[] code(Class<?> type, String name, String descriptor) {
+        return ClassFile.of(type)
+                .map(file -> file.method(name, descriptor))
+                .map(method -> method.instructions.toArray())
+                .orElse(new AbstractInsnNode[0]);
+    }
+}
