@@ -259,6 +259,7 @@ public final class JobPlanner {
             List<ReplacedInput> replaced,
             JobRequest request) {
         checkFiles(request.files());
+        LostOrders.warn(plan);
         List<List<InputSplit>> byInput = new ArrayList<>();
         plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
         splits.forEach(split -> byInput.get(split.input()).add(split));

@@ -1,0 +1,124 @@
+package io.rondo.engine.planned.job;
+
+import io.rondo.base.log.Warnings;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.Step;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Warns of a sort whose order a later step throws away before the records are written, shown or limited. */
+final class LostOrders {
+    private static final Set<String> SORTS = Set.of("sortedBy", "sortedByDescending", "orderBy");
+    private static final Set<String> SELECTIONS = Set.of("top", "bottom", "limit", "show");
+
+    /**
+     * The last order that a step's records were given.
+     *
+     * @param selects whether the sort has also chosen the records, so that it has a use without its order
+     * @param lostAt null while the order holds
+     */
+    private record Order(Step sort, boolean selects, Step lostAt) {
+        Order lost(Step step) {
+            return lostAt == null ? new Order(sort, selects, step) : this;
+        }
+    }
+
+    private final JobPlan plan;
+    /** By the ids of the steps; null without an order. */
+    private final Order[] orders;
+    /** The sorts whose order reaches a step that can tell. */
+    private final BitSet used = new BitSet();
+
+    private final List<Order> lostBeforeEnd = new ArrayList<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    private LostOrders(JobPlan plan) {
+        this.plan = plan;
+        this.orders = new Order[plan.steps().size()];
+    }
+
+    static void warn(JobPlan plan) {
+        for (String warning : new LostOrders(plan).find()) {
+            Warnings.give(warning);
+        }
+    }
+
+    private Set<String> find() {
+        BitSet needed = plan.needed();
+        for (Step step : plan.steps()) {
+            if (needed.get(step.id()) && !step.inputs().isEmpty()) {
+                orders[step.id()] = after(step, orders[step.inputs().get(0)]);
+            }
+        }
+        for (Order order : lostBeforeEnd) {
+            if (!used.get(order.sort.id())) {
+                report(order);
+            }
+        }
+        return warnings;
+    }
+
+    private Order after(Step step, Order order) {
+        Action action = step.action();
+        if (action instanceof Action.Gather gather) {
+            if (gather.format().totalOrder()) {
+                return takesTasksInTurn(step) ? inTurn(step, order) : new Order(step, false, null);
+            } else if (SELECTIONS.contains(step.verb())
+                    && gather.format().keys().fixedLength() == 0) {
+                return new Order(step, true, null);
+            }
+        }
+        if (order == null) {
+            return null;
+        } else if (action.isEnd() && !step.verb().equals("check") && order.lostAt != null) {
+            lostBeforeEnd.add(order);
+        } else if (order.lostAt == null && seesOrder(step)) {
+            used.set(order.sort.id());
+        } else if (action instanceof Action.Join || step.verb().equals("distinct")) {
+            return order.lost(step);
+        } else if (action instanceof Action.Gather || action instanceof Action.Union) {
+            return order.selects ? null : order.lost(step);
+        }
+        return order;
+    }
+
+    /** Whether a shuffle with a total order sorts only by the numbers of the tasks, as that of {@code limit} does. */
+    private boolean takesTasksInTurn(Step step) {
+        Step before = plan.steps().get(step.inputs().get(0));
+        return !SORTS.contains(step.verb())
+                && before.verb().equals(step.verb())
+                && before.action() instanceof Action.Each each
+                && each.code() == Action.Code.CHANGES_KEYS;
+    }
+
+    private Order inTurn(Step step, Order order) {
+        if (order == null || !step.verb().equals("limit")) {
+            return order;
+        } else if (order.lostAt != null) {
+            report(order);
+            return null;
+        }
+        used.set(order.sort.id());
+        return new Order(step, true, null);
+    }
+
+    private static boolean seesOrder(Step step) {
+        return step.action() instanceof Action.Write
+                || step.verb().equals("rowNumber")
+                || (step.action() instanceof Action.Each each
+                        && (each.code() == Action.Code.USER
+                                || each.form() instanceof Form.Pipe
+                                || each.form() instanceof Form.Print));
+    }
+
+    private void report(Order order) {
+        warnings.add(
+                order.lostAt.shown() + " does not keep the order of " + order.sort.shown()
+                        + ", so its records come in any order. Sort after that step, or sort each group with groupBy(…).sortedBy(…).");
+    }
+}
