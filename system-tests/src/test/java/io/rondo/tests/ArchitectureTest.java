@@ -352,7 +352,7 @@ class ArchitectureTest {
                         "io.trino.tpch"));
     }
 
-    /** The factories of the API create the engine's formats, and views decode text. */
+    /** The factories of the API create the engine's formats, views decode text, and arguments note their use. */
     @Test
     void theApiUsesOnlyFormatsOfTheEngine() {
         check(noClasses()
@@ -362,6 +362,7 @@ class ArchitectureTest {
                 .dependOnClassesThat(engine().and(resideOutsideOfPackages(
                         "io.rondo.plan.format",
                         "io.rondo.plan.compress",
+                        "io.rondo.plan.args",
                         "io.rondo.plan.bytes",
                         "io.rondo.plan.spi"))));
     }

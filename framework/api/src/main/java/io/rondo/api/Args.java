@@ -1,13 +1,16 @@
 package io.rondo.api;
 
+import io.rondo.plan.args.TrackedWords;
+import java.util.AbstractList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The words a job was submitted with. */
 public record Args(List<String> words) {
     public Args {
-        words = Collections.unmodifiableList(words);
+        words = words instanceof TrackedWords ? words : Collections.unmodifiableList(words);
     }
 
     /** How many words there are. */
@@ -44,5 +47,39 @@ public record Args(List<String> words) {
         } catch (NumberFormatException e) {
             throw new IllegalPlan("Argument " + (index + 1) + " must be a whole number, not " + get(index) + ".", e);
         }
+    }
+
+    /**
+     * The value of a required parameter, which is given as {@code --name=value}. For a boolean, {@code --name} means true.
+     *
+     * @param type String, Boolean, Integer, Long, Double, BigDecimal, LocalDate, YearMonth, Instant, Duration, ZoneId or an enum
+     * @throws IllegalPlan if the parameter is missing, repeated or not of the type, with a usage message
+     */
+    public <T> T named(String name, Class<T> type) {
+        return new Parameter<>(name, type).in(words, true).orElseThrow();
+    }
+
+    /** Like {@link #named(String, Class)}, with a default, which may be null. */
+    public <T> T named(String name, Class<T> type, T otherwise) {
+        return new Parameter<>(name, type).in(words, false).orElse(otherwise);
+    }
+
+    /** The words that do not begin with {@code --}, so that their indexes do not depend on the named parameters. */
+    public Args positional() {
+        List<String> all = Parameter.untracked(words);
+        int[] indexes = IntStream.range(0, all.size())
+                .filter(i -> !all.get(i).startsWith("--"))
+                .toArray();
+        return new Args(new AbstractList<>() {
+            @Override
+            public String get(int index) {
+                return words.get(indexes[index]);
+            }
+
+            @Override
+            public int size() {
+                return indexes.length;
+            }
+        });
     }
 }

@@ -2,6 +2,7 @@ package io.rondo.api;
 
 import io.rondo.api.io.Destination;
 import io.rondo.api.io.Origin;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -25,6 +26,14 @@ public interface Plan {
      * @throws IllegalPlan if this was said before
      */
     Plan speculation(boolean allowed);
+
+    /**
+     * The time at which the job was submitted, by the client's clock and in whole milliseconds. It is the same in every
+     * task and attempt. Call it in {@code define}, and let functions capture the result.
+     */
+    default Instant startTime() {
+        throw LaterSteps.missing(this, "startTime");
+    }
 
     /**
      * The records of a source, such as {@link Text#lines}.

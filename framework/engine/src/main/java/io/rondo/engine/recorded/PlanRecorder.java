@@ -27,6 +27,8 @@ import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.engine.recorded.graph.TaskBinding;
 import io.rondo.engine.recorded.reject.TappedInput;
 import io.rondo.plan.format.GeneratedRecords;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -59,6 +61,8 @@ final class PlanRecorder implements Plan {
     private final boolean traced;
     private final List<Runnable> postponed = new ArrayList<>();
     private int writes;
+    private boolean finished;
+    private Optional<Instant> startTime = Optional.empty();
 
     private Optional<String> name = Optional.empty();
     private Optional<Boolean> speculation = Optional.empty();
@@ -95,6 +99,20 @@ final class PlanRecorder implements Plan {
     @Override
     public boolean speculation() {
         return speculation.orElse(true);
+    }
+
+    @Override
+    public Instant startTime() {
+        if (startTime.isEmpty()) {
+            if (finished) {
+                throw new IllegalPlan(
+                        "A step asks for plan.startTime(). Call it in define, and let the step use the variable.");
+            }
+            String stored = settings.get(JobPlan.START_TIME);
+            startTime =
+                    Optional.of(stored == null ? Instant.now().truncatedTo(ChronoUnit.MILLIS) : Instant.parse(stored));
+        }
+        return startTime.get();
     }
 
     void forgetName() {
@@ -337,6 +355,8 @@ final class PlanRecorder implements Plan {
             addOutput(JobPlan.OF_SHOW, true, none, StepTypes.unknown("No records are written."), Optional.empty());
         }
         rejects.finish();
-        return new JobPlan(name.orElse(otherwise), inputs, steps, outputs, speculation.orElse(true), binding);
+        finished = true;
+        return new JobPlan(
+                name.orElse(otherwise), inputs, steps, outputs, speculation.orElse(true), startTime, binding);
     }
 }

@@ -135,7 +135,7 @@ public final class Plans {
     private static void requireNoIgnoredOption(Program program, RecordedArguments words) {
         words.ignoredOption().ifPresent(option -> {
             throw new IllegalPlan("The program " + program.getClass().getSimpleName() + " does not use its argument "
-                    + option + ". Options of bin/submit stand before the program: bin/submit "
+                    + option + "." + words.usage() + " Options of bin/submit stand before the program: bin/submit "
                     + ShellWords.quoted(option) + " …");
         });
     }
@@ -145,7 +145,8 @@ public final class Plans {
         Stream<String> inputs = plan.inputs().stream().flatMap(input -> input.paths().stream());
         Stream<String> outputs = plan.outputPaths().stream();
         Stream.concat(inputs, outputs).filter(words::isOption).findFirst().ifPresent(path -> {
-            throw new IllegalPlan("The program uses its argument " + path + " as a path. Options of bin/submit stand"
+            throw new IllegalPlan("The program uses its argument " + path + " as a path." + words.usage()
+                    + " Options of bin/submit stand"
                     + " before the program: bin/submit " + ShellWords.quoted(path)
                     + " …; a file of this name is written "
                     + ShellWords.path(path) + ".");

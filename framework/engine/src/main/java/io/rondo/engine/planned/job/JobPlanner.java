@@ -29,6 +29,7 @@ import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.planned.stage.ObjectSteps;
 import io.rondo.engine.planned.stage.Stage;
 import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.usage.ClockReads;
 import io.rondo.engine.planned.usage.CopiedConstants;
 import io.rondo.engine.planned.usage.PlanEffects;
 import io.rondo.engine.recorded.InputSplit;
@@ -260,6 +261,7 @@ public final class JobPlanner {
             JobRequest request) {
         checkFiles(request.files());
         LostOrders.warn(plan);
+        ClockReads.warn(request.program().program().getClass());
         List<List<InputSplit>> byInput = new ArrayList<>();
         plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
         splits.forEach(split -> byInput.get(split.input()).add(split));
@@ -335,6 +337,9 @@ public final class JobPlanner {
     /** The program's own settings take precedence over those of the submitter. */
     private static Map<String, String> settings(JobPlan plan, Map<String, String> given) {
         Map<String, String> settings = new TreeMap<>(given);
+        if (plan.startTime().isPresent()) {
+            settings.put(JobPlan.START_TIME, plan.startTime().get().toString());
+        }
         if (!plan.speculation() || !connectors(plan).allMatch(PathConnector::allowsSpeculation)) {
             settings.put(SettingKey.SPECULATION.key(), "false");
         }

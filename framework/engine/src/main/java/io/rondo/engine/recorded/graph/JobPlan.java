@@ -1,8 +1,10 @@
 package io.rondo.engine.recorded.graph;
 
 import io.rondo.api.Output;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -10,6 +12,7 @@ import java.util.OptionalInt;
  * and each attempt create their own; only the {@link #fingerprint} is sent. For one thread.
  *
  * @param steps by their ids; each comes after its inputs
+ * @param startTime empty unless the program has asked for it
  */
 public record JobPlan(
         String name,
@@ -17,9 +20,13 @@ public record JobPlan(
         List<Step> steps,
         List<OutputPlan<?, ?>> outputs,
         boolean speculation,
+        Optional<Instant> startTime,
         TaskBinding binding) {
     /** The name of the output that stands in if the program only shows records. */
     public static final String OF_SHOW = "show";
+
+    /** The key under which the client gives tasks the start time, among the job's settings. */
+    public static final String START_TIME = "rondo.start-time";
 
     public JobPlan {
         inputs = List.copyOf(inputs);
