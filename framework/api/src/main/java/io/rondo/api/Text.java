@@ -2,7 +2,9 @@ package io.rondo.api;
 
 import io.rondo.api.codec.ByteView;
 import io.rondo.plan.format.ByteLines;
+import io.rondo.plan.format.TextFiles;
 import io.rondo.plan.format.TextLines;
+import io.rondo.plan.format.TextRecords;
 import io.rondo.plan.format.TextTable;
 import io.rondo.plan.format.TextValues;
 import java.util.List;
@@ -26,6 +28,26 @@ public final class Text {
      */
     public static Input<Long, ByteView> byteLines(String... paths) {
         return new Input<>(List.of(paths), new ByteLines(), Long.class, ByteView.class);
+    }
+
+    /**
+     * The texts between the occurrences of a separator, each under the byte offset at which it begins, as with Hadoop's
+     * {@code textinputformat.record.delimiter}. The end of a file also ends a record.
+     *
+     * @param separator taken literally, and not part of any record
+     * @throws IllegalPlan if the separator is empty
+     */
+    public static Input<Long, String> separatedBy(String separator, String... paths) {
+        if (separator == null || separator.isEmpty()) {
+            throw new IllegalPlan(
+                    "Text.separatedBy needs a separator. To read each file as one record, use Text.wholeFiles.");
+        }
+        return new Input<>(List.of(paths), new TextRecords(separator), Long.class, String.class);
+    }
+
+    /** The whole text of each file, under the file's URI. Compressed files are decompressed. */
+    public static Input<String, String> wholeFiles(String... paths) {
+        return new Input<>(List.of(paths), new TextFiles(), String.class, String.class);
     }
 
     /** Lines {@code key TAB value}. A key or value that is null is left out together with the tab. */

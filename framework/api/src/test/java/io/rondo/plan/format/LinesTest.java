@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.RecordReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,49 @@ class LinesTest {
             IOException refused = assertThrows(IOException.class, () -> read(file, 0, file.length));
             assertTrue(refused.getMessage().contains("UTF-16"), refused::getMessage);
         }
+    }
+
+    @Property
+    void eachSeparatedRecordIsReadOnceForAnySliceLength(
+            @ForAll("texts") String text, @ForAll @IntRange(min = 1, max = 20) int sliceLength) throws Exception {
+        for (String separator : List.of("a", "\r\n", "aab", "\n\n", "aba")) {
+            List<String> expected = new ArrayList<>(List.of(text.split(separator, -1)));
+            if (expected.get(expected.size() - 1).isEmpty()) {
+                expected.remove(expected.size() - 1);
+            }
+            assertEquals(expected, readAll(new TextRecords(separator), text, sliceLength));
+            assertEquals(expected, readAll(new TextRecords(separator), "\uFEFF" + text, sliceLength));
+        }
+        assertEquals(List.of(text), readAll(new TextFiles(), text, sliceLength));
+    }
+
+    @Test
+    void aSeparatedRecordMayExceedTheBufferButNotTheLimit() throws Exception {
+        List<String> records = List.of("a".repeat(65_535), "é".repeat(100_000), "b");
+        String text = String.join("<>", records);
+        assertEquals(records, readAll(new TextRecords("<>"), text, 70_000));
+        RecordLimit.Use limit = new RecordLimit(200_000).use();
+        try (limit) {
+            assertEquals(records, readAll(new TextRecords("<>"), text, 70_000));
+            assertTrue(
+                    RecordLimit.hasRefused(assertThrows(IOException.class, () -> readAll(new TextFiles(), text, 1))));
+        }
+    }
+
+    private static List<String> readAll(InputFormat<?, String> format, String text, int sliceLength) throws Exception {
+        byte[] file = text.getBytes(StandardCharsets.UTF_8);
+        int step = format.splittable() ? sliceLength : file.length + 1;
+        List<String> records = new ArrayList<>();
+        for (int start = 0; start == 0 || start < file.length; start += step) {
+            FileSlice slice =
+                    new FileSlice("memory:/", "", start, Math.min(step, file.length - start), file.length, List.of());
+            try (RecordReader<?, String> reader = format.open(new Memory(file), slice)) {
+                while (reader.next()) {
+                    records.add(reader.value());
+                }
+            }
+        }
+        return records;
     }
 
     /** Java's lines end as Hadoop's do: at LF, CR LF or a CR alone. */
