@@ -25,8 +25,10 @@ import java.io.PrintStream;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.logging.Logger;
@@ -151,6 +153,10 @@ class StateRuleTest {
                         seen.add(row.key);
                         return row.id;
                     });
+                }
+                case "first of each key" -> {
+                    Map<Long, Long> first = new HashMap<>();
+                    yield rows.map(row -> first.computeIfAbsent(row.key, key -> row.id));
                 }
                 case "heading" ->
                     rows.filter(row -> {
@@ -287,6 +293,7 @@ class StateRuleTest {
     void noticesFailNoJob() throws Exception {
         assertTrue(notices("logged", "none", "8k").contains("one task takes all its input"));
         assertEquals("", notices("logged", "none", "1m"));
+        assertTrue(notices("first of each key", "none", "1m").contains("cannot tell whether a captured Map"));
         assertTrue(notices("unreadable", "none", "1m").contains("was not checked for state"));
         assertEquals("", notices("unreadable", "perTask", "1m"));
     }

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 
 /**
  * State belongs to a task unless its step is sequential. A step is sequential if the program declares it, or if it uses
@@ -89,7 +88,7 @@ final class StateRule {
     private boolean hasIdiom(StateUse use) {
         return ObjectSteps.mayCount(use.step())
                 && isDirect(use)
-                && Stream.concat(use.inResult().stream(), use.inEffects().stream())
+                && use.inResult().stream()
                         .anyMatch(state -> state.kind() == StateUse.Kind.IDIOM
                                 && state.writer().step().state() != StateScope.PER_TASK
                                 && inOneTask.test(state.writer().step(), use.step()));
@@ -103,11 +102,11 @@ final class StateRule {
 
     private void report(StateUse use, boolean isSequential) {
         Step step = use.step();
-        Optional<String> unreadable = use.unreadable();
+        Optional<String> doubt = use.unreadable().map(code -> "cannot read " + code);
         for (StateUse.State state : use.inResult()) {
             Step writer = state.writer().step();
             if (state.kind() == StateUse.Kind.UNKNOWN) {
-                unreadable = Optional.of("all the code that uses " + state.name());
+                doubt = Optional.of("cannot tell whether " + state.name() + " only saves work");
             } else if (writer.state() == StateScope.PER_TASK && !isSequential) {
                 continue;
             } else if (!isSequential
@@ -130,9 +129,9 @@ final class StateRule {
                     "uses " + use.race().get()
                             + ", which is static and not thread-safe, and tasks share a process. Create it in define, so that each task has its own. Or add .sequential() after the step, or .perTask() if each task has its own JVM.");
         }
-        if (!isSequential && unreadable.isPresent() && said.add("unread " + step.shown())) {
-            Warnings.notice(step.shown() + " was not checked for state, since Rondo cannot read " + unreadable.get()
-                    + ". " + advice(use));
+        if (!isSequential && doubt.isPresent() && said.add("unread " + step.shown())) {
+            Warnings.notice(
+                    step.shown() + " was not checked for state, since Rondo " + doubt.get() + ". " + advice(use));
         }
     }
 

@@ -37,6 +37,15 @@ final class Cell {
         List<Condition.Arm> control;
 
         boolean leadsToFalse;
+
+        /** Whether a buffer is replaced along with it after a comparison, as when it notes the buffer's capacity. */
+        boolean growsBuffer() {
+            return !control.isEmpty()
+                    && control.get(control.size() - 1).condition().orders
+                    && control.get(control.size() - 1).written.stream()
+                            .flatMap(cell -> cell.content.objects().stream())
+                            .anyMatch(array -> array.cells.containsKey(CONTENT) && array.cells.get(CONTENT).isBuffer);
+        }
     }
 
     final HeapObject owner;
@@ -75,8 +84,7 @@ final class Cell {
     /** Whether a write only stores what any later call would compute too, as in a cache or a lazy initialisation. */
     boolean isMemo(Write write) {
         boolean ofRecord = Traced.hasArguments(write.value) || Traced.hasArguments(write.key);
-        boolean accumulates =
-                write.change == Change.UPDATE || (write.value.contains(this) && !write.key.contains(this));
+        boolean accumulates = accumulates(write);
         if (ofRecord && (accumulates || (write.change != Change.ASSIGN && !isFetched))) {
             return false;
         } else if (write.change == Change.PUT_IF_ABSENT) {
@@ -96,6 +104,26 @@ final class Cell {
             needed.addAll(condition.origins);
         }
         return false;
+    }
+
+    /** Whether a write stores a key's first value. That is a memo if the key determines the value, as an id does. */
+    boolean fillsMissingKey(Write write) {
+        return isFetched
+                && Traced.hasArguments(write.key)
+                && !accumulates(write)
+                && (write.change == Change.PUT_IF_ABSENT
+                        || write.control.stream().anyMatch(arm -> looksUp(arm.condition(), write.key)));
+    }
+
+    private boolean looksUp(Condition test, Set<Object> key) {
+        return !test.orders
+                && test.tested().contains(this)
+                && Traced.argumentsWithin(test.tested(), key)
+                && test.arms.stream().filter(arm -> arm.written.contains(this)).count() == 1;
+    }
+
+    private boolean accumulates(Write write) {
+        return write.change == Change.UPDATE || (write.value.contains(this) && !write.key.contains(this));
     }
 
     /** Some origins, and in turn those of the cells and conditions among them that pass the test. */

@@ -43,6 +43,9 @@ final class ControlFlow {
     private final BitSet inLoop = new BitSet();
     private final List<Fork> forks = new ArrayList<>();
 
+    /** The try blocks whose handlers may return, unlike those that only clean up or wrap the exception. */
+    private final List<TryCatchBlockNode> recovering = new ArrayList<>();
+
     ControlFlow(Callee method) throws AnalyzerException {
         code = method.code().instructions;
         exit = code.size();
@@ -67,6 +70,13 @@ final class ControlFlow {
             }
         }.analyze(Type.getInternalName(method.owner()), method.code());
         BitSet[] postDominators = postDominators();
+        for (TryCatchBlockNode block : method.code().tryCatchBlocks) {
+            if (block.type != null
+                    && reached(successors, code.indexOf(block.handler), exit).stream()
+                            .anyMatch(at -> isReturn(code.get(at)))) {
+                recovering.add(block);
+            }
+        }
         for (int at = 0; at < exit; at++) {
             if (successors[at].cardinality() > 1) {
                 forks.add(fork(at, nearest(at, postDominators), frames));
@@ -115,7 +125,7 @@ final class ControlFlow {
         BitSet assigned = new BitSet();
         Set<Object> returned = new HashSet<>();
         for (int first : members(successors[branch])) {
-            BitSet arm = reached(first, join);
+            BitSet arm = reached(edges, first, join);
             arms.add(arm);
             for (int at : members(arm)) {
                 AbstractInsnNode instruction = code.get(at);
@@ -149,7 +159,7 @@ final class ControlFlow {
         return boxes ? operand.getPrevious() : operand;
     }
 
-    private BitSet reached(int first, int join) {
+    private static BitSet reached(BitSet[] edges, int first, int join) {
         BitSet reached = new BitSet();
         BitSet open = new BitSet();
         for (int at = first; at >= 0 && at != join; at = open.nextSetBit(0)) {
@@ -187,13 +197,21 @@ final class ControlFlow {
         return members(handlers[at]);
     }
 
+    /** The exception classes from which the method recovers at an instruction. */
+    List<String> caught(int at) {
+        return recovering.stream()
+                .filter(block -> handlers[at].get(code.indexOf(block.handler)))
+                .map(block -> block.type)
+                .toList();
+    }
+
     boolean isInLoop(int at) {
         return inLoop.get(at);
     }
 
     /** Whether the method can only return false from here on. */
     boolean leadsToFalse(int from) {
-        BitSet ahead = reached(from, exit);
+        BitSet ahead = reached(edges, from, exit);
         boolean returns = false;
         for (int at : members(ahead)) {
             if (isReturn(code.get(at))) {

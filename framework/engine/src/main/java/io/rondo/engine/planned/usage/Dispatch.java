@@ -17,8 +17,6 @@ import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /** Follows a call into the methods and lambdas of the program. Any other call is a {@link LibraryCall}. */
 final class Dispatch {
-    private static final int MAX_NESTING = 200;
-
     /** An unknown object of these interfaces, or one that they have composed, most likely runs the program's code. */
     private static final Set<String> FUNCTION_PACKAGES = Set.of("java.util.function", "kotlin.jvm.functions");
 
@@ -82,6 +80,7 @@ final class Dispatch {
             throws AnalyzerException, ReflectiveOperationException {
         Traced result = Traced.NOTHING;
         for (LambdaBody body : lambda.bodies) {
+            site.function.spend(site);
             Site inner = site.inner(body);
             if (lambda.bodies.size() > 1) {
                 inner.kind = StateUse.Kind.UNKNOWN;
@@ -135,13 +134,10 @@ final class Dispatch {
         return new LibraryCall(site, type, call, arguments).result();
     }
 
-    private static boolean isRunning(Site site, Callee callee) throws AnalyzerException {
-        int nesting = 0;
+    private static boolean isRunning(Site site, Callee callee) {
         for (Site outer = site; outer != null; outer = outer.caller) {
             if (outer.method != null && outer.method.code() == callee.code()) {
                 return true;
-            } else if (nesting++ == MAX_NESTING) {
-                throw new AnalyzerException(null, "The calls are nested too deeply.");
             }
         }
         return false;

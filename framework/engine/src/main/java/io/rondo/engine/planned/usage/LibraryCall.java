@@ -104,6 +104,8 @@ final class LibraryCall {
             return first;
         } else if (!name.equals("<init>") && (isStatic ? name.equals("clear") : isContainer(type))) {
             return ofContainer(first, arguments.subList(1, arguments.size()));
+        } else if (type == System.class && name.equals("arraycopy")) {
+            return copy(first, arguments.get(2));
         }
         noteBuffersAndRaces(first);
         Traced result = Traced.of(site.made).from(site.within(arguments));
@@ -114,23 +116,9 @@ final class LibraryCall {
             }
         }
         result = result.from(site.within(List.of(callBack(elements, result.origins()))));
-        boolean logs = LOGGER.matcher(type.getName()).matches()
-                || (lasts && RunningCounts.reports(name))
-                || name.equals("printStackTrace");
-        if (!usesResult && !logs) {
-            for (HeapObject object : first.objects()) {
-                if (!lasts) {
-                    site.write(
-                            site.heap.element(object, Cell.CONTENT),
-                            Cell.Change.UPDATE,
-                            Traced.NOTHING,
-                            Traced.NOTHING.from(result.origins()),
-                            false);
-                }
-            }
-            if (!name.equals("<init>")) {
-                site.act();
-            }
+        boolean logs = LOGGER.matcher(type.getName()).matches() || name.equals("printStackTrace");
+        if (!usesResult && !logs && !lasts) {
+            update(first, result.origins());
         }
         // A builder returns itself.
         boolean chains =
@@ -138,8 +126,24 @@ final class LibraryCall {
         return chains ? result.or(first) : result;
     }
 
+    private void update(Traced target, Set<Object> origins) throws ReflectiveOperationException {
+        for (HeapObject object : target.objects()) {
+            Cell content = site.heap.element(object, Cell.CONTENT);
+            site.write(content, Cell.Change.UPDATE, Traced.NOTHING, Traced.NOTHING.from(origins), false);
+        }
+    }
+
+    /** A copy within one array keeps earlier elements, as a sliding window does. */
+    private Traced copy(Traced source, Traced destination) throws ReflectiveOperationException {
+        for (HeapObject array : destination.objects()) {
+            site.heap.element(array, Cell.CONTENT).isBuffer |= !source.objects().contains(array);
+        }
+        update(destination, site.within(List.of(source)));
+        return Traced.NOTHING;
+    }
+
     private void noteBuffersAndRaces(Traced first) throws ReflectiveOperationException {
-        if (Accesses.fills(name) && (call.desc.contains("[") || type == System.class)) {
+        if (Accesses.fills(name) && call.desc.contains("[")) {
             for (Traced argument : isStatic ? arguments : arguments.subList(1, arguments.size())) {
                 for (HeapObject array : argument.objects()) {
                     site.heap.element(array, Cell.CONTENT).isBuffer = true;

@@ -129,11 +129,6 @@ public final class RunningCounts extends BasicInterpreter {
                         .anyMatch(i -> leadsTo(lambda.getCapturedArg(i), function));
     }
 
-    /** Whether a method has the name of a logger's. */
-    static boolean reports(String method) {
-        return REPORTING.matcher(method).matches();
-    }
-
     /** All places are suspects at first, and then those that a suspect was carried into, until these stay. */
     private static boolean occurIn(Callee body, List<Object> held) throws AnalyzerException {
         if (body == null) {
@@ -306,7 +301,7 @@ public final class RunningCounts extends BasicInterpreter {
         } else if (call.owner.startsWith("java/")) {
             takesCount |= accesses.handOver(call, at, arguments);
         }
-        reports |= reports(call.name);
+        reports |= REPORTING.matcher(call.name).matches();
         inResult |= takesCount && call.name.equals("<init>");
         RunningCounts called = domain(call.owner).equals(pass.domain) ? follow(call, at, arguments) : null;
         if (called != null && call.desc.endsWith(")V")) {

@@ -20,6 +20,9 @@ final class Site {
     /** Null for the engine's call of the function. */
     final Site caller;
 
+    /** The number of its callers. */
+    final int depth;
+
     /** Null unless the instruction is in a method. */
     Callee method;
 
@@ -28,6 +31,9 @@ final class Site {
 
     /** The most that can be said of state which is written here. */
     StateUse.Kind kind = StateUse.Kind.IDIOM;
+
+    /** The exception classes from which its method recovers here. */
+    List<String> caught = List.of();
 
     boolean isInLoop;
     boolean isLocked;
@@ -42,6 +48,7 @@ final class Site {
         this.function = function;
         this.heap = heap;
         this.caller = caller;
+        this.depth = caller == null ? 0 : caller.depth + 1;
     }
 
     /** The site of something that runs within this one. */
@@ -137,8 +144,14 @@ final class Site {
         function.cells = function.cells.changing(cell, assigns || (refills && write.key.isEmpty()));
     }
 
-    /** Notes an effect besides the result, such as an exception or a call of a service. */
-    void act() {
-        function.effects.addAll(conditions());
+    /** Whether the function may catch an exception that is thrown here, and go on to a result. */
+    boolean catches(HeapObject exception) throws ClassNotFoundException {
+        for (String name : caught) {
+            if (exception.type == null
+                    || ReachableCode.load(method.owner(), name).isAssignableFrom(exception.type)) {
+                return true;
+            }
+        }
+        return caller != null && caller.catches(exception);
     }
 }

@@ -53,7 +53,7 @@ final class StateTracer extends Interpreter<Traced> implements Opcodes {
         flowTo(0, entry(arguments), function.cells);
         for (int at = 0; at >= 0; at = open.nextSetBit(0)) {
             open.clear(at);
-            function.spend();
+            function.spend(call);
             function.cells = states.get(at);
             for (int handler : graph.handlers(at)) {
                 Frame<Traced> caught = new Frame<>(frames.get(at));
@@ -131,6 +131,7 @@ final class StateTracer extends Interpreter<Traced> implements Opcodes {
             int next =
                     instruction.getNext() == null ? NOP : instruction.getNext().getOpcode();
             site.method = method;
+            site.caught = graph.caught(at);
             site.isInLoop |= graph.isInLoop(at);
             site.isLocked |= locks;
             site.usesResult = next != POP && next != POP2;
@@ -249,8 +250,12 @@ final class StateTracer extends Interpreter<Traced> implements Opcodes {
                     || (opcode >= IF_ICMPLT && opcode <= IF_ICMPLE)
                     || (instruction.getPrevious() instanceof MethodInsnNode test
                             && test.name.matches("isAfter|isBefore|after|before"));
-        } else if (opcode == ATHROW && !operands.get(0).objects().isEmpty()) { // not the end of a finally block
-            site(instruction).act();
+        } else if (opcode == ATHROW) {
+            for (HeapObject exception : operands.get(0).objects()) {
+                if (site(instruction).catches(exception)) {
+                    function.result.addAll(site(instruction).conditions());
+                }
+            }
         }
         locks |= opcode == MONITORENTER;
         return value;

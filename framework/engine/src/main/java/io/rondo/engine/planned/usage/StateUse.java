@@ -29,10 +29,11 @@ import org.objectweb.asm.tree.analysis.AnalyzerException;
  */
 public final class StateUse {
     private static final int MAX_INSTRUCTIONS = 100_000;
+    private static final int MAX_NESTING = 200;
 
     /** From the least that can be said to the most. */
     public enum Kind {
-        /** The code is not known for certain. */
+        /** It may be only a cache, or the code is not known for certain. */
         UNKNOWN,
         OTHER,
         /** One of the ways to keep state that make a step sequential. */
@@ -56,13 +57,12 @@ public final class StateUse {
     private final String domain;
     private final Site entry;
     private final List<Traced> parameters = new ArrayList<>();
-    private final Set<Object> result = new LinkedHashSet<>();
     private String unreadable;
     private String race;
     private int instructions;
 
-    /** The conditions under which it throws, or calls something else than a logger for its effect. */
-    final Set<Object> effects = new LinkedHashSet<>();
+    /** The origins of its result. */
+    final Set<Object> result = new LinkedHashSet<>();
 
     /** At the instruction that is being interpreted. */
     CellStates cells;
@@ -114,7 +114,11 @@ public final class StateUse {
             result.addAll(entry.within(parameters)); // which it may have modified
             cells.changed().forEach(cell -> cell.isLeftChanged = true);
             return cells.overwritten();
-        } catch (AnalyzerException | ReflectiveOperationException | RuntimeException | LinkageError e) {
+        } catch (AnalyzerException
+                | ReflectiveOperationException
+                | RuntimeException
+                | LinkageError
+                | StackOverflowError e) {
             cannotRead("all the code that it calls");
             return overwritten;
         }
@@ -169,24 +173,17 @@ public final class StateUse {
 
     /** The state that its result depends on. */
     public List<State> inResult() {
-        return stateIn(result);
-    }
-
-    /** The state that decides whether it throws or has another effect than logging. */
-    public List<State> inEffects() {
-        return stateIn(effects).stream()
-                .filter(state -> state.kind == Kind.IDIOM)
-                .toList();
-    }
-
-    private List<State> stateIn(Set<Object> origins) {
-        Set<Object> all = Cell.closure(origins, origin -> true);
+        Set<Object> all = Cell.closure(result, origin -> true);
         List<State> found = new ArrayList<>();
         for (Object origin : all) {
             if (origin instanceof Cell cell && cell.outlivesCall()) {
                 for (Cell.Write write : cell.writes.values()) {
-                    if (cell.isLatch || cell.isMemo(write) ? showsMisses(cell, all) : !isHandedOn(write)) {
+                    boolean isMemo = cell.isLatch || cell.isMemo(write);
+                    boolean isInDoubt = !isMemo && (cell.fillsMissingKey(write) || write.growsBuffer());
+                    if (isMemo || isInDoubt ? showsMisses(cell, all) : !isHandedOn(write)) {
                         found.add(new State(cell.name, write.kind, write.function));
+                    } else if (isInDoubt) {
+                        found.add(new State(cell.name, Kind.UNKNOWN, write.function));
                     }
                 }
             }
@@ -211,12 +208,11 @@ public final class StateUse {
                 }
             }
         }
-        Set<Object> otherwise = Cell.closure(Traced.union(result, effects), origin -> !tests.contains(origin));
+        Set<Object> otherwise = Cell.closure(result, origin -> !tests.contains(origin));
         if (memo.isBoolean && (memo.isLatch || !tests.isEmpty()) && otherwise.contains(memo)) {
             return true;
         }
-        return Collections.disjoint(stored, otherwise)
-                && Cell.closure(result, origin -> true).contains(memo);
+        return Collections.disjoint(stored, otherwise);
     }
 
     /** Whether an earlier step writes this for just the records that it passes on, as a filter that parses does. */
@@ -250,8 +246,8 @@ public final class StateUse {
         return !type.isArray() && !KnownClasses.isOfJdk(type) && !KnownClasses.isOfRondo(type);
     }
 
-    void spend() throws AnalyzerException {
-        if (++instructions > MAX_INSTRUCTIONS) {
+    void spend(Site site) throws AnalyzerException {
+        if (++instructions > MAX_INSTRUCTIONS || site.depth > MAX_NESTING) {
             throw new AnalyzerException(null, "The function is too large.");
         }
     }
