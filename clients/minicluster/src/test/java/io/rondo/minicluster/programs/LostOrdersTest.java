@@ -20,12 +20,18 @@ class LostOrdersTest {
         ofSteps(all -> joined(all.top(2, n -> n), all)).assertWarns("^join .* top ");
         ofSteps(all -> joined(all.sortedBy(n -> n).limit(2), all)).assertWarns("^join ");
         ofSteps(all -> all.sortedBy(n -> n).union(all)).assertWarns("^union ");
+        ofSteps(all -> all.sortedBy(n -> n).groupBy(n -> n).count().limit(1)).assertWarns("order of sortedBy ");
+        ofSteps(all -> all.sortedBy(n -> n).write(Text.values("all")).distinct().limit(1))
+                .assertWarns("^distinct ");
+    }
+
+    @Test
+    void aSortBeforeAGroupingGetsANotice() throws Exception {
         ofSteps(all -> all.sortedBy(n -> n)
                         .groupBy(n -> 1)
                         .mapGroups(group -> group.iterator().next()))
-                .assertWarns("order of sortedBy ");
-        ofSteps(all -> all.sortedBy(n -> n).write(Text.values("all")).distinct().limit(1))
-                .assertWarns("^distinct ");
+                .assertNotices("order of sortedBy ");
+        ofSteps(all -> all.sortedBy(n -> n).distinct().groupBy(n -> 1).count()).assertNotices("order of sortedBy ");
     }
 
     @Test

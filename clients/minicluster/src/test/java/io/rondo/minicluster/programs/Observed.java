@@ -8,15 +8,22 @@ import io.rondo.api.Dataset;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
+import io.rondo.base.log.LogLevel;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.base.log.Warnings;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.function.Executable;
 
-/** The lines that a program has written, and the warnings that it has given. */
-record Observed(List<String> lines, List<String> warnings) {
+/** The lines that a program has written, and the warnings and notices that it has given. */
+record Observed(List<String> lines, List<String> warnings, List<String> notices) {
     static Observed of(Program program, String... arguments) throws Exception {
+        List<String> notices = new CopyOnWriteArrayList<>();
+        ProcessLog.divert(event -> event.logger().equals(ProcessLog.NOTICES)
+                && event.level() == LogLevel.INFO
+                && notices.add(event.message()));
         Warnings.beginCommand();
         try {
             return new Observed(
@@ -24,9 +31,11 @@ record Observed(List<String> lines, List<String> warnings) {
                             .text("main")
                             .lines()
                             .toList(),
-                    Warnings.ofCommand());
+                    Warnings.ofCommand(),
+                    notices);
         } finally {
             Warnings.endCommand();
+            ProcessLog.divert(event -> false);
         }
     }
 
@@ -37,7 +46,13 @@ record Observed(List<String> lines, List<String> warnings) {
     }
 
     void assertQuietly(String... expected) {
-        assertEquals(new Observed(List.of(expected), List.of()), this);
+        assertEquals(new Observed(List.of(expected), List.of(), List.of()), this);
+    }
+
+    void assertNotices(String regex) {
+        assertEquals(List.of(), warnings);
+        assertEquals(
+                1, notices.stream().filter(Pattern.compile(regex).asPredicate()).count(), notices::toString);
     }
 
     void assertWarns(String regex) {

@@ -14,8 +14,10 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Calendar;
 import java.util.List;
 import java.util.Set;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +49,60 @@ class ParametersTest {
             plan.createDataset(List.of(Instant.EPOCH), Instant.class)
                     .map(time -> time.isBefore(Instant.now()))
                     .write(Text.values("out"));
+        }
+    }
+
+    static final class LogsClock implements Program {
+        private static final Logger LOG = Logger.getLogger("clock");
+        private final long created = System.nanoTime();
+
+        @Override
+        public void define(Plan plan, Args args) {
+            Instant start = Instant.now();
+            log(String.format("Defined at %s", start));
+            plan.createDataset(List.of(1), Integer.class)
+                    .map(n -> {
+                        LOG.fine(() -> start + ": " + (System.nanoTime() - created));
+                        return n;
+                    })
+                    .write(Text.values("out"));
+        }
+
+        private static void log(String line) {
+            LOG.fine(line);
+        }
+    }
+
+    static final class StampsRows implements Program {
+        record Row(int id, Instant loaded) {}
+
+        @Override
+        public void define(Plan plan, Args args) {
+            Instant loaded = Instant.now();
+            LogsClock.LOG.fine("Loaded at " + loaded);
+            plan.createDataset(List.of(1), Integer.class)
+                    .map(n -> new Row(n, loaded))
+                    .write(Text.values("out"));
+        }
+    }
+
+    static final class StampsFromField implements Program {
+        private final long created = System.nanoTime();
+
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.createDataset(List.of(1), Integer.class)
+                    .map(n -> n + " " + created)
+                    .write(Text.values("out"));
+        }
+    }
+
+    static final class ReplacesClock implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Calendar epoch = Calendar.getInstance();
+            epoch.setTimeInMillis(0);
+            write(plan, epoch.getTimeInMillis(), args.size() > 0 ? args.get(0) : LocalDate.now(ZoneOffset.UTC));
         }
     }
 
@@ -104,5 +160,13 @@ class ParametersTest {
     void aDefineThatReadsTheClockIsWarnedOf() throws Exception {
         Observed.of(new ReadsClock()).assertWarns("ReadsClock.today .* LocalDate.now.*plan.startTime.*args.named");
         Observed.of(new ReadsClockForEachRecord()).assertQuietly("true");
+        Observed.of(new StampsRows()).assertWarns("Instant.now");
+        Observed.of(new StampsFromField()).assertWarns("nanoTime");
+    }
+
+    @Test
+    void aTimeThatIsOnlyLoggedOrMayBeUnusedGetsANotice() throws Exception {
+        Observed.of(new LogsClock()).assertNotices("Instant.now");
+        Observed.of(new ReplacesClock(), "2026-01-31").assertNotices("LocalDate.now");
     }
 }

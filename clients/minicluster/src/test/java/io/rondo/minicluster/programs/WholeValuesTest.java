@@ -11,6 +11,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multimap;
 import io.rondo.api.Dataset;
 import io.rondo.api.Function1;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;
@@ -108,6 +111,25 @@ class WholeValuesTest {
         }
     }
 
+    record Version(int major) implements Comparable<Version> {
+        @Override
+        public int compareTo(Version other) {
+            return Integer.compare(major, other.major);
+        }
+    }
+
+    static final class Versioned implements Serializable {
+        private static final long serialVersionUID = 1;
+
+        final transient StringBuilder scratch = new StringBuilder();
+        int number = 7;
+
+        private void writeObject(ObjectOutputStream out) throws IOException {
+            out.defaultWriteObject();
+            out.writeInt(number);
+        }
+    }
+
     sealed interface Booking {}
 
     record Payment(int cents) implements Booking {}
@@ -149,12 +171,12 @@ class WholeValuesTest {
     }
 
     @Test
-    void aTransientFieldIsCopiedForAConsumerAndWarnedOfInAShuffle() throws Exception {
+    void aTransientFieldIsCopiedForAConsumerAndGetsANoticeInAShuffle() throws Exception {
         second(Sale::new, sale -> sale.gross == 2 * sale.net ? sale : null, sale -> sale.gross)
                 .assertQuietly("6", "2", "4");
         ofSteps(numbers -> numbers.map(Sale::new).sortedBy(sale -> sale.net).map(sale -> sale.gross))
-                .assertWarns("field gross of .*Sale");
-        ofSteps(numbers -> numbers.map(Notes::new).limit(1).map(Notes::all)).assertWarns("field all of .*Notes");
+                .assertNotices("field gross of .*Sale");
+        ofSteps(numbers -> numbers.map(Notes::new).limit(1).map(Notes::all)).assertNotices("field all of .*Notes");
         ofSteps(numbers -> numbers.map(Cached::of).sortedBy(Cached::text).map(Cached::text))
                 .assertQuietly("1", "2", "3");
     }
@@ -166,7 +188,7 @@ class WholeValuesTest {
         second(fine, one -> (Timestamp) one.time, one -> ((Timestamp) one.time).getNanos())
                 .assertQuietly("3", "1", "2");
         ofSteps(numbers -> numbers.map(n -> new Stamped(new Timestamp(n))).limit(1))
-                .assertWarns("a plain Date");
+                .assertNotices("a plain Date");
         assertPasses(n -> Timestamp.from(Instant.ofEpochSecond(0, n)));
     }
 
@@ -189,8 +211,8 @@ class WholeValuesTest {
     }
 
     @Test
-    void onlyAMutableObjectWithoutACopyIsWarnedOf() throws Exception {
-        second(n -> new Request(n).parameters, one -> 1, one -> 1).assertWarns("the same .*ArrayListMultimap");
+    void onlyAMutableObjectWithoutACopyGetsANotice() throws Exception {
+        second(n -> new Request(n).parameters, one -> 1, one -> 1).assertNotices("the same .*ArrayListMultimap");
         second(
                         n -> new Loose(Map.of(
                                 "a",
@@ -215,6 +237,19 @@ class WholeValuesTest {
                         .records())
                 .assertWarns("Release .* compareTo");
         ofSteps(numbers -> numbers.groupBy(n -> new Release("r")).count()).assertQuietly("3");
+    }
+
+    @Test
+    void aCompareToThatMayAgreeGetsANotice() throws Exception {
+        ofSteps(numbers -> numbers.top(1, Version::new)).assertNotices("Version .* compareTo");
+    }
+
+    @Test
+    void aTransientFieldThatWriteObjectLeavesOutIsNotRefused() throws Exception {
+        ofSteps(numbers -> numbers.map(n -> new Versioned())
+                        .limit(1)
+                        .map(one -> one.scratch.append(one.number).toString()))
+                .assertQuietly("7");
     }
 
     @Test

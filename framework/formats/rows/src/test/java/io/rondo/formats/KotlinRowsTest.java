@@ -55,6 +55,12 @@ class KotlinRowsTest {
             data class Stocked(val sku: Sku, val id: Long)
             data class Visited(val id: Long) { var visits = 0 }
             data class Tagged(val id: Long) { val tags = mutableListOf<String>() }
+            data class Filled(val id: Long) {
+                val tags = mutableListOf<Long>()
+                init { tags.add(id) }
+                override fun equals(other: Any?) = javaClass == other?.javaClass && (other as Filled).id == id
+                override fun hashCode() = id.hashCode()
+            }
             data class Person(val id: Long, val name: String) {
                 override fun equals(other: Any?) = other is Person && other.id == id
                 override fun hashCode() = id.hashCode()
@@ -190,7 +196,15 @@ class KotlinRowsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Tagged, property tags", "Person, equals is ignored", "Sale,", "Order,", "Defaults,", "Counted,"})
+    @CsvSource({
+        "Tagged, property tags",
+        "Person, equals is ignored",
+        "Filled,",
+        "Sale,",
+        "Order,",
+        "Defaults,",
+        "Counted,"
+    })
     void codeThatAKeyIgnoresIsWarnedOf(String name, String warning) throws Exception {
         IgnoredCode ignored = IgnoredCode.watch();
         try (ignored;

@@ -20,6 +20,8 @@ public final class Warnings {
     /** Null unless a command runs. */
     private static Set<String> kept;
 
+    private static final Set<String> NOTICED = new LinkedHashSet<>();
+
     private Warnings() {}
 
     /** A command prints each warning once. */
@@ -33,9 +35,15 @@ public final class Warnings {
         }
     }
 
-    /** Tells the user of something that may well be right, and so never fails a job. */
+    /** Tells the user of something that may well be right, and so never fails a job. A command prints it once. */
     public static void notice(String message) {
-        LoggerFactory.getLogger(ProcessLog.NOTICES).info("{}", message);
+        if (isNewNotice(message)) {
+            LoggerFactory.getLogger(ProcessLog.NOTICES).info("{}", message);
+        }
+    }
+
+    private static synchronized boolean isNewNotice(String message) {
+        return kept == null || ProcessLog.isOfDaemon() || NOTICED.size() >= MAX_KEPT || NOTICED.add(message);
     }
 
     /** Returns false if the command has it already. */
@@ -57,6 +65,7 @@ public final class Warnings {
 
     public static synchronized void beginCommand() {
         kept = new LinkedHashSet<>();
+        NOTICED.clear();
     }
 
     public static synchronized void endCommand() {

@@ -8,17 +8,24 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /** Tells what a class's own code does with its fields. Each answer is false if the code cannot be read. */
 public final class FieldCode {
-    /** What the {@code equals} of Kotlin's compiler calls. */
-    private static final Set<String> COMPARISONS = Set.of("areEqual", "compare", "equals-impl0");
+    /** What the {@code equals} of Kotlin's compiler or of an IDE calls. */
+    private static final Set<String> COMPARISONS =
+            Set.of("areEqual", "compare", "equals-impl0", "getClass", "checkNotNull");
+
+    /** Calls, as {@code owner.name}, whose results have another order than the texts that they take. */
+    private static final Pattern REORDERING = Pattern.compile(
+            "java/lang/(\\w+\\.parse\\w+|String\\.(length|split|substring|compareToIgnoreCase|to\\w+Case))");
 
     private FieldCode() {}
 
@@ -42,18 +49,22 @@ public final class FieldCode {
         return false;
     }
 
-    /** Whether a constructor gives the field a new, empty collection or map of the JDK. */
+    /** Whether a constructor gives the field a new, empty collection or map of the JDK, and does not fill it. */
     public static boolean startsEmpty(Field field) {
         if (!Collection.class.isAssignableFrom(field.getType()) && !Map.class.isAssignableFrom(field.getType())) {
             return false;
         }
         for (Constructor<?> constructor : field.getDeclaringClass().getDeclaredConstructors()) {
-
+            boolean empty = false;
             for (AbstractInsnNode instruction :
                     code(field.getDeclaringClass(), "<init>", Type.getConstructorDescriptor(constructor))) {
                 if (accesses(instruction, Opcodes.PUTFIELD, field.getName()) && followsEmptyCollection(instruction)) {
-                    return true;
+                    empty = true;
                 }
+                empty &= !accesses(instruction, Opcodes.GETFIELD, field.getName());
+            }
+            if (empty) {
+                return true;
             }
         }
         return false;
@@ -71,6 +82,41 @@ public final class FieldCode {
             }
         }
         return equals.length > 0 && !read.equals(Set.copyOf(fields));
+    }
+
+    /** Whether an instance method uses its object only to read other fields than this one. */
+    public static boolean ignores(Method method, Field field) {
+        AbstractInsnNode[] code = code(method.getDeclaringClass(), method.getName(), Type.getMethodDescriptor(method));
+        for (AbstractInsnNode instruction : code) {
+            if (instruction instanceof VarInsnNode load
+                    && load.var == 0
+                    && (load.getNext().getOpcode() != Opcodes.GETFIELD
+                            || accesses(load.getNext(), Opcodes.GETFIELD, field.getName()))) {
+                return false;
+            }
+        }
+        return code.length > 0;
+    }
+
+    /** Whether {@code compareTo}, or a method of its class that it calls, parses, cuts or measures a text, or ignores case. */
+    public static boolean ordersOtherwise(Class<?> type) {
+        return reorders(type, "compareTo", "(Ljava/lang/Object;)I", new HashSet<>());
+    }
+
+    private static boolean reorders(Class<?> type, String name, String descriptor, Set<String> seen) {
+        if (seen.add(name + descriptor)) {
+            for (AbstractInsnNode instruction : code(type, name, descriptor)) {
+                if (instruction instanceof MethodInsnNode call
+                        && (call.owner.equals(Type.getInternalName(type))
+                                ? reorders(type, call.name, call.desc, seen)
+                                : REORDERING
+                                        .matcher(call.owner + "." + call.name)
+                                        .matches())) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static boolean followsEmptyCollection(AbstractInsnNode assignment) {

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 
 /**
  * Copies a value for one of several consumers, if its declared type has no codec. The class of each object decides how.
- * An object that shows no way to change it stays shared; a mutable one that cannot be copied does so with a warning.
+ * An object that shows no way to change it stays shared; a mutable one that cannot be copied does so with a notice.
  * For one thread.
  */
 public final class BranchCopies implements UnaryOperator<Object> {
@@ -156,7 +156,7 @@ public final class BranchCopies implements UnaryOperator<Object> {
     }
 
     private static UnaryOperator<Object> shared(Class<?> type) {
-        Warnings.give("Several steps get the same " + type.getName() + ", which Rondo cannot copy, so each sees what"
+        Warnings.notice("Several steps get the same " + type.getName() + ", which Rondo cannot copy, so each sees what"
                 + " the others change in it. Use standard types, or register a ValueCodec for its declared class.");
         return UnaryOperator.identity();
     }

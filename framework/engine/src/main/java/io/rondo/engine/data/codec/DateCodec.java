@@ -11,7 +11,7 @@ import java.util.Date;
 final class DateCodec implements Codec<Date> {
     private static final int NANOS_PER_MILLI = 1_000_000;
 
-    private volatile boolean warned;
+    private volatile boolean noticed;
 
     @Override
     public void write(Date value, ByteOutput out) {
@@ -28,9 +28,9 @@ final class DateCodec implements Codec<Date> {
             throw new IllegalArgumentException(
                     "A java.sql.Timestamp, declared as java.util.Date, cannot leave its task,"
                             + " since a Date has only milliseconds. Declare it as Timestamp, or use Instant.");
-        } else if (!warned) {
-            warned = true;
-            Warnings.give("A " + name + ", declared as java.util.Date, becomes a plain Date when it leaves its task."
+        } else if (!noticed) {
+            noticed = true;
+            Warnings.notice("A " + name + ", declared as java.util.Date, becomes a plain Date when it leaves its task."
                     + " Declare its own class, or use one of java.time.");
         }
     }

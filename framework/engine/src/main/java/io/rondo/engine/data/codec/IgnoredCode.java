@@ -38,8 +38,14 @@ public final class IgnoredCode implements AutoCloseable {
             return;
         }
         if (Comparable.class.isAssignableFrom(type.type())) {
-            warn(type.type().getName() + " is sorted by its components, and its compareTo is ignored. Sort by what"
-                    + " compareTo compares, with orderBy or with a record that is not Comparable.");
+            String message =
+                    type.type().getName() + " is sorted by its components, and its compareTo is ignored. Sort by what"
+                            + " compareTo compares, with orderBy or with a record that is not Comparable.";
+            if (FieldCode.ordersOtherwise(type.type())) {
+                warn(message);
+            } else if (CURRENT.get().given.add(message)) {
+                Warnings.notice(message);
+            }
         }
         for (Properties.Property property : properties.get().all()) {
             inOrder(DataType.of(property.type(), type.bindings()));

@@ -2,9 +2,7 @@ package io.rondo.engine.data.codec;
 
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.bytecode.FieldCode;
-import java.io.Externalizable;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,12 +20,14 @@ import java.util.concurrent.locks.Lock;
  * so a decoded object has what its constructor puts there. For one thread.
  */
 public final class TransientFields {
+    private static final Set<String> WRITERS = Set.of("writeObject", "writeReplace", "writeExternal");
+
     private final Class<?> type;
     private final List<Field> fields = new ArrayList<>();
-    /** Whether the class has its own code for Java's serialisation, so that these fields may be its contents. */
-    private final boolean writesItself;
+    /** Those that the class's own code for Java's serialisation may write, so that they may be its contents. */
+    private final List<Field> contents;
 
-    private boolean warned;
+    private boolean noticed;
 
     public TransientFields(Class<?> type) {
         this.type = type;
@@ -40,15 +40,15 @@ public final class TransientFields {
                 }
             }
         }
-        writesItself = !fields.isEmpty() && (Externalizable.class.isAssignableFrom(type) || hasWriteMethod(type));
+        contents = fields.stream().filter(field -> isWritten(type, field)).toList();
     }
 
-    private static boolean hasWriteMethod(Class<?> type) {
+    private static boolean isWritten(Class<?> type, Field field) {
         return type != null
-                && (hasWriteMethod(type.getSuperclass())
+                && (isWritten(type.getSuperclass(), field)
                         || Arrays.stream(type.getDeclaredMethods())
-                                .map(Method::getName)
-                                .anyMatch(Set.of("writeObject", "writeReplace")::contains));
+                                .filter(method -> WRITERS.contains(method.getName()))
+                                .anyMatch(method -> !FieldCode.ignores(method, field)));
     }
 
     public boolean isEmpty() {
@@ -56,17 +56,21 @@ public final class TransientFields {
     }
 
     /**
-     * Refuses an object that would lose its contents, and warns once of any other that would lose data.
+     * Refuses an object that would lose its contents, and gives one notice of any other that would lose data, which
+     * no later step may need.
      *
      * @param blank an object as the decoder creates it
      */
     public void checkEncoding(Object object, Object blank) {
-        for (int i = 0; !warned && i < fields.size(); i++) {
+        for (int i = 0; i < fields.size(); i++) {
             Field field = fields.get(i);
+            if (noticed && !contents.contains(field)) {
+                continue;
+            }
             Object value = get(field, object);
             if (isLost(field, value, get(field, blank)) && isData(value)) {
-                warned = true;
-                Warnings.give("The transient field " + field.getName() + " of " + type.getName()
+                noticed = true;
+                Warnings.notice("The transient field " + field.getName() + " of " + type.getName()
                         + " loses its value when the object is serialised, as in a shuffle or a join."
                         + " Compute the value in its getter, or remove transient.");
             }
@@ -90,7 +94,11 @@ public final class TransientFields {
 
     private boolean isLost(Field field, Object value, Object initial) {
         boolean lost = !Objects.deepEquals(value, initial);
-        if (lost && writesItself && value != null && value.getClass() != Object.class && !(value instanceof Lock)) {
+        if (lost
+                && contents.contains(field)
+                && value != null
+                && value.getClass() != Object.class
+                && !(value instanceof Lock)) {
             throw new IllegalArgumentException("a " + type.getName() + " keeps its contents in the transient field "
                     + field.getName() + ", which only Java's serialisation writes");
         }

@@ -1,6 +1,5 @@
 package io.rondo.engine.executed.table;
 
-import io.rondo.api.codec.NoCodecException;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.codec.Codec;
@@ -192,7 +191,7 @@ public final class Schema {
         if (!withoutCodec.get(column)) {
             try {
                 codec(column).write(value, encoded);
-            } catch (NoCodecException e) {
+            } catch (RuntimeException noCodecOrRefused) {
                 withoutCodec.set(column); // records that stay within a stage need none
             }
         }

@@ -57,7 +57,11 @@ final class LostOrders {
         }
         for (Order order : lostBeforeEnd) {
             if (!used.get(order.sort.id())) {
-                report(order);
+                if (groups(order.lostAt)) {
+                    Warnings.notice(message(order)); // the result of a group rarely depends on an order
+                } else {
+                    warnings.add(message(order));
+                }
             }
         }
         return warnings;
@@ -79,6 +83,8 @@ final class LostOrders {
             lostBeforeEnd.add(order);
         } else if (order.lostAt == null && seesOrder(step)) {
             used.set(order.sort.id());
+        } else if (groups(step)) {
+            return order.selects ? null : new Order(order.sort, false, step);
         } else if (action instanceof Action.Join || step.verb().equals("distinct")) {
             return order.lost(step);
         } else if (action instanceof Action.Gather || action instanceof Action.Union) {
@@ -100,7 +106,7 @@ final class LostOrders {
         if (order == null || !step.verb().equals("limit")) {
             return order;
         } else if (order.lostAt != null) {
-            report(order);
+            warnings.add(message(order));
             return null;
         }
         used.set(order.sort.id());
@@ -116,9 +122,16 @@ final class LostOrders {
                                 || each.form() instanceof Form.Print));
     }
 
-    private void report(Order order) {
-        warnings.add(
-                order.lostAt.shown() + " does not keep the order of " + order.sort.shown()
-                        + ", so its records come in any order. Sort after that step, or sort each group with groupBy(…).sortedBy(…).");
+    private static boolean groups(Step step) {
+        return step.verb().equals("cogroup")
+                || (step.action() instanceof Action.Gather gather
+                        && !step.verb().equals("distinct")
+                        && (gather.reducer().isPresent()
+                                || gather.format().fold().isPresent()));
+    }
+
+    private static String message(Order order) {
+        return order.lostAt.shown() + " does not keep the order of " + order.sort.shown()
+                + ", so its records come in any order. Sort after that step, or sort each group with groupBy(…).sortedBy(…).";
     }
 }

@@ -7,23 +7,27 @@ import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.bytecode.ClassFile;
 import io.rondo.engine.planned.loading.Organisations;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /**
  * Warns of a program that reads the clock while it is created or defined, which happens again in each task. It follows
- * calls within the program's own code, but does not enter lambdas, which run for each record.
+ * calls within the program's own code, but does not enter lambdas, which run for each record. A reading
+ * that is only logged, or that this run may not reach, gets a notice.
  */
 public final class ClockReads {
     private static final String DEFINE =
             Type.getMethodDescriptor(Type.VOID_TYPE, Type.getType(Plan.class), Type.getType(Args.class));
 
     private final Class<?> program;
-    private final Set<MethodNode> seen = new HashSet<>();
+    private final Set<Callee> seen = new HashSet<>();
+    private final Map<MethodInsnNode, Callee> readings = new LinkedHashMap<>();
 
     private ClockReads(Class<?> program) {
         this.program = program;
@@ -36,17 +40,18 @@ public final class ClockReads {
             reads.search(Callee.selected(program, "define", DEFINE));
             reads.search(new Callee(program, file.get().method("<init>", "()V")));
             reads.search(new Callee(program, file.get().method("<clinit>", "()V")));
+            reads.readings.forEach(reads::report);
         }
     }
 
     private void search(Callee method) {
-        if (method == null || method.code() == null || !seen.add(method.code())) {
+        if (method == null || method.code() == null || !seen.add(method)) {
             return;
         }
         for (AbstractInsnNode instruction : method.code().instructions) {
             if (instruction instanceof MethodInsnNode call) {
                 if (readsClock(call)) {
-                    report(method, call);
+                    readings.put(call, method);
                 } else if (isOwn(call.owner.replace('/', '.'))) {
                     search(target(method, call));
                 }
@@ -87,13 +92,40 @@ public final class ClockReads {
         };
     }
 
-    private static void report(Callee method, MethodInsnNode call) {
+    /** Whether a condition guards the reading, as for an argument's default, or its object is set to another time. */
+    private static boolean mayBeUnused(Callee method, MethodInsnNode call) {
+        try {
+            ValueUses uses = new ValueUses(method);
+            Set<AbstractInsnNode> results = call.name.equals("<init>") ? uses.firstOperand(call) : Set.of(call);
+            boolean reset = results.stream()
+                    .flatMap(result -> uses.of(result).stream())
+                    .anyMatch(use -> use.operand() == 0
+                            && use.instruction() instanceof MethodInsnNode next
+                            && (next.name + next.desc).matches("(clear\\(\\)|setTime(InMillis)?\\(|set\\(III).*"));
+            ControlFlow flow = new ControlFlow(method);
+            int at = method.code().instructions.indexOf(call);
+            return reset
+                    || (!flow.isInLoop(at)
+                            && flow.forks().stream()
+                                    .flatMap(fork -> fork.arms().stream())
+                                    .anyMatch(arm -> arm.get(at)));
+        } catch (AnalyzerException unreadable) {
+            return true;
+        }
+    }
+
+    private void report(MethodInsnNode call, Callee method) {
         String type = call.owner.substring(call.owner.lastIndexOf('/') + 1);
         String owner = method.owner().getName();
-        Warnings.give(
+        String message =
                 (method.code().name.startsWith("<") ? "The initialiser of " + owner : owner + "." + method.code().name)
                         + " reads the clock with "
                         + (call.name.equals("<init>") ? "new " + type : type + "." + call.name)
-                        + "(). Tasks run that code again, and get other times. Use plan.startTime(), or a parameter from args.named(…).");
+                        + "(). Tasks run that code again, and get other times. Use plan.startTime(), or a parameter from args.named(…).";
+        if (mayBeUnused(method, call) || LoggedTime.isOnlyLogged(program, seen, method, call)) {
+            Warnings.notice(message);
+        } else {
+            Warnings.give(message);
+        }
     }
 }

@@ -17,11 +17,13 @@ import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.job.JobClassLoader;
 import io.rondo.jobs.Point;
 import java.math.BigDecimal;
+import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Date;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -116,6 +118,16 @@ class ShapeTest {
         Shape shape = Shape.of(Node.class);
         Column[] columns = shape.allocate(1);
         columns[1].set(0, new Node("last", null));
+        assertTrue(new Schema(List.of(shape)).weigh(columns, 0, 1) > 40);
+    }
+
+    record Stamped(Date time) {}
+
+    @Test
+    void anObjectThatItsCodecRefusesHasAWeight() {
+        Shape shape = Shape.of(Stamped.class);
+        Column[] columns = shape.allocate(1);
+        columns[0].set(0, Timestamp.valueOf("2026-01-31 12:00:00.000001"));
         assertTrue(new Schema(List.of(shape)).weigh(columns, 0, 1) > 40);
     }
 
