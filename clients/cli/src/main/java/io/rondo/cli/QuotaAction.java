@@ -99,6 +99,6 @@ final class QuotaAction implements Action {
     }
 
     private static String shown(long quota, String unit) {
-        return quota < 0 ? unit + ", no quota" : " of " + quota + unit;
+        return quota < 0 ? unit + " (no limit)" : " of " + quota + unit;
     }
 }

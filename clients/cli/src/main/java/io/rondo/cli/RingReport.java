@@ -44,7 +44,7 @@ final class RingReport {
                 .toList();
         return lacking.stream()
                 .min(Comparator.comparingLong(node -> node.health().freeBytes()))
-                .map(fullest -> ring.missingReplicas() + " chunks are still to be copied, "
+                .map(fullest -> Quantities.count(ring.missingReplicas(), "chunk") + " still to be copied, "
                         + fullest.health().missing() + " to " + fullest.node().id() + " with "
                         + Quantities.bytes(fullest.health().freeBytes())
                         + " free."
@@ -131,7 +131,7 @@ final class RingReport {
         long bytes = 0;
         for (RingNode node : ring.nodes()) {
             bytes += node.state() == NodeState.LOST ? 0 : node.health().bytes();
-            line(text, "  %s", describe(node, table, places));
+            line(text, "  %s", describe(node, ring, places));
         }
         line(
                 text,
@@ -155,7 +155,7 @@ final class RingReport {
                         SlotTable.SLOTS * table.replicas(),
                         moves.overIdeal()));
         line(text, "slots changing hands: %d; slots in one rack: %d", handing, racks > 1 ? oneRack : 0);
-        if (!ring.silentNodes().isEmpty()) {
+        if (!ring.silentNodes().isEmpty() && ring.lostJournal().isEmpty()) { // otherwise their reports are refused
             line(
                     text,
                     "silent:  %s; start again, or take off the list with bin/ring remove",
@@ -186,8 +186,8 @@ final class RingReport {
         text.append(String.format(Locale.ROOT, format, arguments)).append(System.lineSeparator());
     }
 
-    private static String describe(RingNode node, SlotTable table, Map<String, Integer> places) {
-        double weight = weight(node, table);
+    private static String describe(RingNode node, NamespaceReply.Ring ring, Map<String, Integer> places) {
+        double weight = weight(node, ring.table());
         String state = node.state().name().toLowerCase(Locale.ROOT);
         if (node.state() == NodeState.DRAINING && node.health().chunks() == 0) {
             state = "drained";
@@ -205,7 +205,10 @@ final class RingReport {
                 node.health().freeBytes() >> 20,
                 state);
         if (node.hasReported()) {
-            text += ", version " + Release.describe(node.health().version());
+            text += ", version "
+                    + (ring.knowsVersions()
+                            ? Release.describe(node.health().version())
+                            : "unknown to the older leader");
         }
         if (node.health().copyLags()) {
             text += ", copy of the namespace "

@@ -78,7 +78,8 @@ final class StorePage {
                                 ring.nodes().size()),
                         fact("Stored, with replicas", bytes(sum(NodeHealth::bytes))),
                         fact("Free", bytes(sum(NodeHealth::freeBytes))),
-                        fact("Replicas of each chunk", ring.table().replicas())),
+                        fact("Replicas of each chunk", ring.table().replicas()),
+                        fact("Lost chunks", ring.lostChunks() == null ? "not counted yet" : count(ring.lostChunks()))),
                 verdict(),
                 section(
                         "nodes",
@@ -92,7 +93,7 @@ final class StorePage {
                                         "#Stored",
                                         "#Chunks",
                                         "#Last report"),
-                                ring.nodes().stream().map(StorePage::cells),
+                                ring.nodes().stream().map(this::cells),
                                 "No node has reported yet.")),
                 tag(
                         "div.halves",
@@ -139,13 +140,15 @@ final class StorePage {
                 : notice("warning", "Nodes are being repaired or filled.");
     }
 
-    private static List<Object> cells(RingNode node) {
+    private List<Object> cells(RingNode node) {
         NodeHealth health = node.health();
         return row(
                 row(
                         tag("b", node.node().id()),
                         tag("small", node.node().rpc(), " · rack ", node.node().rack()),
-                        node.hasReported() ? tag("small", "version ", Release.describe(health.version())) : null,
+                        ring.knowsVersions() && node.hasReported()
+                                ? tag("small", "version ", Release.describe(health.version()))
+                                : null,
                         health.copyLags() ? notice("warning", "Its copy of the namespace lags.") : null,
                         health.volumeFailures().isEmpty() ? null : notice("failed", health.volumeFailures())),
                 badge(node.state()),
@@ -220,6 +223,6 @@ final class StorePage {
                                 count(leaving.getOrDefault(node.node().id(), 0)),
                                 count(node.health().missing()),
                                 count(node.health().damaged()))),
-                        "No node reports a missing or damaged chunk."));
+                        "No node has chunks to fetch or to mend."));
     }
 }

@@ -110,6 +110,11 @@ public sealed interface NamespaceReply
             this(cluster, table, nodes, lastMoves, skipped, lostJournal, 0, null);
         }
 
+        /** False under a leader of 0.4.0 or earlier, which passes on neither the nodes' versions nor their copies' lags. */
+        public boolean knowsVersions() {
+            return nodes.stream().anyMatch(node -> !node.health().version().isEmpty());
+        }
+
         public boolean hasLostChunks() {
             return lostChunks != null && lostChunks > 0;
         }

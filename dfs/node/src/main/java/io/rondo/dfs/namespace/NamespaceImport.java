@@ -338,9 +338,9 @@ public final class NamespaceImport {
         } while (System.nanoTime() < end);
         throw RondoException.user(
                 "namespace-served",
-                "The store is serving its namespace, and no storage node knows of a later one. The files of the last"
-                        + " export can be read below /.snapshot. To give up the present namespace all the same, add"
-                        + " --replace. Nothing was changed.");
+                "The store is serving its namespace, and no storage node knows of a later one. To give up the"
+                        + " present namespace all the same, run bin/ring restore or import with --replace. If you have"
+                        + " made an export, its files can be read below /.snapshot. Nothing was changed.");
     }
 
     /**

@@ -73,12 +73,10 @@ final class NamespaceMetrics {
                 "rondo_store_journal_lost",
                 "Whether ZooKeeper's data is older than the nodes'.",
                 !ring.lostJournal().isEmpty());
-        if (ring.lostChunks() != null) {
-            out.gauge(
-                    "rondo_store_chunks_lost",
-                    "Chunks of files of which no node has a whole replica.",
-                    ring.lostChunks());
-        }
+        out.gauge(
+                "rondo_store_chunks_lost",
+                "Chunks of files of which no node has a whole replica; NaN until they are counted.",
+                ring.lostChunks() == null ? Double.NaN : ring.lostChunks().doubleValue());
         out.gauge("rondo_store_skipped_records", "Records of the journal that cannot be applied.", ring.skipped());
     }
 }

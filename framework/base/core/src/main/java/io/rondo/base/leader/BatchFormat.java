@@ -88,7 +88,7 @@ final class BatchFormat<R> {
             throw RondoException.user(
                     "not-finalised",
                     "This needs the feature level " + since + ", and the cluster has " + level
-                            + ". When all daemons have the new version, bin/ring upgrade raises it.");
+                            + ". When all daemons have the new version, bin/ring upgrade finalise raises it.");
         }
     }
 
