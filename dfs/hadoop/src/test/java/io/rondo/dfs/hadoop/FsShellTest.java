@@ -210,12 +210,15 @@ class FsShellTest {
 
     @Test
     void aDirectoryWithASnapshotIsNotMovedToTheTrash() throws Exception {
-        run("-mkdir", "-p", "/saved/below");
-        run("-createSnapshot", "/saved/below", "s");
-        Result refused = shell(cluster, "-rm", "-r", "/saved");
-        assertEquals(1, refused.code());
-        assertTrue(refused.err().contains("there are snapshots of /saved/below"), refused.err());
-        run("-deleteSnapshot", "/saved/below", "s");
+        // The shared cluster renames its trash twice a second, which Hadoop's shell would sometimes report instead.
+        try (ThreadCluster own = ThreadCluster.start(
+                MiniClusterSettings.small().with(Settings.of(Map.of("rondo.trash-interval", "1h"))))) {
+            assertEquals(0, shell(own, "-mkdir", "-p", "/saved/below").code());
+            assertEquals(0, shell(own, "-createSnapshot", "/saved/below", "s").code());
+            Result refused = shell(own, "-rm", "-r", "/saved");
+            assertEquals(1, refused.code());
+            assertTrue(refused.err().contains("there are snapshots of /saved/below"), refused.err());
+        }
     }
 
     @Test
