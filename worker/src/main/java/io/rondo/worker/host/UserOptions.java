@@ -129,4 +129,18 @@ public final class UserOptions {
     private static boolean begins(String option, String beginning) {
         return Pattern.compile(beginning).matcher(option).lookingAt();
     }
+
+    /** Jobs with equal options may use one process: see {@link SpareProcesses.Kind}. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof UserOptions that
+                && all.equals(that.all)
+                && commandLine.equals(that.commandLine)
+                && early == that.early;
+    }
+
+    @Override
+    public int hashCode() {
+        return all.hashCode();
+    }
 }
