@@ -39,7 +39,10 @@ class CopyBetweenStoresTest {
 
     @BeforeAll
     static void start() throws IOException {
-        conf = new RondoContract(new Configuration()).getTestFileSystem().getConf();
+        conf = new Configuration(
+                new RondoContract(new Configuration()).getTestFileSystem().getConf());
+        // A client that an earlier test has left in Hadoop's cache would ignore the mode of checksums.
+        conf.setBoolean("fs.hdfs.impl.disable.cache", true);
         conf.set(CompositeCrc.HDFS_MODE_KEY, CompositeCrc.HDFS_MODE);
         hdfs = SharedHdfs.cluster().getURI() + "/between";
         SharedHdfs.client().mkdirs(new Path(hdfs));
