@@ -1,5 +1,6 @@
 package io.rondo.tests.commands;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -113,6 +114,12 @@ class EveryCommandTest {
     void eachActionHasItsReleasedExitCodeAndFields() throws Exception {
         Listing present = new Listing();
         try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {
+            // The field is null until the leader's first count.
+            Conditions.until(
+                    "lost chunks are counted",
+                    () -> assertDoesNotThrow(() -> Commands.run(0, "ring status --cluster " + cluster.addresses()))
+                            .path("lost")
+                            .isNumber());
             CommandWalk.run(CommandWalk.steps(), cluster.addresses(), directory).forEach((step, document) -> {
                 if (step.exit() != 0) {
                     present.add("exit code " + step.exit(), step.line().strip());
