@@ -1386,7 +1386,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Runs the long ones that docs/faults.md is made of, tagged "faults"; see .ci/faults. -->
+      <!-- Runs the long ones that docs/internals/faults.md is made of, tagged "faults"; see .ci/faults. -->
       <id>faults</id>
       <properties>
         <rondo.test.quiet>false</rondo.test.quiet>

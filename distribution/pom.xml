@@ -433,7 +433,7 @@
                   <fileset dir=".." includes="CHANGELOG.md CONTRIBUTING.md SECURITY.md docs/**"/>
                 </copy>
                 <!-- What a clone has in distribution/ is at the top of the archive. -->
-                <replaceregexp match="\]\((\.\./)?distribution/" replace="](\1" flags="g" encoding="UTF-8">
+                <replaceregexp match="\]\(((?:\.\./)*)distribution/" replace="](\1" flags="g" encoding="UTF-8">
                   <fileset dir="${rondo.staged}" includes="**/*.md" excludes="licenses/**"/>
                 </replaceregexp>
                 <copy todir="${rondo.staged}/lib/repository">

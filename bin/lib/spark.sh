@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # shares its variables with launch.sh and bin/submit
-# Sourced by bin/submit: hands the command to Spark. See docs/spark.md.
+# Sourced by bin/submit: hands the command to Spark. See docs/reference/spark.md.
 
 # Sets engine, heap, master, deploy_mode and spark_options: those that Spark must know before it starts the command.
 read_spark_options() { # arguments; what follows the program is the program's
@@ -60,7 +60,7 @@ flags_for_tasks() {
 }
 
 run_on_spark() { # arguments
-  [ "$deploy_mode" = client ] || fail "bin/submit is the driver itself. For cluster mode, use spark-submit: see docs/spark.md."
+  [ "$deploy_mode" = client ] || fail "bin/submit is the driver itself. For cluster mode, use spark-submit: see docs/reference/spark.md."
   case "$master" in
   '' | local | local\[*\] | local-cluster\[*\] | spark://* | k8s://* | yarn) ;;
   *) fail "--master takes local[N], spark://HOST:PORT, yarn or k8s://URL, not $master." ;;

@@ -1,4 +1,4 @@
-# Alerts for Rondo; see docs/monitoring.md. One trouble raises one alert: a rule is silent ("unless") where another
+# Alerts for Rondo; see docs/operate/monitoring.md. One trouble raises one alert: a rule is silent ("unless") where another
 # one names the cause.
 groups:
   - name: rondo
@@ -230,7 +230,7 @@ groups:
         annotations:
           summary: "ZooKeeper's data is lost or an older copy, so the store refuses changes."
           description: >-
-            Put the latest data back, or run bin/ring restore, as docs/backup.md says.
+            Put the latest data back, or run bin/ring restore, as docs/operate/backup.md says.
 
       - alert: RondoMemoryShort
         expr: sum by (cluster, job, instance) (rate(jvm_gc_collection_seconds_sum{job=~"rondo-.+"}[5m])) > 0.3

@@ -1,4 +1,4 @@
-# Prometheus for a cluster with certificates; see docs/monitoring.md. Put your hosts in place of a, b and c.
+# Prometheus for a cluster with certificates; see docs/operate/monitoring.md. Put your hosts in place of a, b and c.
 # The directory secrets beside this file holds the bundle of "bin/secrets user prometheus", and zookeeper-authority.pem
 # from the bundle of any host. Rules and dashboard need the names of the jobs, and the label cluster.
 global:

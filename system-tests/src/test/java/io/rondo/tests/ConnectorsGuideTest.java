@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the example of a custom source and sink to which docs/connectors.md points. */
+/** Runs the example of a custom source and sink to which docs/reference/connectors.md points. */
 class ConnectorsGuideTest {
     @TempDir
     Path directory;

@@ -51,7 +51,7 @@ class DocumentsTest {
         Path root = TestSources.root();
         for (Path directory : List.of(
                 root, root.resolve("docs"), root.resolve("distribution"), root.resolve("examples/benchmarks"))) {
-            for (Path document : files(directory, 1, ".md")) {
+            for (Path document : files(directory, directory.endsWith("docs") ? 2 : 1, ".md")) {
                 DOCUMENTS.put(document, Files.readString(document));
             }
         }

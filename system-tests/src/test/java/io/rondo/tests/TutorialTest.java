@@ -50,7 +50,7 @@ class TutorialTest {
     @BeforeAll
     static void saveAndCompile() throws IOException {
         readme = Files.readString(TestSources.root().resolve("README.md"));
-        tutorial = Files.readString(TestSources.root().resolve("docs/tutorial.md"));
+        tutorial = Files.readString(TestSources.root().resolve("docs/guide/tutorial.md"));
         Files.writeString(directory.resolve("README.md"), readme);
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
         for (MatchResult file : FILE.matcher(readme + tutorial).results().toList()) {

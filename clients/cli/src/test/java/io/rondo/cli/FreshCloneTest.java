@@ -82,7 +82,7 @@ class FreshCloneTest {
     @Test
     void theReadmeAndThenTheTutorialCanBeFollowed() throws Exception {
         follow("README.md");
-        String lastOfTutorial = follow("docs/tutorial.md");
+        String lastOfTutorial = follow("docs/guide/tutorial.md");
         assertTrue(lastOfTutorial.contains("NL,40"), lastOfTutorial);
     }
 

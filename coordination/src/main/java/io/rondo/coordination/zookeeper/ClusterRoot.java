@@ -75,7 +75,7 @@ final class ClusterRoot {
         if (!open.isEmpty()) {
             LOG.warn(
                     "ZooKeeper at {} lets all clients change {}. They can stop this cluster by filling ZooKeeper's memory."
-                            + " The cluster's own directory {} is protected. docs/zookeeper.md says how to protect"
+                            + " The cluster's own directory {} is protected. docs/operate/zookeeper.md says how to protect"
                             + " the others.",
                     place.servers(),
                     String.join(" and ", open),

@@ -60,7 +60,7 @@ final class FeatureLevelNode {
                 throw RondoException.user(
                         ErrorCode.WRONG_VERSION,
                         "An older version of Rondo still runs at " + member.rpc()
-                                + " and cannot read the data of this version. Stop it: see docs/upgrade.md.");
+                                + " and cannot read the data of this version. Stop it: see docs/operate/upgrade.md.");
             }
             newest = Math.min(newest, levels.newest());
         }

@@ -54,7 +54,7 @@ record BenchmarkOptions(
                     null,
                     "page",
                     true,
-                    "the page to write (docs/benchmarks.md or examples/benchmarks/results.md), or - for none")
+                    "the page to write (docs/internals/benchmarks.md or examples/benchmarks/results.md), or - for none")
             .addOption(null, "json", false, "print one line of JSON on standard output, and nothing else there");
 
     BenchmarkOptions {
@@ -128,7 +128,7 @@ record BenchmarkOptions(
 
     private static List<Path> pages(CommandLine line, Path root) {
         if (!line.hasOption("page")) {
-            return List.of(root.resolve("docs/benchmarks.md"), root.resolve("examples/benchmarks/results.md"));
+            return List.of(root.resolve("docs/internals/benchmarks.md"), root.resolve("examples/benchmarks/results.md"));
         }
         String page = line.getOptionValue("page");
         return page.equals("-") ? List.of() : List.of(Path.of(page).toAbsolutePath());

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code bin/benchmark}: runs rows of the table, prints their results and adds them to docs/benchmarks.md. */
+/** {@code bin/benchmark}: runs rows of the table, prints their results and adds them to docs/internals/benchmarks.md. */
 public final class Benchmarks {
     private Benchmarks() {}
 

@@ -40,7 +40,7 @@ final class Headlines {
                 .collect(Collectors.joining(" | "));
         lines.put(
                 name,
-                "| [%s](docs/benchmarks.md#%s) | %s | %s |\n"
+                "| [%s](docs/internals/benchmarks.md#%s) | %s | %s |\n"
                         .formatted(work.replaceFirst("\\.$", ""), name, times, BenchmarkReport.size(peakBytes)));
     }
 

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records results in a copy of docs/faults.md. */
+/** Records results in a copy of docs/internals/faults.md. */
 class FaultsPageTest {
-    private static final Path ORIGINAL = TestSources.root().resolve("docs/faults.md");
+    private static final Path ORIGINAL = TestSources.root().resolve("docs/internals/faults.md");
 
     @TempDir
     Path directory;
@@ -27,7 +27,8 @@ class FaultsPageTest {
     @BeforeEach
     void copyThePage() throws IOException {
         page = Files.copy(
-                ORIGINAL, Files.createDirectory(directory.resolve("docs")).resolve("faults.md"));
+                ORIGINAL,
+                Files.createDirectories(directory.resolve("docs/internals")).resolve("faults.md"));
     }
 
     private List<String> changedLines() throws IOException {

@@ -9,7 +9,7 @@ import io.rondo.client.Rondo;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Tries the limits of docs/limits.md that a heap of 256 MiB cannot reach. The argument names one. */
+/** Tries the limits of docs/reference/limits.md that a heap of 256 MiB cannot reach. The argument names one. */
 final class CapTrials {
     private static final int RECORD_MIB = 2_048;
 

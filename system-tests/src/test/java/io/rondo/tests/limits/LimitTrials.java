@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.function.Executable;
 
-/** Tries the limits of docs/limits.md just below and far above, in a {@link SmallJvm}. The argument chooses trials. */
+/** Tries the limits of docs/reference/limits.md just below and far above, in a {@link SmallJvm}. The argument chooses trials. */
 final class LimitTrials {
     private LimitTrials() {}
 

@@ -171,7 +171,7 @@ class ReferencePagesTest {
     }
 
     private static void check(String name, String text) throws IOException {
-        Path page = TestSources.root().resolve("docs").resolve(name);
+        Path page = TestSources.root().resolve("docs/reference").resolve(name);
         if (Boolean.getBoolean(WRITE)) {
             Files.writeString(page, GENERATED + text);
         }

@@ -25,7 +25,7 @@ public final class TaskUsers {
     private static final Logger LOG = LoggerFactory.getLogger(TaskUsers.class);
     private static final String CONSEQUENCE =
             "Jobs run as the worker's own user, and can read its certificates and each other's files. See"
-                    + " docs/security.md.";
+                    + " docs/operate/security.md.";
 
     private final int first;
     /** No job gets this user; it kills the processes of the others. */

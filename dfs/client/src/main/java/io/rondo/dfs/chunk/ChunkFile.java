@@ -98,7 +98,7 @@ public final class ChunkFile {
             throw RondoException.user(
                     ErrorCode.WRONG_VERSION,
                     "The chunk " + id + " was written by a later version of Rondo, and this one cannot read it."
-                            + " Start a version that can: see docs/upgrade.md.");
+                            + " Start a version that can: see docs/operate/upgrade.md.");
         }
         return parseTail(tail.array());
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
  * Counts the results of Hadoop's suites and writes them to {@code target/conformance/STORE.tsv}. If there are counts
- * for both stores, it also writes {@code table.md} there, which compares them; see docs/hadoop-clients.md.
+ * for both stores, it also writes {@code table.md} there, which compares them; see docs/operate/hadoop-clients.md.
  */
 final class SuiteCounts implements TestWatcher, AfterAllCallback {
     private static final Path DIRECTORY = Path.of("target", "conformance");

@@ -1,2 +1,2 @@
-/** The job that runs every day. {@code docs/daily-load.md} takes a reader through it. */
+/** The job that runs every day. {@code docs/guide/daily-load.md} takes a reader through it. */
 package io.rondo.examples.load;

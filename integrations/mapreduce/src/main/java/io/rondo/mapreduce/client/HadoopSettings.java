@@ -86,11 +86,11 @@ final class HadoopSettings {
                     "map.node-label-expression",
                     "reduce.node-label-expression"),
             warned(
-                    "A job is its submitter's and the administrators'; see docs/security.md.",
+                    "A job is its submitter's and the administrators'; see docs/operate/security.md.",
                     "cluster.acls.enabled",
                     "job.acl-modify-job",
                     "job.acl-view-job"),
-            warned("A cluster with certificates encrypts all traffic; see docs/security.md.", "shuffle.ssl.enabled"),
+            warned("A cluster with certificates encrypts all traffic; see docs/operate/security.md.", "shuffle.ssl.enabled"),
             warned(
                     "Set rondo.log-level, or put a log4j.properties into the jar.",
                     "job.log4j-properties-file",

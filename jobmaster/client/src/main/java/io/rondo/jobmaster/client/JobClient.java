@@ -75,7 +75,7 @@ public final class JobClient {
                     e.kind(),
                     ErrorCode.WRONG_VERSION,
                     "A jobmaster is too old for this client's version, " + Release.VERSION
-                            + ". Upgrade all masters first, or submit with the cluster's version: see docs/upgrade.md.",
+                            + ". Upgrade all masters first, or submit with the cluster's version: see docs/operate/upgrade.md.",
                     e);
         }
     }

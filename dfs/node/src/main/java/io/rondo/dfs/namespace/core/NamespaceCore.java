@@ -80,7 +80,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
     /** Ends the messages about a lost journal. */
     public static final String HOW_TO_RESTORE =
             "Put ZooKeeper's latest data back, or run bin/ring restore (bin/minicluster --restore), which uses the storage"
-                    + " nodes' copies of the namespace. For an export, run bin/ring import FILE. See docs/backup.md.";
+                    + " nodes' copies of the namespace. For an export, run bin/ring import FILE. See docs/operate/backup.md.";
 
     /** Entries and chunks in a listing, of some hundred bytes each. */
     private static final int MAX_LISTED = 2_000;

@@ -76,7 +76,7 @@ public final class Secrets {
                     "Rondo does not listen on " + host
                             + " without a certificate, as anyone on the network could read along and run "
                             + "code here. Set rondo.secrets to a bundle from bin/secrets (see "
-                            + "docs/security.md), or rondo.bind to 127.0.0.1.");
+                            + "docs/operate/security.md), or rondo.bind to 127.0.0.1.");
         }
     }
 

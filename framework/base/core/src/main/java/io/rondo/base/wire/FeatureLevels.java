@@ -97,7 +97,7 @@ public record FeatureLevels(int oldest, int newest) {
             throw RondoException.user(
                     ErrorCode.WRONG_VERSION,
                     subject + " has the feature level " + level + ", and this version of Rondo supports " + this
-                            + ". Start a version that supports it: see docs/upgrade.md.");
+                            + ". Start a version that supports it: see docs/operate/upgrade.md.");
         }
     }
 
@@ -118,7 +118,7 @@ public record FeatureLevels(int oldest, int newest) {
         return RondoException.user(
                 code,
                 caller + ", and the version that was called supports the feature levels " + this
-                        + ". Use the same version on both sides: see docs/upgrade.md.");
+                        + ". Use the same version on both sides: see docs/operate/upgrade.md.");
     }
 
     /** Returns the levels for use in messages. */

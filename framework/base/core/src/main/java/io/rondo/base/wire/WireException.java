@@ -36,7 +36,7 @@ public final class WireException extends RuntimeException {
         String code = newer ? "wrong-version" : "bad-message";
         String message = newer
                 ? "A message of a later version of Rondo cannot be read by this one: " + getMessage()
-                        + ". Use the same version on both sides: see docs/upgrade.md."
+                        + ". Use the same version on both sides: see docs/operate/upgrade.md."
                 : "A message cannot be read: " + getMessage() + ".";
         return new RondoException(ErrorKind.USER, code, message, this);
     }

@@ -16,7 +16,7 @@ public final class MissingClass {
     private static final Pattern NAMES_RONDO = Pattern.compile(OF_RONDO);
 
     private static final String COMPILE_AGAIN = " Compile the job and its libraries against this version of Rondo;"
-            + " docs/upgrade.md lists what has changed.";
+            + " docs/operate/upgrade.md lists what has changed.";
 
     private MissingClass() {}
 

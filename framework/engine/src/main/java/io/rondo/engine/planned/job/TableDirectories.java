@@ -85,7 +85,7 @@ final class TableDirectories {
 
     private static RondoException refusal(Entry directory, String is, String table) {
         String advice = table.equals(ICEBERG_TABLE)
-                ? "Its files may hold rows that were deleted or replaced. Read it through its catalog (docs/iceberg.md)"
+                ? "Its files may hold rows that were deleted or replaced. Read it through its catalog (docs/reference/iceberg.md)"
                 : "Rondo does not read its log, and its files may hold rows that were deleted or replaced. Export the table";
         return RondoException.user(
                 "input-is-table",

@@ -3,7 +3,7 @@ package io.rondo.jobmaster.server.core;
 import java.util.Locale;
 import java.util.stream.LongStream;
 
-/** Prints the processor time that the core takes for each task, with all polls and ticks: see docs/benchmarks.md. */
+/** Prints the processor time that the core takes for each task, with all polls and ticks: see docs/internals/benchmarks.md. */
 final class DispatchCost {
     private static final int REPLAYS = 7;
 

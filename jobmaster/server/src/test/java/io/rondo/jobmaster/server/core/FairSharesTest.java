@@ -52,7 +52,7 @@ class FairSharesTest {
     }
 
     /**
-     * There are ten workers for each person; {@code -Drondo.people=100} is the run in docs/benchmarks.md. The first
+     * There are ten workers for each person; {@code -Drondo.people=100} is the run in docs/internals/benchmarks.md. The first
      * person has all slots when the others come, and the ten minutes begin when those tasks have ended.
      */
     @Test
