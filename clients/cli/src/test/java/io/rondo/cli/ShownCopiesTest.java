@@ -93,7 +93,34 @@ class ShownCopiesTest {
     void eachCellComesBackOrANoteNamesItsLine() throws Exception {
         long seed = Long.getLong("rondo.seed", System.nanoTime());
         Random random = new Random(seed);
-        List<Table> tables = Stream.generate(() -> table(random)).limit(TABLES).toList();
+        assertCopied(Stream.generate(() -> table(random)).limit(TABLES).toList(), "seed " + seed);
+    }
+
+    @Test
+    void aTableWithoutAHeaderLosesNothingUnseen() throws Exception {
+        assertCopied(
+                List.of(
+                        report(
+                                "CR2|SE 12E3|NO 7E10|NO CR2|NO 12E3|NA 12E3|NA 7E10|NO CR2|SE 12E3|SE CR2|NO 12E3|SE CR2|SE"),
+                        report("CR2|SE 12E3|NO 7E10|NO 12E3|NA"),
+                        report("tea|SE Köln|NO tea|SE"),
+                        report("tea|SE tea|SE tea|SE"),
+                        report("'x'|SE tea|NO 'x'|NA"),
+                        report("50667,01067 01067,00000 00000,50667")),
+                "a fixed table");
+    }
+
+    /** @param rows with spaces between them, each of two texts with a bar or a comma between them */
+    private static Table report(String rows) {
+        return new Table(
+                "Report\n\n" + rows.replace(' ', '\n') + "\n\n(end of file)",
+                Stream.of(rows.split(" "))
+                        .map(row -> List.of(row.split("[|,]")))
+                        .toList(),
+                List.of(false, false));
+    }
+
+    private void assertCopied(List<Table> tables, String origin) throws Exception {
         List<String> shown = new ArrayList<>();
         List<String> javac = new ArrayList<>(List.of("-proc:none", "-encoding", "UTF-8", "-d", directory.toString()));
         javac.addAll(List.of("-cp", System.getProperty("java.class.path")));
@@ -111,7 +138,7 @@ class ShownCopiesTest {
 
         try (var loader = new URLClassLoader(
                 new URL[] {directory.toUri().toURL()}, getClass().getClassLoader())) {
-            for (int i = 0; i < TABLES; i++) {
+            for (int i = 0; i < tables.size(); i++) {
                 Program copy =
                         (Program) loader.loadClass("Copy" + i).getConstructor().newInstance();
                 List<String> copied =
@@ -120,7 +147,7 @@ class ShownCopiesTest {
                         tables.get(i),
                         copied,
                         shown.get(i),
-                        "seed " + seed + ":\n" + tables.get(i).text() + "\n" + shown.get(i));
+                        origin + ":\n" + tables.get(i).text() + "\n" + shown.get(i));
             }
         }
     }

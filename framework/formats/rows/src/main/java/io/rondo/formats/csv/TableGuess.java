@@ -17,6 +17,10 @@ import java.util.stream.Stream;
  */
 final class TableGuess {
     private static final Pattern NUMBER_OR_TIME = Pattern.compile(" *[-+]?[.,]?\\d[-+\\d.,:/ eETZ]*");
+
+    /** The same without codes such as 12E3, whose column may well have other letters. */
+    private static final Pattern QUANTITY = Pattern.compile("(?!\\d+E\\d+$)" + NUMBER_OR_TIME.pattern());
+
     private static final Pattern YEAR = Pattern.compile(" *(1[89]|20)\\d\\d *");
 
     private static final Pattern NO_VALUE = Pattern.compile("(?i)\\s*(|\\?|NA|N/A|NULL|None|NaN|\\\\N)\\s*");
@@ -179,7 +183,7 @@ final class TableGuess {
             }
             return new CsvTable(syntax, CsvHeader.of(names), null, first.start());
         }
-        if (options.leavesQuoteOpen() && first.beginsWith('\'')) {
+        if (options.leavesQuoteOpen() && isInSingleQuotes(first, best.rows())) {
             syntax = syntax.withQuote('\'');
         }
         if (!options.gives(CsvOption.TRIM) && HeaderSearch.isPadded(head.row(syntax.trimming(), first.start()))) {
@@ -189,12 +193,23 @@ final class TableGuess {
         return new CsvTable(syntax, CsvHeader.of(names.values()), names, names.next());
     }
 
+    /** A line that may be a row may have a text in apostrophes, so another value below it must have them too. */
+    private static boolean isInSingleQuotes(Row names, List<Row> rows) {
+        List<Row> below = rows.subList(rows.indexOf(names) + 1, rows.size());
+        boolean agree = below.isEmpty()
+                || below.stream()
+                        .anyMatch(row -> row.beginsWith('\'')
+                                && !row.values().get(0).equals(names.values().get(0)));
+        return names.beginsWith('\'') && (namesNumbers(names, rows) || agree);
+    }
+
     /** A spreadsheet that has semicolons between columns writes none for one column, and no quotes around 1,5. */
     private static boolean isColumnWithDecimalCommas(Shape shape) {
         List<Row> rows = shape.rows();
         return shape.syntax().delimiter() == ','
                 && shape.width() == 2
                 && rows.get(0).width() == 1
+                && rows.get(0).next() == rows.get(1).start()
                 && !isComment(rows.get(0))
                 && rows.stream()
                         .skip(1)
@@ -279,8 +294,14 @@ final class TableGuess {
 
     /**
      * A row is data if it has numbers or a value that is frequent below, and has no word above any column of numbers. A code such as CR2 is no word.
+     * A frequent row that names no numbers is data too, since all repeats of a header are left out.
      */
     private static boolean isData(Row first, List<Row> rows) {
+        long copies =
+                rows.stream().filter(row -> row.values().equals(first.values())).count();
+        if (first.width() > 1 && copies > 1 && isLargeShare(copies, rows) && !namesNumbers(first, rows)) {
+            return true;
+        }
         return (hasNumbers(first, rows)
                         || IntStream.range(0, first.width()).anyMatch(column -> isFrequent(first, column, rows)))
                 && wordsAboveNumbers(first, rows).allMatch(word -> word.chars().anyMatch(Character::isDigit));
@@ -294,7 +315,11 @@ final class TableGuess {
                         && other.values().get(column).equals(value)
                         && !other.values().equals(row.values()))
                 .count();
-        return !value.isBlank() && others >= FREQUENT && 20 * others > rows.size();
+        return !value.isBlank() && others >= FREQUENT && isLargeShare(others, rows);
+    }
+
+    private static boolean isLargeShare(long count, List<Row> rows) {
+        return 20 * count > rows.size();
     }
 
     /** Years may be names. */
@@ -320,7 +345,7 @@ final class TableGuess {
                 .filter(column ->
                         !NUMBER_OR_TIME.matcher(row.values().get(column)).matches()
                                 && !NO_VALUE.matcher(row.values().get(column)).matches()
-                                && holdsMostly(NUMBER_OR_TIME, below, column)
+                                && holdsMostly(QUANTITY, below, column)
                                 && !isFrequent(row, column, rows))
                 .mapToObj(row.values()::get);
     }
