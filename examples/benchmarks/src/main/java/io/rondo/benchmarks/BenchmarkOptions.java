@@ -24,7 +24,7 @@ import org.apache.commons.cli.ParseException;
  * @param queries the numbers of the queries of a suite to run
  * @param baseline another checkout of Rondo, to compare with
  * @param resume whether the runs of earlier commands count, see {@link KeptRuns}
- * @param pages the pages to update; a result goes to the first that has its section, or else to the last
+ * @param page the page to update
  */
 record BenchmarkOptions(
         List<String> rows,
@@ -37,7 +37,7 @@ record BenchmarkOptions(
         List<Integer> queries,
         Optional<Path> baseline,
         boolean resume,
-        List<Path> pages) {
+        Optional<Path> page) {
     private static final Options OPTIONS = new Options()
             .addOption(null, "runs", true, "how often each system runs (3)")
             .addOption(null, "peer-runs", true, "how often Spark and Hadoop run, at most --runs (as often)")
@@ -50,18 +50,13 @@ record BenchmarkOptions(
             .addOption(null, "baseline", true, "another checkout of Rondo, which takes part in each row")
             .addOption(
                     null, "resume", false, "count the runs that are kept in the folder, and make only the missing ones")
-            .addOption(
-                    null,
-                    "page",
-                    true,
-                    "the page to write (docs/internals/benchmarks.md or examples/benchmarks/results.md), or - for none")
+            .addOption(null, "page", true, "the page to write (docs/internals/benchmarks.md), or - for none")
             .addOption(null, "json", false, "print one line of JSON on standard output, and nothing else there");
 
     BenchmarkOptions {
         rows = List.copyOf(rows);
         only = List.copyOf(only);
         queries = List.copyOf(queries);
-        pages = List.copyOf(pages);
     }
 
     /** Parses the options. Throws IllegalArgumentException with the mistake and the valid options. */
@@ -99,7 +94,7 @@ record BenchmarkOptions(
                 queries(line),
                 baseline(line),
                 line.hasOption("resume"),
-                pages(line, root));
+                page(line, root));
     }
 
     private static List<Integer> queries(CommandLine line) {
@@ -126,12 +121,12 @@ record BenchmarkOptions(
         return checkout;
     }
 
-    private static List<Path> pages(CommandLine line, Path root) {
+    private static Optional<Path> page(CommandLine line, Path root) {
         if (!line.hasOption("page")) {
-            return List.of(root.resolve("docs/internals/benchmarks.md"), root.resolve("examples/benchmarks/results.md"));
+            return Optional.of(root.resolve("docs/internals/benchmarks.md"));
         }
         String page = line.getOptionValue("page");
-        return page.equals("-") ? List.of() : List.of(Path.of(page).toAbsolutePath());
+        return page.equals("-") ? Optional.empty() : Optional.of(Path.of(page).toAbsolutePath());
     }
 
     private static boolean isCount(double value) {

@@ -8,41 +8,67 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** Writes the result of a row into its section of a page. The rest of the page is written by hand. */
 final class BenchmarkReport {
-    /** The number of runs that the pages state for all sections. */
+    /** The number of runs that the page states for all sections. */
     private static final String USUAL_RUNS = "3";
 
-    private final List<SectionedPage> pages;
+    /** These change one condition of a job. The page gets only their ratios, so that no job has two times there. */
+    private static final Set<String> VARIANTS = Set.of(
+            "tpch-growth",
+            "tpch-heap",
+            "tpch-workers",
+            "tpch-bucket",
+            "workers",
+            "files",
+            "incremental",
+            "beans",
+            "skew-partition",
+            "colliding-keys");
 
-    BenchmarkReport(List<Path> files) {
-        this.pages = files.stream().map(SectionedPage::new).toList();
+    private final Optional<SectionedPage> page;
+
+    BenchmarkReport(Optional<Path> file) {
+        this.page = file.map(SectionedPage::new);
     }
 
     void put(RowResult result, String machine) throws IOException {
-        put(result.row().name(), machine, unstated -> section(result, unstated));
+        BenchmarkRow row = result.row();
+        if (VARIANTS.contains(row.name())) {
+            SuiteResult single = new SuiteResult();
+            single.add(1, result);
+            put(row.name(), machine, unstated -> ratios(row.work(), single, unstated));
+        } else {
+            put(row.name(), machine, unstated -> section(result, unstated));
+        }
     }
 
     void put(QuerySuite suite, SuiteResult result, String machine) throws IOException {
         if (!result.isEmpty()) {
-            put(suite.name(), machine, unstated -> section(suite, result, unstated));
+            put(
+                    suite.name(),
+                    machine,
+                    unstated -> VARIANTS.contains(suite.name())
+                            ? ratios(suite.work(), result, unstated)
+                            : section(suite, result, unstated));
         }
     }
 
-    /** Writes to the first page that has the section, or else to the last. */
     private void put(String name, String machine, Function<Optional<String>, String> section) throws IOException {
-        for (int i = 0; i < pages.size(); i++) {
-            SectionedPage page = pages.get(i);
-            if (page.has(name) || i == pages.size() - 1) {
-                boolean stated = page.text().contains("Hardware: " + machine + ".");
-                page.put(name, section.apply(stated ? Optional.empty() : Optional.of(machine)));
-                return;
-            }
+        if (page.isPresent()) {
+            boolean stated = page.get().text().contains("Hardware: " + machine + ".");
+            page.get().put(name, section.apply(stated ? Optional.empty() : Optional.of(machine)));
         }
+    }
+
+    private static String ratios(String work, SuiteResult result, Optional<String> machine) {
+        List<String> notes = result.differing().isEmpty() ? List.of() : List.of("**The results differ.**");
+        return work + "\n\n" + result.ratios() + footnote(notes, result.runs(), machine);
     }
 
     /** @param machine present unless the page states it for all sections */
@@ -86,17 +112,24 @@ final class BenchmarkReport {
             double seconds = result.median(system, Measurement::wallSeconds);
             text.append(String.format(
                     Locale.ROOT,
-                    "| %s | %.2f (%.2f–%.2f) | %.2f | %.1f | %s | %s |%n",
+                    "| %s | %.2f%s | %.2f | %.1f | %s | %s |%n",
                     system,
                     seconds,
-                    result.least(system, Measurement::wallSeconds),
-                    result.most(system, Measurement::wallSeconds),
+                    result.runs().get(system).size() == 1 ? "" : range(result, system),
                     seconds / result.median(first, Measurement::wallSeconds),
                     result.median(system, Measurement::cpuSeconds),
                     size(result.median(system, Measurement::peakBytes)),
                     size(result.median(system, Measurement::scratchBytes))));
         }
         return text.toString();
+    }
+
+    private static String range(RowResult result, String system) {
+        return String.format(
+                Locale.ROOT,
+                " (%.2f–%.2f)",
+                result.least(system, Measurement::wallSeconds),
+                result.most(system, Measurement::wallSeconds));
     }
 
     /** A line for each figure, with the ratio of the first system's value to each other's. */

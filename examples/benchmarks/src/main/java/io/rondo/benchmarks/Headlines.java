@@ -6,13 +6,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The short table for the README: Rondo beside the SQL engines, in the rows of this command that belong there. */
+/** The README's table: the times of other systems as multiples of Rondo's, in the rows that this command ran. */
 final class Headlines {
     private static final List<String> ROWS =
-            List.of("tpch", "csv-query", "csv-to-parquet", "wordcount", "sort", "small");
+            List.of("wordcount-groups", "hadoop-wordcount", "tpch", "tpch-decimals", "groupings", "csv-to-parquet");
     private static final String RONDO = "Rondo";
-    private static final List<String> SYSTEMS =
-            List.of(RONDO, PeerProgram.DUCKDB.system, SystemCommands.SPARK_SQL, PeerProgram.CLICKHOUSE.system);
+    private static final List<String> PEERS = List.of("Hadoop", "Spark", PeerProgram.DUCKDB.system);
 
     private final Map<String, String> lines = new LinkedHashMap<>();
 
@@ -21,7 +20,7 @@ final class Headlines {
             Map<String, Double> seconds = result.runs().keySet().stream()
                     .collect(Collectors.toMap(
                             system -> system, system -> result.median(system, Measurement::wallSeconds)));
-            add(result.row().name(), result.row().work(), seconds, result.median(RONDO, Measurement::peakBytes));
+            add(result.row().name(), result.row().work(), seconds);
         }
     }
 
@@ -29,19 +28,26 @@ final class Headlines {
     void add(QuerySuite suite, SuiteResult result) {
         Map<String, Double> sums = result.sums(suite.queries().size());
         if (result.differing().isEmpty() && sums.containsKey(RONDO)) {
-            add(suite.name(), suite.work(), sums, result.peakBytes(RONDO));
+            add(suite.name(), suite.work(), sums);
         }
     }
 
-    private void add(String name, String work, Map<String, Double> seconds, double peakBytes) {
-        String times = SYSTEMS.stream()
-                .map(system ->
-                        seconds.containsKey(system) ? String.format(Locale.ROOT, "%.1f s", seconds.get(system)) : "")
-                .collect(Collectors.joining(" | "));
+    private void add(String name, String work, Map<String, Double> seconds) {
+        String ratios = PEERS.stream().map(peer -> ratio(peer, seconds)).collect(Collectors.joining(" | "));
         lines.put(
                 name,
-                "| [%s](docs/internals/benchmarks.md#%s) | %s | %s |\n"
-                        .formatted(work.replaceFirst("\\.$", ""), name, times, BenchmarkReport.size(peakBytes)));
+                "| [%s](docs/internals/benchmarks.md#%s) | %s |\n"
+                        .formatted(work.replaceFirst("\\.$", ""), name, ratios));
+    }
+
+    /** A peer that ran in several modes counts with its quickest. */
+    private static String ratio(String peer, Map<String, Double> seconds) {
+        return seconds.keySet().stream()
+                .filter(system -> system.startsWith(peer))
+                .map(seconds::get)
+                .min(Double::compare)
+                .map(least -> String.format(Locale.ROOT, "%.2g", least / seconds.get(RONDO)))
+                .orElse("");
     }
 
     /** Empty without such rows. */
@@ -49,7 +55,6 @@ final class Headlines {
         String body = ROWS.stream().filter(lines::containsKey).map(lines::get).collect(Collectors.joining());
         return body.isEmpty()
                 ? ""
-                : "| | " + String.join(" | ", SYSTEMS) + " | Rondo's memory |\n" + "|---".repeat(SYSTEMS.size() + 2)
-                        + "|\n" + body;
+                : "| Job | " + String.join(" | ", PEERS) + " |\n" + "|---".repeat(PEERS.size() + 1) + "|\n" + body;
     }
 }

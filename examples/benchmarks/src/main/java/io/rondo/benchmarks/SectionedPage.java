@@ -19,10 +19,6 @@ final class SectionedPage {
         return Files.exists(file) ? Files.readString(file) : "";
     }
 
-    boolean has(String heading) throws IOException {
-        return section(heading).matcher(text()).find();
-    }
-
     /** Replaces the text below a heading, or appends the section if the page lacks it. */
     void put(String heading, String body) throws IOException {
         String page = text();

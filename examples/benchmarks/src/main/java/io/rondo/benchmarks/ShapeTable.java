@@ -47,7 +47,7 @@ final class ShapeTable {
             case "chores" -> suite(name, Chores.class, """
                     Queries 1 and 2 read %s of nested JSON Lines, plain and with gzip.
                     Query 3 sums decimals in %s, and 4 keeps the latest of %s for each key.
-                    Query 5 cuts as many clicks into visits, and 6 is five rounds of PageRank.
+                    Query 5 groups the same number of clicks into visits, and 6 is five rounds of PageRank.
                     Queries 7 and 8 choose a week of a year by a lambda, from directories and from one file.""".formatted(rows(2.1e6), rows(2e7), rows(1e7)));
             default -> throw new IllegalArgumentException("There is no suite " + name + ".");
         };

@@ -85,6 +85,21 @@ final class SuiteResult {
                 .toString();
     }
 
+    /** Compares each variant of Rondo with the first column, and with the same variant of another system. */
+    String ratios() {
+        StringBuilder text = new StringBuilder("| Comparison | Time | Memory |\n|---|---|---|\n");
+        String first = columns.keySet().iterator().next();
+        for (String system : columns.keySet()) {
+            String ours = system.startsWith("Rondo") ? system : system.replaceFirst("[^,]*", "Rondo");
+            String other = ours.equals(system) ? first : system;
+            if (!ours.equals(first) && columns.containsKey(ours)) {
+                text.append("| %s ÷ %s | %s | %s |\n"
+                        .formatted(ours, other, ratio(ours, other), number(peakBytes(ours) / peakBytes(other))));
+            }
+        }
+        return text.toString();
+    }
+
     private String line(String title, Function<String, String> cell) {
         return columns.keySet().stream().map(cell).collect(Collectors.joining(" | ", "| " + title + " | ", " |\n"));
     }

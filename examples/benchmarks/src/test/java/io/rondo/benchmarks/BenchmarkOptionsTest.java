@@ -31,8 +31,7 @@ class BenchmarkOptionsTest {
                 BenchmarkOptions.of(new String[] {"--runs", "2", "--peer-runs", "5"}, ROOT)
                         .peerRuns());
         assertEquals(
-                List.of(ROOT.resolve("docs/internals/benchmarks.md"), ROOT.resolve("examples/benchmarks/results.md")),
-                options.pages());
+                ROOT.resolve("docs/internals/benchmarks.md"), options.page().orElseThrow());
         assertFalse(options.rows().contains("sort-100m"), "it needs much disk space");
     }
 

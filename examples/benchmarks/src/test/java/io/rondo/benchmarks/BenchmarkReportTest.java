@@ -6,17 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Writes results into copies of the project's pages. */
+/** Writes results into a copy of the project's page. */
 class BenchmarkReportTest {
-    private static final List<Path> ORIGINALS =
-            BenchmarkOptions.of(new String[0], Path.of("../..")).pages();
+    private static final Path ORIGINAL =
+            BenchmarkOptions.of(new String[0], Path.of("../..")).page().orElseThrow();
     private static final String MACHINE = "2 cores, 23 GB, JDK 17.0.15";
     private static final String BODY = """
             New work.
@@ -29,13 +31,11 @@ class BenchmarkReportTest {
     @TempDir
     Path directory;
 
-    private final List<Path> pages = new ArrayList<>();
+    private Path page;
 
     @BeforeEach
-    void copyThePages() throws IOException {
-        for (Path original : ORIGINALS) {
-            pages.add(Files.copy(original, directory.resolve(original.getFileName())));
-        }
+    void copyThePage() throws IOException {
+        page = Files.copy(ORIGINAL, directory.resolve(ORIGINAL.getFileName()));
     }
 
     private RowResult result(String name, boolean same) {
@@ -52,36 +52,59 @@ class BenchmarkReportTest {
 
     @Test
     void aResultReplacesItsSectionAndNothingElse() throws IOException {
-        String before = Files.readString(pages.get(0));
+        String before = Files.readString(page);
         int body = before.indexOf("### sort\n\n") + "### sort\n\n".length();
 
-        new BenchmarkReport(pages).put(result("sort", true), MACHINE);
+        new BenchmarkReport(Optional.of(page)).put(result("sort", true), MACHINE);
 
         assertEquals(
                 before.substring(0, body) + BODY + before.substring(before.indexOf("\n#", body)),
-                Files.readString(pages.get(0)));
-        assertEquals(Files.readString(ORIGINALS.get(1)), Files.readString(pages.get(1)));
+                Files.readString(page));
+    }
+
+    private static RowResult doubling(String name, String... systems) {
+        Map<String, List<Measurement>> runs = new LinkedHashMap<>();
+        for (String system : systems) {
+            runs.put(system, List.of(run(Math.pow(2, runs.size()))));
+        }
+        return new RowResult(new BenchmarkRow(name, "New work.", false, List.of()), runs, true);
     }
 
     @Test
-    void aResultGoesToThePageThatHasItsSection() throws IOException {
-        new BenchmarkReport(pages).put(result("sort-100m", true), MACHINE);
+    void aVariantHasOnlyRatiosAndMeetsAPeerOnTheSameInput() throws IOException {
+        new BenchmarkReport(Optional.of(page))
+                .put(doubling("files", "Rondo", "DuckDB", "Rondo, many", "DuckDB, many"), MACHINE);
 
-        assertEquals(Files.readString(ORIGINALS.get(0)), Files.readString(pages.get(0)));
-        assertTrue(Files.readString(pages.get(1)).endsWith("## sort-100m\n\n" + BODY));
+        assertTrue(Files.readString(page).contains("""
+                | Comparison | Time | Memory |
+                |---|---|---|
+                | Rondo, many ÷ Rondo | 4.00 | 1.00 |
+                | Rondo, many ÷ DuckDB, many | 0.50 | 1.00 |
+
+                Runs: 1.
+                """));
     }
 
     @Test
-    void everyBenchmarkIsOnExactlyOnePage() throws IOException {
+    void aHeadlineIsThePeersQuickestTimeAsAMultipleOfRondos() {
+        Headlines headlines = new Headlines();
+        headlines.add(doubling("hadoop-wordcount", "Rondo", "Hadoop local", "Hadoop yarn", "DuckDB"));
+
+        assertTrue(headlines.table().endsWith("#hadoop-wordcount) | 2.0 |  | 8.0 |\n"), headlines.table());
+    }
+
+    @Test
+    void everyBenchmarkHasExactlyOneSection() throws IOException {
+        List<String> lines = Files.readAllLines(page);
         for (String name : BenchmarkTable.NAMES) {
-            assertTrue(new SectionedPage(pages.get(0)).has(name) != new SectionedPage(pages.get(1)).has(name), name);
+            assertEquals(1, Collections.frequency(lines, "### " + name), name);
         }
     }
 
     @Test
     void anotherMachineAndDifferentResultsAreStated() throws IOException {
-        new BenchmarkReport(pages).put(result("sort", false), "8 cores");
+        new BenchmarkReport(Optional.of(page)).put(result("sort", false), "8 cores");
 
-        assertTrue(Files.readString(pages.get(0)).contains(BODY + "\n**The results differ.** Measured on 8 cores.\n"));
+        assertTrue(Files.readString(page).contains(BODY + "\n**The results differ.** Measured on 8 cores.\n"));
     }
 }

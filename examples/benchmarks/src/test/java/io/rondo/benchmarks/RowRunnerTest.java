@@ -101,8 +101,8 @@ class RowRunnerTest {
 
     @Test
     void onlyTheMeasuredRowOfThePageIsReplaced() throws Exception {
-        Path page = directory.resolve("docs/page.md");
-        BenchmarkReport report = new BenchmarkReport(List.of(page));
+        Path page = directory.resolve("new/page.md");
+        BenchmarkReport report = new BenchmarkReport(Optional.of(page));
         RowResult result = compare(false, shell("some", "echo a >OUT"));
         BenchmarkRow other =
                 new BenchmarkRow("other", "More work.", false, result.row().contenders());
