@@ -105,8 +105,8 @@ public final class Aggregates {
 
     /**
      * The exact number of different results, which must have a type that keys may have. As the only aggregate of
-     * records that are not yet grouped or sorted, it takes two shuffles and little memory. Otherwise a task holds the
-     * different results of one group, each in about 40 bytes and twice its own size.
+     * records that are not yet grouped, sorted or combined, it takes two shuffles and little memory. Otherwise a task
+     * holds the different results of one group, each in about 40 bytes and twice its own size.
      */
     public static <V, C> Aggregate<V, Long> countDistinct(Function1<? super V, C> of) {
         return new Aggregate<>(Kind.COUNT_DISTINCT, of);

@@ -49,9 +49,11 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * <p>The function must be thread-safe, and cannot use counters or lookups. It gets a copy of a mutable value, unless
      * that is of an abstract type such as {@code ByteBuffer}, which the step before must then not use again. Of the
      * records for which it throws, the first fails the task. The other calls are then interrupted, and the task ends when
-     * they have.
+     * they have, so give each call a timeout.
      *
-     * @param calls the most calls at a time in each task, from 1 to 1,000. A task holds four times as many records.
+     * @param calls the most calls at a time in each task, from 1 to 1,000. A task works ahead by four times as many
+     *     records, so before {@link #show} it may call the function for records that are never shown. A small
+     *     file is read by one task.
      */
     default <R> Dataset<K, R> mapConcurrent(int calls, Function1<? super V, R> function) {
         throw LaterSteps.missing(this, "mapConcurrent");
@@ -60,7 +62,10 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     /** Replaces each value by the function's result for key and value. */
     <R> Dataset<K, R> mapWithKey(Function2<? super K, ? super V, R> function);
 
-    /** Replaces each value by all elements of the array that the function returns. */
+    /**
+     * Replaces each value by all elements of the array that the function returns. Here and in the next two methods, the
+     * result may be empty, but null fails the job.
+     */
     <R> Dataset<K, R> flatMap(Function1<? super V, R[]> function);
 
     /**
@@ -125,10 +130,20 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * the command prints is a record. Only a line feed ends a line, and bytes that are not UTF-8 pass unchanged. A
      * value that is null or has a line feed fails the task.
      *
-     * <p>The command's working directory has the files of {@code --files}, and is on its {@code PATH}. Its
-     * standard error goes to the task's log, except for lines {@code reporter:counter:GROUP,NAME,AMOUNT}, which count.
-     * The task fails if the command exits with a code other than 0, hangs, or stops reading before its last line. One
-     * that reads nothing may ignore 128 KiB. When it is done or the task ends, all processes that it started are killed.
+     * <p>The command's working directory holds the files of {@code --files}, which are executable and on the
+     * {@code PATH}. Without a cluster, every entry of the current directory is also linked there, at each start of the
+     * command, so avoid submitting from a directory with thousands of entries.
+     *
+     * <p>Standard error goes to the task's log. There, the line {@code reporter:counter:GROUP,NAME,AMOUNT} adds to a
+     * counter, and {@code reporter:status:TEXT} shows that the command is alive.
+     *
+     * <p>The task fails, and reports the last lines of standard error, if the command exits with a code other than 0, is
+     * silent for {@code rondo.task-timeout}, or stops reading before its last line, as {@code head} does. A command that
+     * reads nothing may ignore 128 KiB of input. On systems other than Linux, every command may ignore that much.
+     *
+     * <p>On Linux, every process that the command started is killed once the command is done or its task ends, even by
+     * {@code kill -9}. A background process may first finish printing. If it holds standard output open for 5 seconds
+     * without printing, the task fails.
      */
     default Dataset<Void, String> pipe(String command) {
         return pipe(command, Map.of());
@@ -196,7 +211,8 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      *   <li>that of {@link #sortedBy}, {@link #sortedByDescending} or {@link #orderBy} right before it. Ties are then
      *       broken by the records' bytes, so each run gives the same numbers.
      *   <li>that of one input, if only steps for single records lie between: its paths as they are given, the files of
-     *       each by name, and their rows in turn.
+     *       each by name, and their rows in turn. In a database, rows with a null in their key have no fixed position,
+     *       so sort such an input first.
      * </ul>
      */
     default <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result) {
@@ -310,11 +326,11 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     /**
      * A result for each value here and the latest value there that has the same key and is not later, such as an order
      * and the price that held on its day. Values without such a match are left out. Both sides are shuffled, and neither
-     * need fit into memory.
+     * need fit into memory. All values of a key go to one task.
      *
      * <p>Times may be of any type that can be sorted, the same on both sides, and compare as in {@link #sortedBy}: NaN is
      * the largest number. A null time has no match, like a null key. Of several values there with the same key and time,
-     * their bytes choose one, the same in each run.
+     * their bytes choose one, the same in each run. Times with a zone or an offset are compared as instants.
      */
     default <K2, T, W, R> Dataset<K2, R> asofJoin(
             Dataset<?, W> other,
@@ -410,11 +426,12 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     /**
      * Prints a few records as a table: the first ones of sorted records, as {@link #limit} finds them, and any of others.
      * A program that shows records needs no output. The table goes to the terminal of {@code bin/submit}, and to a task's
-     * log.
+     * log. With {@code --detach}, with a Java client on a cluster, and on Spark, it is only in the log. The key of a group
+     * or a join appears in a column named {@code (key)}.
      *
      * <p>Each task stops the steps that lead only here when it has this many records, and stops reading if no other step
-     * needs its input. Those steps then do not count, check or call a service for the other records. A shuffle or a join
-     * before them still takes all its input.
+     * needs its input. Those steps then do not count, check or call a service for the other records. A shuffle, a join or
+     * a limit before them still takes all its input.
      *
      * @param count from 1 to 1,000
      * @return this dataset

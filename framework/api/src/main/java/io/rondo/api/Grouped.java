@@ -97,6 +97,10 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     /**
      * A result for each value of a sorted group and its place there, from 1. Like the next four steps, it follows
      * {@link #sortedBy}, starts afresh where {@link #splitWhen} cuts, and takes groups that do not fit into memory.
+     *
+     * <p>As in SQL, values that tie have no promised order: after a join or another shuffle, it can depend on the number
+     * of tasks. The same holds for {@code lag} and {@code running}. To get the same results in every run, end the order
+     * with a unique component, such as an id.
      */
     default <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result) {
         throw LaterSteps.missing(this, "rowNumber");

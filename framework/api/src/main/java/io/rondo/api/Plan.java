@@ -53,8 +53,8 @@ public interface Plan {
     }
 
     /**
-     * The rows of files in CSV, JSON, Avro or Parquet, with the bad ones set aside: those with a wrong shape, a value
-     * that does not fit its component, or values that the record's constructor refuses. All components are checked,
+     * The rows of files in CSV, JSON, Avro, Parquet, ORC or Excel, with the bad ones set aside: those with a wrong shape,
+     * a value that does not fit its component, or values that the record's constructor refuses. All components are checked,
      * whichever the program uses. A file that is bad as a whole, or cannot be read, still fails the job;
      * {@code --reject-files} makes a reject of the former.
      *

@@ -32,9 +32,11 @@ public final class Text {
 
     /**
      * The texts between the occurrences of a separator, each under the byte offset at which it begins, as with Hadoop's
-     * {@code textinputformat.record.delimiter}. The end of a file also ends a record.
+     * {@code textinputformat.record.delimiter}. Any text after the last separator is a record too, even a single line end.
+     * Files are decompressed and read as UTF-8, and a record must fit in {@code rondo.max-record-size}. A file is split
+     * among tasks unless the separator can overlap itself, as two line feeds can.
      *
-     * @param separator taken literally, and not part of any record
+     * @param separator not part of any record. It is taken literally, so two line feeds do not match Windows line ends.
      * @throws IllegalPlan if the separator is empty
      */
     public static Input<Long, String> separatedBy(String separator, String... paths) {
@@ -45,7 +47,10 @@ public final class Text {
         return new Input<>(List.of(paths), new TextRecords(separator), Long.class, String.class);
     }
 
-    /** The whole text of each file, under the file's URI. Compressed files are decompressed. */
+    /**
+     * The whole text of each file, under the file's URI. Files are decompressed and read as UTF-8, and must fit in
+     * {@code rondo.max-record-size}.
+     */
     public static Input<String, String> wholeFiles(String... paths) {
         return new Input<>(List.of(paths), new TextFiles(), String.class, String.class);
     }
