@@ -7,6 +7,7 @@ import io.rondo.tests.faults.TestSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +26,9 @@ import org.junit.jupiter.api.Test;
 class DocumentsTest {
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
+
+    /** A page as a message, a script or a comment names it, optionally with a heading. */
+    private static final Pattern PAGE = Pattern.compile("docs/[\\w/-]+\\.md(?:#[\\w-]+)?");
 
     /** A fenced block, an indented line, or code within a line. */
     private static final Pattern CODE = Pattern.compile("(?m)^```[^`]*^```|^ {4}.*$|`(?:[^`\n]|\n(?!\n))+`");
@@ -49,8 +53,7 @@ class DocumentsTest {
     @BeforeAll
     static void read() throws IOException {
         Path root = TestSources.root();
-        for (Path directory : List.of(
-                root, root.resolve("docs"), root.resolve("distribution"), root.resolve("examples/benchmarks"))) {
+        for (Path directory : List.of(root, root.resolve("docs"), root.resolve("distribution"))) {
             for (Path document : files(directory, directory.endsWith("docs") ? 2 : 1, ".md")) {
                 DOCUMENTS.put(document, Files.readString(document));
             }
@@ -70,7 +73,7 @@ class DocumentsTest {
 
     private static List<Path> files(Path directory, int depth, String ending) throws IOException {
         try (Stream<Path> all = Files.walk(directory, depth)) {
-            return all.filter(path -> path.toString().endsWith(ending))
+            return all.filter(path -> path.toString().endsWith(ending) && Files.isRegularFile(path))
                     .filter(path -> !path.toString().contains("/target/"))
                     .toList();
         }
@@ -86,6 +89,23 @@ class DocumentsTest {
                 .forEach(link -> broken.add(document.getFileName() + ": " + link)));
         assertFalse(DOCUMENTS.isEmpty());
         assertEquals(Set.of(), broken);
+    }
+
+    @Test
+    void messagesScriptsAndAlertsNamePagesThatExist() throws IOException {
+        Path root = TestSources.root();
+        List<Path> sources = new ArrayList<>(files(root, Integer.MAX_VALUE, ".java"));
+        sources.add(root.resolve("pom.xml"));
+        for (String directory : List.of("bin", ".ci", "distribution/deploy")) {
+            sources.addAll(files(root.resolve(directory), Integer.MAX_VALUE, ""));
+        }
+        Map<String, Path> named = new TreeMap<>();
+        for (Path source : sources) {
+            PAGE.matcher(Files.readString(source)).results().forEach(page -> named.put(page.group(), source));
+        }
+        assertFalse(named.isEmpty());
+        named.keySet().removeIf(page -> leadsSomewhere(root.resolve("README.md"), page));
+        assertEquals(Map.of(), named);
     }
 
     @Test
@@ -159,12 +179,26 @@ class DocumentsTest {
                     .map(MatchResult::group)
                     .collect(Collectors.joining("\n"));
             for (MatchResult name : names.matcher(codeOfDocument).results().toList()) {
-                if (!declares(codeOfDocument, name.group()) && !check.exists(name)) {
+                if (!declares(codeOfDocument, name.group())
+                        && !isOfTheGuide(document.getKey(), name.group())
+                        && !check.exists(name)) {
                     missing.add(document.getKey().getFileName() + ": " + name.group());
                 }
             }
         }
         assertEquals(Set.of(), missing);
+    }
+
+    /** The guide's pages build on each other's programs, which {@link GuideTest} compiles. */
+    private static boolean isOfTheGuide(Path page, String name) {
+        if (!page.getParent().endsWith("docs/guide")) {
+            return false;
+        }
+        Pattern inProgram =
+                Pattern.compile("\\.java`:\n\n```java[^`]*\\b" + Pattern.quote(name.replace(".java", "")) + "\\b");
+        return DOCUMENTS.entrySet().stream()
+                .anyMatch(other -> other.getKey().startsWith(page.getParent())
+                        && inProgram.matcher(other.getValue()).find());
     }
 
     /** Whether a document's own code declares a type, which may be named as a source file or a class literal. */

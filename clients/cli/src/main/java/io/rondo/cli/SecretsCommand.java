@@ -102,7 +102,10 @@ final class SecretsCommand extends ClusterCommand {
     }
 
     SecretsCommand() {
-        super("secrets", ACTIONS, "Makes the certificates of a cluster on several machines; see docs/operate/security.md.");
+        super(
+                "secrets",
+                ACTIONS,
+                "Makes the certificates of a cluster on several machines; see docs/operate/security.md.");
     }
 
     public static void main(String[] args) {

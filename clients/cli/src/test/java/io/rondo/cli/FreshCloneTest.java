@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.JarFile;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,20 +81,26 @@ class FreshCloneTest {
         return output;
     }
 
+    /** The page on Spark is left out, since it would fetch Spark. */
     @Test
-    void theReadmeAndThenTheTutorialCanBeFollowed() throws Exception {
+    void theReadmeAndThenTheGuideCanBeFollowed() throws Exception {
         follow("README.md");
-        String lastOfTutorial = follow("docs/guide/tutorial.md");
-        assertTrue(lastOfTutorial.contains("NL,40"), lastOfTutorial);
+        List<String> pages = Pattern.compile("guide/(?!spark)[\\w-]+\\.md")
+                .matcher(Files.readString(clone.resolve("docs/README.md")))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        assertFalse(pages.isEmpty());
+        for (String page : pages) {
+            follow("docs/" + page);
+        }
     }
 
-    /** Returns what the last command printed. */
-    private static String follow(String page) throws Exception {
+    private static void follow(String page) throws Exception {
         List<PageSteps.Step> steps = PageSteps.of(Files.readString(clone.resolve(page)));
         assertFalse(steps.isEmpty(), page);
         Process cluster = null;
         String address = "";
-        String printed = "";
         try {
             for (PageSteps.Step step : steps) {
                 if (step instanceof PageSteps.Save save) {
@@ -101,11 +109,9 @@ class FreshCloneTest {
                     cluster = bash(clone, "exec " + run.command()).start();
                     address = addressOf(cluster);
                 } else if (step instanceof PageSteps.Run run && !run.command().startsWith("./mvnw verify")) {
-                    printed = succeed(clone, run.command().replace("ADDRESS", address));
-                    assertShown(run, printed);
+                    assertShown(run, succeed(clone, run.command().replace("ADDRESS", address)));
                 }
             }
-            return printed;
         } finally {
             if (cluster != null) {
                 cluster.destroy();

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** What a page of the manual tells its reader to do, in order. */
+/** What a page of the manual tells its reader to do, in order. Blocks of the kind "shell" need servers, and are left out. */
 final class PageSteps {
     private static final Pattern BLOCK = Pattern.compile(
             "(?ms)(?:as\\s`([^`\n]+)`:\n\n)?^```(\\w*)\n(.*?)^```$" // fenced, perhaps after the name of its file

@@ -92,8 +92,7 @@ class KilledLakeRunsTest extends KilledRuns {
             archiveClasses("bucket_lake_archived");
             int undone = killAtRandom(objects, bucket, "bucket_lake_", MAX_LAKE_DELAY_NANOS);
             String result = undone + " before the decision, " + (KILLS - undone) + " after it";
-            FaultsPage.publish(
-                    "lake-kills", KILLS + " kills", KILLS + " passed: " + result, """
+            FaultsPage.publish("lake-kills", KILLS + " kills", KILLS + " passed", """
                     # A job with a bucket, Iceberg and a database, killed and run again
 
                     The job writes a directory in a bucket, two Iceberg tables there, two local directories and a PostgreSQL

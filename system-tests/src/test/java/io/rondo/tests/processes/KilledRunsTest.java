@@ -121,7 +121,7 @@ class KilledRunsTest extends KilledRuns {
             assertEquals(expected, end(rondo, name), name + ", seed " + SEED);
             assertOnce(name);
         }
-        FaultsPage.publish("run-kills", KILLS + " kills", KILLS + " passed: " + tally, """
+        FaultsPage.publish("run-kills", KILLS + " kills", KILLS + " passed", """
                 # A job without a cluster, killed and run again
 
                 The job writes two directories and a PostgreSQL table. Its process gets `kill -9` up to 10 ms after a random

@@ -58,7 +58,7 @@ class ReferencePagesTest {
         check("settings.md", """
                 # Settings
 
-                Give a setting on the command line, as in `-D rondo.reducers=8`, or in a [settings file](commands.md#settings).
+                Give a setting on the command line, as in `-D rondo.reducers=8`, or in a [settings file](command-line.md#settings).
                 `bin/settings` shows the values in force. Write sizes as in `512m`, and durations as in `500ms`, `10s`, `5m` or `2h`.
 
                 The column "Used by" says where to set it. A *job* setting takes its value from whoever submits the job. Any other

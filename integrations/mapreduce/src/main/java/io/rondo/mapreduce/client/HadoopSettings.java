@@ -90,7 +90,9 @@ final class HadoopSettings {
                     "cluster.acls.enabled",
                     "job.acl-modify-job",
                     "job.acl-view-job"),
-            warned("A cluster with certificates encrypts all traffic; see docs/operate/security.md.", "shuffle.ssl.enabled"),
+            warned(
+                    "A cluster with certificates encrypts all traffic; see docs/operate/security.md.",
+                    "shuffle.ssl.enabled"),
             warned(
                     "Set rondo.log-level, or put a log4j.properties into the jar.",
                     "job.log4j-properties-file",

@@ -182,7 +182,9 @@ class InputFilesTest {
             assertEquals("input-is-table", refused.code());
             assertTrue(refused.getMessage().contains(name), refused::getMessage);
             assertEquals(
-                    name.contains("Iceberg"), refused.getMessage().contains("docs/reference/iceberg.md"), refused::getMessage);
+                    name.contains("Iceberg"),
+                    refused.getMessage().contains("docs/reference/iceberg.md"),
+                    refused::getMessage);
         }
         for (String file : List.of("*.parquet", "a.parquet")) {
             assertEquals(

@@ -232,7 +232,8 @@ final class Marshalling {
         return RondoException.user(
                 ErrorCode.WRONG_VERSION,
                 "The version of Rondo at " + peer + " is older than feature levels, and this one supports "
-                        + FeatureLevels.SUPPORTED + ". Use the same version on both sides: see docs/operate/upgrade.md.");
+                        + FeatureLevels.SUPPORTED
+                        + ". Use the same version on both sides: see docs/operate/upgrade.md.");
     }
 
     private static RondoException unreachable(String peer, StatusRuntimeException cause) {

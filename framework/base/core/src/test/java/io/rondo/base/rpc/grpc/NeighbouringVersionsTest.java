@@ -111,7 +111,9 @@ class NeighbouringVersionsTest {
         connect(EARLIER, MUCH_LATER, answering(new Plain("")));
         String message = refusal(new Plain("")).getMessage();
         assertTrue(
-                message.contains("levels 1,") && message.contains("2 to 3") && message.contains("docs/operate/upgrade.md"),
+                message.contains("levels 1,")
+                        && message.contains("2 to 3")
+                        && message.contains("docs/operate/upgrade.md"),
                 message);
         close();
         connect(MUCH_LATER, EARLIER, earlier());

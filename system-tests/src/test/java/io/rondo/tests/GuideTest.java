@@ -29,13 +29,13 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** Compiles and runs the programs of the README and the tutorial, exactly as the pages show them. */
-class TutorialTest {
+/** Compiles and runs the programs of the README and the guide, exactly as the pages show them. */
+class GuideTest {
     /** A file that the reader is told to save: its name, and the fenced block that follows. */
     private static final Pattern FILE = Pattern.compile("as\\s`(?:[^`]*/)?([\\w.]+)`:\n\n```\\w+\n([^`]*)```");
 
     /** A command that runs a source file: the program's class, and its arguments. */
-    private static final String SUBMIT = "bin/submit (\\w+)\\.java (.+)\n";
+    private static final String SUBMIT = "bin/submit (?:--engine spark )?(\\w+)\\.java (.+)\n";
 
     /** Such a command, the one that prints its output, and the output that the page promises. */
     private static final Pattern SESSION = Pattern.compile(SUBMIT + "\\$ (cat|sort) \\S+\n([^`]*)```");
@@ -44,16 +44,22 @@ class TutorialTest {
     static Path directory;
 
     private static String readme;
-    private static String tutorial;
+    private static String guide;
     private static URLClassLoader loader;
 
     @BeforeAll
     static void saveAndCompile() throws IOException {
         readme = Files.readString(TestSources.root().resolve("README.md"));
-        tutorial = Files.readString(TestSources.root().resolve("docs/guide/tutorial.md"));
+        StringBuilder pages = new StringBuilder();
+        try (Stream<Path> files = Files.list(TestSources.root().resolve("docs/guide"))) {
+            for (Path page : files.sorted().toList()) {
+                pages.append(Files.readString(page));
+            }
+        }
+        guide = pages.toString();
         Files.writeString(directory.resolve("README.md"), readme);
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
-        for (MatchResult file : FILE.matcher(readme + tutorial).results().toList()) {
+        for (MatchResult file : FILE.matcher(readme + guide).results().toList()) {
             Path saved = Files.writeString(directory.resolve(file.group(1)), file.group(2));
             if (file.group(1).endsWith(".java")) {
                 arguments.add(saved.toString());
@@ -61,7 +67,7 @@ class TutorialTest {
         }
         ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
         assertEquals(0, javac.run(System.out, System.err, arguments.toArray(String[]::new)));
-        loader = new URLClassLoader(new URL[] {directory.toUri().toURL()}, TutorialTest.class.getClassLoader());
+        loader = new URLClassLoader(new URL[] {directory.toUri().toURL()}, GuideTest.class.getClassLoader());
     }
 
     @AfterAll
@@ -71,9 +77,7 @@ class TutorialTest {
 
     @Test
     void theFirstProgramCountsTheWordsOfTheReadme() throws Exception {
-        MatchResult command =
-                Pattern.compile(SUBMIT).matcher(readme).results().findFirst().orElseThrow();
-        Map<String, Long> counted = run(command)
+        Map<String, Long> counted = run("WordCount", "README.md counts")
                 .lines()
                 .map(line -> line.split("\t"))
                 .collect(Collectors.toMap(line -> line[0], line -> Long.valueOf(line[1])));
@@ -84,11 +88,11 @@ class TutorialTest {
     }
 
     @Test
-    void theTutorialsJobsWriteWhatThePageShows() throws Exception {
-        List<MatchResult> sessions = SESSION.matcher(tutorial).results().toList();
-        assertEquals(2, sessions.size());
+    void theGuidesJobsWriteWhatThePageShows() throws Exception {
+        List<MatchResult> sessions = SESSION.matcher(guide).results().toList();
+        assertEquals(3, sessions.size());
         for (MatchResult session : sessions) {
-            Stream<String> lines = run(session).lines();
+            Stream<String> lines = run(session.group(1), session.group(2)).lines();
             assertEquals(
                     session.group(4).lines().toList(),
                     (session.group(3).equals("sort") ? lines.sorted() : lines).toList());
@@ -96,12 +100,18 @@ class TutorialTest {
     }
 
     @Test
-    void theTutorialsTestPasses() throws Exception {
+    void theReadmesJobOnRecordsIsTheGuides() {
+        String steps = readme.substring(readme.lastIndexOf("```java") + "```java".length(), readme.lastIndexOf("```"));
+        assertTrue(guide.contains(steps.strip().indent(8)), steps);
+    }
+
+    @Test
+    void theGuidesTestPasses() throws Exception {
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
-                                .selectors(selectClass(loader.loadClass("RevenueTest")))
+                                .selectors(selectClass(loader.loadClass("WarmestTest")))
                                 .build(),
                         listener);
         assertEquals(
@@ -112,10 +122,9 @@ class TutorialTest {
         assertTrue(listener.getSummary().getTestsSucceededCount() > 0);
     }
 
-    private static String run(MatchResult command) throws Exception {
-        Class<? extends Program> program = loader.loadClass(command.group(1)).asSubclass(Program.class);
-        Object[] paths =
-                Stream.of(command.group(2).split(" ")).map(directory::resolve).toArray();
+    private static String run(String name, String arguments) throws Exception {
+        Class<? extends Program> program = loader.loadClass(name).asSubclass(Program.class);
+        Object[] paths = Stream.of(arguments.split(" ")).map(directory::resolve).toArray();
         return LocalJobRunner.run(TestJob.of(program, paths)).text("main");
     }
 }
