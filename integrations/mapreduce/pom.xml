@@ -32,6 +32,10 @@
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-tree</artifactId>
+    </dependency>
     <!-- Without their libraries: those that jobs need come with hadoop-common, and the others are for YARN's servers. -->
     <dependency>
       <groupId>org.apache.hadoop</groupId>

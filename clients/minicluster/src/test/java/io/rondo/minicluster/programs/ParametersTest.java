@@ -158,7 +158,8 @@ class ParametersTest {
 
     @Test
     void aDefineThatReadsTheClockIsWarnedOf() throws Exception {
-        Observed.of(new ReadsClock()).assertWarns("ReadsClock.today .* LocalDate.now.*plan.startTime.*args.named");
+        Observed.of(new ReadsClock())
+                .assertWarns("ReadsClock.today at ParametersTest.java:42 .* LocalDate.now.*plan.startTime.*args.named");
         Observed.of(new ReadsClockForEachRecord()).assertQuietly("true");
         Observed.of(new StampsRows()).assertWarns("Instant.now");
         Observed.of(new StampsFromField()).assertWarns("nanoTime");

@@ -1,13 +1,10 @@
 package io.rondo.mapreduce.classes;
 
+import io.rondo.engine.planned.usage.code.Callee;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -15,8 +12,6 @@ import org.objectweb.asm.Type;
 
 /** What one method's bytecode refers to. Classes are named with dots. */
 final class MethodCode extends MethodVisitor {
-    static final String INITIALISER = "<clinit>";
-
     private static final Pattern CHANGING = Pattern.compile(
             "(add|put|set|remove|offer|push|merge|compute|append|(in|de)crement|getAnd|accumulate|update).*");
 
@@ -50,28 +45,13 @@ final class MethodCode extends MethodVisitor {
 
     private boolean storesInArray;
 
-    private MethodCode(Class<?> owner, int access, String name, String descriptor) {
+    MethodCode(Callee method) {
         super(Opcodes.ASM9);
-        this.owner = owner;
-        this.access = access;
-        this.name = name;
-        this.descriptor = descriptor;
-    }
-
-    /** The methods of a class, by name and descriptor. Throws {@link IllegalArgumentException} if ASM cannot read it. */
-    static Map<String, MethodCode> of(Class<?> type, byte[] code) {
-        Map<String, MethodCode> methods = new LinkedHashMap<>();
-        ClassVisitor visitor = new ClassVisitor(Opcodes.ASM9) {
-            @Override
-            public MethodVisitor visitMethod(
-                    int access, String name, String descriptor, String signature, String[] exceptions) {
-                MethodCode method = new MethodCode(type, access, name, descriptor);
-                methods.put(name + descriptor, method);
-                return method;
-            }
-        };
-        new ClassReader(code).accept(visitor, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
-        return methods;
+        this.owner = method.owner();
+        this.access = method.code().access;
+        this.name = method.code().name;
+        this.descriptor = method.code().desc;
+        method.code().instructions.accept(this);
     }
 
     boolean isStatic() {

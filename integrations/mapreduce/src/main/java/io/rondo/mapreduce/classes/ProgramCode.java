@@ -1,5 +1,6 @@
 package io.rondo.mapreduce.classes;
 
+import io.rondo.engine.planned.usage.code.CallGraph;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,7 +20,7 @@ public final class ProgramCode {
     private static final Pattern OF_CLIENT =
             Pattern.compile("(getSplits|listStatus|checkOutputSpecs)\\(.*|run\\(\\[Ljava/lang/String;\\)I");
 
-    final CallGraph graph;
+    final JobMethods graph;
     final List<Class<?>> named;
     final Set<MethodCode> driver;
     final Set<MethodCode> tasks;
@@ -31,7 +32,7 @@ public final class ProgramCode {
      * @param stacks the frames of the driver's threads
      */
     public ProgramCode(ClassLoader job, Collection<String> words, Collection<StackTraceElement> stacks) {
-        graph = new CallGraph(job);
+        graph = new JobMethods(job);
         named = classes(words.stream());
         List<Class<?>> running = classes(stacks.stream().map(StackTraceElement::getClassName));
         running.forEach(graph::addOwn);
@@ -44,7 +45,7 @@ public final class ProgramCode {
         Set<String> onStack = new HashSet<>();
         stacks.forEach(frame -> onStack.add(frame.getClassName() + "." + frame.getMethodName()));
         List<MethodCode> roots = running.stream()
-                .flatMap(type -> graph.declared(type).stream())
+                .flatMap(graph::declaredBy)
                 .filter(method -> onStack.contains(method.owner.getName() + "." + method.name)
                         || !(ofTasks.contains(method) || method.isSynthetic() || isInitialiser(method)))
                 .toList();
@@ -83,7 +84,7 @@ public final class ProgramCode {
     }
 
     private static boolean isInitialiser(MethodCode method) {
-        return method.name.equals(MethodCode.INITIALISER);
+        return method.name.equals(CallGraph.INITIALISER);
     }
 
     private static boolean isFunction(Class<?> type) {

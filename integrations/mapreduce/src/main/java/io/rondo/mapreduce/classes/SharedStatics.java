@@ -42,7 +42,7 @@ public final class SharedStatics {
                     + "|org\\.apache\\.hadoop\\.(fs\\.Path|io\\.NullWritable)|org\\.apache\\.(avro\\.Schema|commons\\.cli\\.Option)");
 
     private final ProgramCode code;
-    private final CallGraph graph;
+    private final JobMethods graph;
 
     public SharedStatics(ProgramCode code) {
         this.code = code;
@@ -71,7 +71,10 @@ public final class SharedStatics {
                         code.driver.stream()
                                 .filter(method -> !code.initialisedTasks.contains(method))
                                 .toList(),
-                        REGISTERING));
+                        REGISTERING))
+                .or(() -> graph.unreadable()
+                        .map(type ->
+                                "Rondo cannot read the code of " + type.getName() + ", which may use static fields"));
     }
 
     /** The name of a field that the driver assigns, and that tasks read but never assign. */
@@ -176,7 +179,7 @@ public final class SharedStatics {
         }
         return !type.isInterface()
                 && isImmutable(type.getSuperclass(), seen)
-                && CallGraph.fields(type).stream()
+                && JobMethods.fields(type).stream()
                         .filter(field -> !Modifier.isStatic(field.getModifiers()))
                         .allMatch(
                                 field -> Modifier.isFinal(field.getModifiers()) && isImmutable(field.getType(), seen));

@@ -23,6 +23,9 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
@@ -39,7 +42,7 @@ public final class ClassFile {
         protected Optional<ClassFile> computeValue(Class<?> type) {
             try {
                 byte[] bytes = bytesOf(type);
-                return bytes == null ? Optional.empty() : Optional.of(new ClassFile(new ClassReader(bytes)));
+                return bytes == null ? Optional.empty() : Optional.of(parse(bytes));
             } catch (IOException | URISyntaxException | RuntimeException unreadableOrTooNew) {
                 return Optional.empty();
             }
@@ -48,6 +51,7 @@ public final class ClassFile {
 
     private final ClassReader reader;
     private final Map<String, MethodNode> decoded = new HashMap<>();
+    private List<MethodNode> all;
 
     private ClassFile(ClassReader reader) {
         this.reader = reader;
@@ -56,6 +60,11 @@ public final class ClassFile {
     /** Empty for classes of the JDK, for those made at run time, and if the file is unreadable or may have changed. */
     public static Optional<ClassFile> of(Class<?> type) {
         return FILES.get(type);
+    }
+
+    /** For bytes from elsewhere. Throws {@link IllegalArgumentException} if their version is too new. */
+    public static ClassFile parse(byte[] bytes) {
+        return new ClassFile(new ClassReader(bytes));
     }
 
     static String pathOf(String className) {
@@ -124,13 +133,47 @@ public final class ClassFile {
     public synchronized MethodNode method(String name, String descriptor) {
         String wanted = name.concat(descriptor);
         if (!decoded.containsKey(wanted)) {
-            MethodNode method = methods(List.of(wanted))[0];
-            if (method != null && method.instructions.size() > 0) {
-                method.instructions.get(0); // builds the list's index, for which threads would race
-            }
-            decoded.put(wanted, method);
+            decoded.put(wanted, indexed(methods(List.of(wanted))[0]));
         }
         return decoded.get(wanted);
+    }
+
+    private static MethodNode indexed(MethodNode method) {
+        if (method != null && method.instructions.size() > 0) {
+            method.instructions.get(0); // builds the list's index, for which threads would race
+        }
+        return method;
+    }
+
+    /** All methods, in the order of the file. They are the objects that {@link #method} returns. */
+    public synchronized List<MethodNode> methods() {
+        if (all == null) {
+            ClassNode type = new ClassNode();
+            reader.accept(type, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+            all = type.methods.stream()
+                    .map(method -> decoded.computeIfAbsent(method.name.concat(method.desc), absent -> indexed(method)))
+                    .toList();
+        }
+        return all;
+    }
+
+    /** Where an instruction stands, such as {@code Sales.java:12}. Empty if the class was compiled without lines. */
+    public synchronized Optional<String> lineOf(MethodNode method, AbstractInsnNode instruction) {
+        int before = 0;
+        for (AbstractInsnNode at = instruction.getPrevious(); at != null; at = at.getPrevious()) {
+            before += at.getOpcode() < 0 ? 0 : 1;
+        }
+        ClassNode withLines = new ClassNode();
+        reader.accept(withLines, ClassReader.SKIP_FRAMES);
+        String line = null;
+        for (AbstractInsnNode at : withLines.methods.get(methods().indexOf(method)).instructions) {
+            if (at instanceof LineNumberNode number && withLines.sourceFile != null) {
+                line = withLines.sourceFile + ":" + number.line;
+            } else if (at.getOpcode() >= 0 && before-- == 0) {
+                break;
+            }
+        }
+        return Optional.ofNullable(line);
     }
 
     /** Decodes several in one pass, each given by its name followed by its descriptor. */

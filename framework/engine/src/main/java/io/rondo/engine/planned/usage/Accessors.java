@@ -4,6 +4,7 @@ import io.rondo.api.Function1;
 import io.rondo.engine.data.bytecode.ClassFile;
 import io.rondo.engine.data.bytecode.Component;
 import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.planned.usage.code.Members;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
@@ -27,7 +28,7 @@ public final class Accessors {
 
     /** The position of the component; empty if the function may do anything else. */
     public static OptionalInt componentOf(Function1<?, ?> function, Class<?> record) {
-        SerializedLambda lambda = PlainRecords.isPlainRow(record) ? FunctionUse.lambda(function) : null;
+        SerializedLambda lambda = PlainRecords.isPlainRow(record) ? LambdaBody.serialized(function) : null;
         if (lambda == null
                 || lambda.getCapturedArgCount() > 0
                 || !lambda.getFunctionalInterfaceMethodName().equals("apply")) {
@@ -53,11 +54,11 @@ public final class Accessors {
 
     private static MethodNode bodyOf(SerializedLambda lambda, Object function) {
         try {
-            Class<?> owner = ReachableCode.load(function.getClass(), lambda.getImplClass());
+            Class<?> owner = Members.load(function.getClass(), lambda.getImplClass());
             return ClassFile.of(owner)
                     .map(file -> file.method(lambda.getImplMethodName(), lambda.getImplMethodSignature()))
                     .orElse(null);
-        } catch (ClassNotFoundException | RuntimeException | LinkageError unreadable) {
+        } catch (RuntimeException | LinkageError unreadable) {
             return null;
         }
     }

@@ -3,6 +3,8 @@ package io.rondo.engine.planned.usage;
 import io.rondo.api.Args;
 import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
+import io.rondo.engine.planned.usage.code.KnownClasses;
+import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.recorded.graph.TaskBinding;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -32,7 +34,7 @@ final class CapturedObjects {
         this.code = code;
     }
 
-    void visitAll(Iterable<Object> functions) throws ReflectiveOperationException {
+    void visitAll(Iterable<Object> functions) {
         for (Object function : functions) {
             if (function instanceof Class<?> type
                     && (Mapper.class.isAssignableFrom(type) || Reducer.class.isAssignableFrom(type))) {
@@ -44,7 +46,7 @@ final class CapturedObjects {
     }
 
     /** @param inEngine whether the engine holds the object, so that no function reaches it if it is a container */
-    private void visit(Object object, boolean inEngine) throws ReflectiveOperationException {
+    private void visit(Object object, boolean inEngine) {
         if (object == null || object instanceof TaskBinding || object instanceof Args) {
             return;
         }
@@ -55,7 +57,7 @@ final class CapturedObjects {
             effects.unseen("the many objects that it holds");
             return;
         }
-        if (inEngine && !type.isArray() && !KnownClasses.isOfJdk(type) && !KnownClasses.isOfRondo(type)) {
+        if (inEngine && KnownClasses.isOfUser(type)) {
             effects.calls(object);
         }
         depth++;
@@ -73,7 +75,7 @@ final class CapturedObjects {
         depth--;
     }
 
-    private void visitOfJdk(Object object, boolean inEngine) throws ReflectiveOperationException {
+    private void visitOfJdk(Object object, boolean inEngine) {
         String name = object.getClass().getName();
         if (object.getClass().isHidden()) {
             effects.unseen("a function that the JDK has composed");
@@ -95,7 +97,7 @@ final class CapturedObjects {
         }
     }
 
-    private void visitSome(Collection<?> elements, boolean inEngine) throws ReflectiveOperationException {
+    private void visitSome(Collection<?> elements, boolean inEngine) {
         int visited = 0;
         for (Object element : elements) {
             if (visited++ == MAX_ELEMENTS && !inEngine) {
@@ -105,7 +107,7 @@ final class CapturedObjects {
         }
     }
 
-    private void visitFields(Object object, boolean ofEngine) throws ReflectiveOperationException {
+    private void visitFields(Object object, boolean ofEngine) {
         Class<?> type = object.getClass();
         for (; !KnownClasses.isOfJdk(type); type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
@@ -113,11 +115,10 @@ final class CapturedObjects {
                     continue;
                 }
                 if (!ofEngine && !Modifier.isFinal(field.getModifiers())) {
-                    effects.shares("the field " + ReachableCode.nameOf(field));
+                    effects.shares("the field " + Members.nameOf(field));
                 }
                 if (!field.getType().isPrimitive()) {
-                    field.setAccessible(true);
-                    visit(field.get(object), ofEngine);
+                    visit(Members.valueOf(field, object), ofEngine);
                 }
             }
         }

@@ -6,15 +6,22 @@ import io.rondo.api.Program;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.bytecode.ClassFile;
 import io.rondo.engine.planned.loading.Organisations;
-import java.util.HashSet;
+import io.rondo.engine.planned.usage.code.CallGraph;
+import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.ControlFlow;
+import io.rondo.engine.planned.usage.code.Members;
+import io.rondo.engine.planned.usage.code.UnknownCode;
+import io.rondo.engine.planned.usage.code.ValueUses;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /**
  * Warns of a program that reads the clock while it is created or defined, which happens again in each task. It follows
@@ -26,7 +33,7 @@ public final class ClockReads {
             Type.getMethodDescriptor(Type.VOID_TYPE, Type.getType(Plan.class), Type.getType(Args.class));
 
     private final Class<?> program;
-    private final Set<Callee> seen = new HashSet<>();
+    private final CallGraph calls = new CallGraph();
     private final Map<MethodInsnNode, Callee> readings = new LinkedHashMap<>();
 
     private ClockReads(Class<?> program) {
@@ -34,37 +41,45 @@ public final class ClockReads {
     }
 
     public static void warn(Class<? extends Program> program) {
-        Optional<ClassFile> file = ClassFile.of(program);
-        if (file.isPresent()) {
-            ClockReads reads = new ClockReads(program);
-            reads.search(Callee.selected(program, "define", DEFINE));
-            reads.search(new Callee(program, file.get().method("<init>", "()V")));
-            reads.search(new Callee(program, file.get().method("<clinit>", "()V")));
-            reads.readings.forEach(reads::report);
+        new ClockReads(program).check();
+    }
+
+    private void check() {
+        List<Callee> roots = Arrays.asList(
+                calls.selected(program, "define", DEFINE),
+                calls.declared(program, "<init>", "()V"),
+                calls.declared(program, CallGraph.INITIALISER, "()V"));
+        Set<Callee> defining = CallGraph.reach(roots, this::search);
+        readings.forEach((call, method) -> report(call, method, defining));
+        if (calls.unreadable().isPresent()) {
+            Warnings.notice(program.getName()
+                    + ".define was not checked for readings of the clock, since Rondo cannot read the code of "
+                    + calls.unreadable().get().getName()
+                    + ". For a time that is equal in all tasks, use plan.startTime().");
         }
     }
 
-    private void search(Callee method) {
-        if (method == null || method.code() == null || !seen.add(method)) {
-            return;
-        }
+    /** Notes a method's readings, and returns the program's methods that it calls. */
+    private List<Callee> search(Callee method) {
+        List<Callee> callees = new ArrayList<>();
         for (AbstractInsnNode instruction : method.code().instructions) {
             if (instruction instanceof MethodInsnNode call) {
                 if (readsClock(call)) {
                     readings.put(call, method);
                 } else if (isOwn(call.owner.replace('/', '.'))) {
-                    search(target(method, call));
+                    callees.add(target(method, call));
                 }
             }
         }
+        return callees;
     }
 
     /** Null if it is not known. An object other than the program is taken to have the class that the call names. */
     private Callee target(Callee caller, MethodInsnNode call) {
         try {
-            Class<?> named = Class.forName(call.owner.replace('/', '.'), false, program.getClassLoader());
-            return Callee.of(caller.owner(), call, named.isAssignableFrom(program) ? program : named);
-        } catch (ClassNotFoundException | LinkageError onlyInTasks) {
+            Class<?> named = Members.load(program, call.owner);
+            return calls.target(caller.owner(), call, named.isAssignableFrom(program) ? program : named);
+        } catch (RuntimeException | LinkageError onlyInTasks) {
             return null;
         }
     }
@@ -95,8 +110,8 @@ public final class ClockReads {
     /** Whether a condition guards the reading, as for an argument's default, or its object is set to another time. */
     private static boolean mayBeUnused(Callee method, MethodInsnNode call) {
         try {
-            ValueUses uses = new ValueUses(method);
-            Set<AbstractInsnNode> results = call.name.equals("<init>") ? uses.firstOperand(call) : Set.of(call);
+            ValueUses uses = new ValueUses(method, true);
+            Set<AbstractInsnNode> results = call.name.equals("<init>") ? uses.operand(call, 0) : Set.of(call);
             boolean reset = results.stream()
                     .flatMap(result -> uses.of(result).stream())
                     .anyMatch(use -> use.operand() == 0
@@ -109,20 +124,21 @@ public final class ClockReads {
                             && flow.forks().stream()
                                     .flatMap(fork -> fork.arms().stream())
                                     .anyMatch(arm -> arm.get(at)));
-        } catch (AnalyzerException unreadable) {
+        } catch (UnknownCode unreadable) {
             return true;
         }
     }
 
-    private void report(MethodInsnNode call, Callee method) {
+    private void report(MethodInsnNode call, Callee method, Set<Callee> defining) {
         String type = call.owner.substring(call.owner.lastIndexOf('/') + 1);
         String owner = method.owner().getName();
+        Optional<String> line = ClassFile.of(method.owner()).flatMap(file -> file.lineOf(method.code(), call));
         String message =
                 (method.code().name.startsWith("<") ? "The initialiser of " + owner : owner + "." + method.code().name)
-                        + " reads the clock with "
+                        + line.map(" at "::concat).orElse("") + " reads the clock with "
                         + (call.name.equals("<init>") ? "new " + type : type + "." + call.name)
                         + "(). Tasks run that code again, and get other times. Use plan.startTime(), or a parameter from args.named(…).";
-        if (mayBeUnused(method, call) || LoggedTime.isOnlyLogged(program, seen, method, call)) {
+        if (mayBeUnused(method, call) || LoggedTime.isOnlyLogged(calls, program, defining, method, call)) {
             Warnings.notice(message);
         } else {
             Warnings.give(message);

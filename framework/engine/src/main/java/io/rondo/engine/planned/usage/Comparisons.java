@@ -1,6 +1,9 @@
 package io.rondo.engine.planned.usage;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.Members;
+import io.rondo.engine.planned.usage.code.ValueUses;
 import java.util.HashSet;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
@@ -9,11 +12,6 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.Frame;
-import org.objectweb.asm.tree.analysis.SourceInterpreter;
-import org.objectweb.asm.tree.analysis.SourceValue;
 
 /**
  * Where one method compares references, by {@code ==} or {@code !=}.
@@ -22,38 +20,24 @@ import org.objectweb.asm.tree.analysis.SourceValue;
  * @param mayBeOfRebuiltObjects whether one may be of records or boxes, which columns take apart; most are of enums
  */
 record Comparisons(Set<AbstractInsnNode> operands, boolean mayBeOfRebuiltObjects) {
-    static Comparisons in(Callee method) throws ClassNotFoundException {
-        AbstractInsnNode[] code = method.code().instructions.toArray();
+    static Comparisons in(Callee method) {
         Set<AbstractInsnNode> operands = new HashSet<>();
         boolean ofRebuilt = false;
-        Frame<SourceValue>[] frames = null;
-        for (int at = 0; at < code.length; at++) {
-            if (code[at].getOpcode() != Opcodes.IF_ACMPEQ && code[at].getOpcode() != Opcodes.IF_ACMPNE) {
-                continue;
-            }
-            frames = frames == null ? frames(method) : frames;
-            Frame<SourceValue> frame = frames[at];
-            if (frame != null) { // else the instruction is never reached
-                SourceValue left = frame.getStack(frame.getStackSize() - 2);
-                SourceValue right = frame.getStack(frame.getStackSize() - 1);
-                operands.addAll(left.insns);
-                operands.addAll(right.insns);
-                ofRebuilt |= mayBeRebuilt(method.owner(), left) && mayBeRebuilt(method.owner(), right);
+        ValueUses uses = null;
+        for (AbstractInsnNode at : method.code().instructions) {
+            if (at.getOpcode() == Opcodes.IF_ACMPEQ || at.getOpcode() == Opcodes.IF_ACMPNE) {
+                uses = uses == null ? new ValueUses(method, false) : uses;
+                operands.addAll(uses.operand(at, 0));
+                operands.addAll(uses.operand(at, 1));
+                ofRebuilt |= mayBeRebuilt(method.owner(), uses.operand(at, 0))
+                        && mayBeRebuilt(method.owner(), uses.operand(at, 1));
             }
         }
         return new Comparisons(operands, ofRebuilt);
     }
 
-    private static Frame<SourceValue>[] frames(Callee method) {
-        try {
-            return new Analyzer<>(new SourceInterpreter()).analyze(Type.getInternalName(method.owner()), method.code());
-        } catch (AnalyzerException e) {
-            throw new IllegalArgumentException(e);
-        }
-    }
-
-    private static boolean mayBeRebuilt(Class<?> caller, SourceValue operand) throws ClassNotFoundException {
-        for (AbstractInsnNode source : operand.insns) {
+    private static boolean mayBeRebuilt(Class<?> caller, Set<AbstractInsnNode> operand) {
+        for (AbstractInsnNode source : operand) {
             Type type = source instanceof FieldInsnNode field
                     ? Type.getType(field.desc)
                     : source instanceof MethodInsnNode call ? Type.getReturnType(call.desc) : null;
@@ -64,8 +48,8 @@ record Comparisons(Set<AbstractInsnNode> operands, boolean mayBeOfRebuiltObjects
         return false;
     }
 
-    private static boolean mayBeRebuilt(Class<?> caller, Type declared) throws ClassNotFoundException {
-        Class<?> type = ReachableCode.load(caller, declared.getInternalName());
+    private static boolean mayBeRebuilt(Class<?> caller, Type declared) {
+        Class<?> type = Members.load(caller, declared.getInternalName());
         return type.isRecord()
                 || type.isInterface()
                 || type.isAssignableFrom(Record.class)

@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.usage;
 
+import io.rondo.engine.planned.usage.code.Members;
 import java.lang.reflect.Field;
 
 /** An object that several steps can name: by a static final field, or because their lambdas have captured it. */
@@ -17,7 +18,7 @@ sealed interface Constant {
 
         @Override
         public String name() {
-            return ReachableCode.nameOf(field);
+            return Members.nameOf(field);
         }
     }
 

@@ -3,13 +3,13 @@ package io.rondo.engine.planned.usage;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.planned.usage.CopyTracer.Outcome;
 import io.rondo.engine.planned.usage.CopyTracer.Part;
+import io.rondo.engine.planned.usage.code.Members;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /**
  * The components that a function only copies from its arguments into a new record, as {@code name} in
@@ -35,19 +35,19 @@ public record CopiedComponents(List<Optional<Source>> sources, List<BitSet> read
             Object function, List<Class<?>> parameters, Class<?> result, int missing) {
         SerializedLambda lambda =
                 PlainRecords.isPlain(result) && parameters.stream().anyMatch(PlainRecords::isPlain)
-                        ? FunctionUse.lambda(function)
+                        ? LambdaBody.serialized(function)
                         : null;
         if (lambda == null || !lambda.getFunctionalInterfaceMethodName().equals("apply")) {
             return Optional.empty();
         }
         CopyTracer tracer = new CopyTracer(parameters, result);
         try {
-            Class<?> home = ReachableCode.load(function.getClass(), lambda.getCapturingClass());
+            Class<?> home = Members.load(function.getClass(), lambda.getCapturingClass());
             tracer.trace(home, lambda, NONE);
             if (missing != NONE) {
                 tracer.trace(home, lambda, missing);
             }
-        } catch (AnalyzerException | ClassNotFoundException | RuntimeException | LinkageError uncertain) {
+        } catch (RuntimeException | LinkageError uncertain) {
             return Optional.empty();
         }
         List<Optional<Source>> sources = new ArrayList<>();
@@ -83,12 +83,14 @@ public record CopiedComponents(List<Optional<Source>> sources, List<BitSet> read
             return Optional.empty();
         }
         for (Outcome outcome : outcomes) {
-            Object expected = outcome.missing() == first.source.parameter ? CopyTracer.NULL : first;
-            if (!expected.equals(outcome.components().get(index))) {
+            CopyTracer.Symbol given = outcome.components().get(index);
+            if (outcome.missing() == first.source().parameter
+                    ? given != CopyTracer.Simple.NULL
+                    : !first.isSame(given)) {
                 return Optional.empty();
             }
         }
-        return Optional.of(first.source);
+        return Optional.of(first.source());
     }
 
     /** The components of the result that the function computes. */

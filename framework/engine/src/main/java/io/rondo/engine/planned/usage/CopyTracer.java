@@ -1,35 +1,40 @@
 package io.rondo.engine.planned.usage;
 
+import static io.rondo.engine.planned.usage.code.UnknownCode.require;
+
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.planned.usage.CopiedComponents.Source;
+import io.rondo.engine.planned.usage.code.CallGraph;
+import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.Operation;
+import io.rondo.engine.planned.usage.code.UnknownCode;
+import io.rondo.engine.planned.usage.code.Walker;
+import io.rondo.engine.planned.usage.code.Walker.Path;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.BasicInterpreter;
-import org.objectweb.asm.tree.analysis.BasicValue;
-import org.objectweb.asm.tree.analysis.Frame;
 
 /**
  * Follows each path through a function for {@link CopiedComponents}. It marks the arguments, their components and the new
  * record. A component that any instruction looks at is read; one that only reaches the record's constructor is not. It
  * throws at loops, switches and handlers, and where an argument or the new record gets to code that it does not follow.
+ * The facts of a path are the arguments of the record's constructor, and null until that has run.
  */
-final class CopyTracer extends BasicInterpreter {
-    static final BasicValue NULL = new BasicValue(Type.getObjectType("null constant"));
-    private static final BasicValue RESULT = new BasicValue(Type.getObjectType("new record"));
-
+final class CopyTracer implements Walker.PathRules<CopyTracer.Symbol, List<CopyTracer.Symbol>> {
     /** The owner of each {@code valueOf} that boxes, and how its descriptor begins. */
     private static final Set<String> BOXING = Set.of(
             "java/lang/Long(J)",
@@ -40,41 +45,28 @@ final class CopyTracer extends BasicInterpreter {
             "java/lang/Character(C)");
 
     /** Paths multiply, and calls may recur. Each jump or call takes one. */
-    private static final int MAX_RUNS = 200;
+    private static final int MAX_RUNS = 1_000;
 
     /** What one path gives to the constructor. */
-    record Outcome(List<BasicValue> components, int missing) {}
+    record Outcome(List<Symbol> components, int missing) {}
 
-    private static final class Argument extends BasicValue {
-        private final int parameter;
+    sealed interface Symbol {}
 
-        Argument(int parameter) {
-            super(Type.getObjectType("argument " + parameter));
-            this.parameter = parameter;
-        }
+    enum Simple implements Symbol {
+        NULL,
+        RESULT,
+        OTHER
     }
+
+    private record Argument(int parameter) implements Symbol {}
 
     /** A component of an argument, or its box. */
-    static final class Part extends BasicValue {
-        final Source source;
-        private final int size;
-
-        private Part(Source source, int size) {
-            super(Type.getObjectType("part " + source.parameter() + " " + source.component())); // which equals compares
-            this.source = source;
-            this.size = size;
+    record Part(Source source) implements Symbol {
+        boolean isSame(Symbol other) {
+            return other instanceof Part that
+                    && source.parameter() == that.source.parameter()
+                    && source.component() == that.source.component();
         }
-
-        @Override
-        public int getSize() {
-            return size;
-        }
-    }
-
-    /** The rest of a path, after a call. */
-    private interface Rest {
-        /** @param built the arguments of the record's constructor; null if it has not run */
-        void go(BasicValue returned, List<BasicValue> built) throws AnalyzerException, ClassNotFoundException;
     }
 
     final List<Outcome> outcomes = new ArrayList<>();
@@ -82,11 +74,12 @@ final class CopyTracer extends BasicInterpreter {
     private final List<Class<?>> parameters;
     private final Class<?> result;
     private final String canonical;
+    private final CallGraph calls = new CallGraph();
+    private boolean creates;
     private int missing;
     private int runs;
 
     CopyTracer(List<Class<?>> parameters, Class<?> result) {
-        super(ASM9);
         this.parameters = parameters;
         this.result = result;
         this.canonical = Type.getMethodDescriptor(
@@ -101,201 +94,112 @@ final class CopyTracer extends BasicInterpreter {
     }
 
     /** @param absent the parameter that is null, or {@link CopiedComponents#NONE} */
-    void trace(Class<?> home, SerializedLambda lambda, int absent) throws AnalyzerException, ClassNotFoundException {
+    void trace(Class<?> home, SerializedLambda lambda, int absent) {
         missing = absent;
-        MethodInsnNode call = FunctionUse.callOf(lambda);
-        boolean creates = lambda.getImplMethodKind() == MethodHandleInfo.REF_newInvokeSpecial;
-        List<BasicValue> arguments = new ArrayList<>();
-        if (call.getOpcode() != INVOKESTATIC) {
-            arguments.add(creates ? RESULT : BasicValue.REFERENCE_VALUE);
+        MethodInsnNode call = LambdaBody.callOf(lambda);
+        creates = lambda.getImplMethodKind() == MethodHandleInfo.REF_newInvokeSpecial;
+        List<Symbol> arguments = new ArrayList<>();
+        if (call.getOpcode() != Opcodes.INVOKESTATIC) {
+            arguments.add(creates ? Simple.RESULT : Simple.OTHER);
         }
-        Arrays.stream(Type.getArgumentTypes(call.desc)).forEach(type -> arguments.add(newValue(type)));
+        arguments.addAll(Collections.nCopies(Type.getArgumentTypes(call.desc).length, Simple.OTHER));
         for (int i = 0; i < parameters.size(); i++) {
             if (PlainRecords.isPlain(parameters.get(i))) {
                 arguments.set(arguments.size() - parameters.size() + i, new Argument(i));
             }
         }
-        call(home, call, arguments, null, (returned, built) -> {
-            require(built != null && (creates || RESULT.equals(returned)));
-            outcomes.add(new Outcome(built, absent));
-        });
+        Walker.eachPath(home, call, arguments, null, this);
     }
 
-    private void call(
-            Class<?> caller, MethodInsnNode call, List<BasicValue> arguments, List<BasicValue> built, Rest rest)
-            throws AnalyzerException, ClassNotFoundException {
-        BasicValue first = arguments.isEmpty() ? null : arguments.get(0);
-        Argument receiver = call.getOpcode() != INVOKESTATIC && first instanceof Argument one ? one : null;
-        Type returned = Type.getReturnType(call.desc);
-        if (RESULT.equals(first) && call.name.equals("<init>") && call.desc.equals(canonical)) {
-            require(built == null && call.owner.equals(Type.getInternalName(result)));
-            List<BasicValue> components = List.copyOf(arguments.subList(1, arguments.size()));
-            require(components.stream().noneMatch(CopyTracer::isRecord));
-            rest.go(null, components);
-        } else if (first instanceof Part part && isBoxing(call)) {
-            rest.go(new Part(part.source, 1), built);
-        } else if (arguments.stream().anyMatch(CopyTracer::isRecord) || returned.equals(Type.getType(result))) {
-            require(receiver == null || receiver.parameter != missing);
-            Callee callee = Callee.of(caller, call, receiver == null ? null : parameters.get(receiver.parameter));
+    @Override
+    public boolean spend() {
+        return ++runs < MAX_RUNS;
+    }
+
+    @Override
+    public void returned(Symbol returned, List<Symbol> built) {
+        require(built != null && (creates || returned == Simple.RESULT));
+        outcomes.add(new Outcome(built, missing));
+    }
+
+    @Override
+    public void lost(List<Symbol> built) {
+        throw new UnknownCode();
+    }
+
+    @Override
+    public List<Path<Symbol, List<Symbol>>> apply(Operation<Symbol> operation, Path<Symbol, List<Symbol>> path) {
+        AbstractInsnNode at = operation.instruction();
+        int opcode = operation.opcode();
+        require(!(at instanceof JumpInsnNode && path.jumpsBack()));
+        if (Walker.isReturn(at)) {
+            return List.of(path.leave());
+        } else if (at instanceof MethodInsnNode call) {
+            return List.of(call(call, operation, path));
+        } else if (opcode == Opcodes.GETFIELD && operation.operand(0) instanceof Argument of) {
+            return List.of(path.next(component(of, ((FieldInsnNode) at).name).orElseThrow()));
+        } else if ((opcode == Opcodes.IFNULL || opcode == Opcodes.IFNONNULL)
+                && operation.operand(0) instanceof Argument tested) {
+            return List.of(path.jump((tested.parameter == missing) == (opcode == Opcodes.IFNULL)));
+        } else if (opcode == Opcodes.NEW && ((TypeInsnNode) at).desc.equals(Type.getInternalName(result))) {
+            return List.of(path.next(Simple.RESULT));
+        }
+        require(!hasRecord(operation.operands()));
+        operation.operands().forEach(this::use);
+        if (at instanceof JumpInsnNode) {
+            return opcode == Opcodes.GOTO ? List.of(path.jump(true)) : List.of(path.jump(true), path.jump(false));
+        }
+        return opcode == Opcodes.ATHROW
+                ? List.of()
+                : List.of(path.next(opcode == Opcodes.ACONST_NULL ? Simple.NULL : Simple.OTHER));
+    }
+
+    private Path<Symbol, List<Symbol>> call(
+            MethodInsnNode call, Operation<Symbol> operation, Path<Symbol, List<Symbol>> path) {
+        List<Symbol> arguments = operation.operands();
+        Symbol first = operation.operand(0);
+        Argument receiver = call.getOpcode() != Opcodes.INVOKESTATIC && first instanceof Argument one ? one : null;
+        Optional<Part> accessed = receiver == null ? Optional.empty() : component(receiver, call.name);
+        if (accessed.isPresent() && call.getOpcode() == Opcodes.INVOKEVIRTUAL && call.desc.startsWith("()")) {
+            return path.next(accessed.get());
+        } else if (first == Simple.RESULT && call.name.equals("<init>") && call.desc.equals(canonical)) {
+            List<Symbol> components = arguments.subList(1, arguments.size());
+            require(path.facts() == null && call.owner.equals(Type.getInternalName(result)) && !hasRecord(components));
+            return path.with(components).next(null);
+        } else if (first instanceof Part
+                && call.name.equals("valueOf")
+                && BOXING.contains(call.owner + call.desc.substring(0, 3))) {
+            return path.next(first);
+        } else if (hasRecord(arguments) || Type.getReturnType(call.desc).equals(Type.getType(result))) {
+            Callee callee =
+                    calls.target(operation.owner(), call, receiver == null ? null : parameters.get(receiver.parameter));
             require(callee != null && callee.code().tryCatchBlocks.isEmpty());
-            Frame<BasicValue> frame = new Frame<>(callee.code().maxLocals, callee.code().maxStack);
-            int local = 0;
-            for (BasicValue argument : arguments) {
-                frame.setLocal(local, argument);
-                local += argument.getSize();
-            }
-            run(callee, callee.code().instructions.getFirst(), frame, built, rest);
-        } else {
-            arguments.forEach(this::use);
-            rest.go(newValue(returned), built);
+            return path.enter(callee);
         }
+        arguments.forEach(this::use);
+        return path.next(call.desc.endsWith(")V") ? null : Simple.OTHER);
     }
 
-    private static boolean isBoxing(MethodInsnNode call) {
-        return call.name.equals("valueOf") && BOXING.contains(call.owner + call.desc.substring(0, 3));
-    }
-
-    /** Runs up to the next jump, call or return, and then each way on. */
-    private void run(Callee method, AbstractInsnNode first, Frame<BasicValue> frame, List<BasicValue> built, Rest rest)
-            throws AnalyzerException, ClassNotFoundException {
-        for (AbstractInsnNode at = first; ; at = at.getNext()) {
-            int opcode = at.getOpcode();
-            if (opcode >= IRETURN && opcode <= RETURN) {
-                rest.go(opcode == RETURN ? null : frame.pop(), built);
-                return;
-            } else if (opcode == ATHROW) {
-                return;
-            } else if (at instanceof JumpInsnNode jump) {
-                require(++runs < MAX_RUNS
-                        && method.code().instructions.indexOf(jump.label)
-                                > method.code().instructions.indexOf(at));
-                for (AbstractInsnNode next : successors(jump, frame)) {
-                    run(method, next, new Frame<>(frame), built, rest);
-                }
-                return;
-            } else if (at instanceof MethodInsnNode call && !readsComponent(call, frame)) {
-                require(++runs < MAX_RUNS);
-                List<BasicValue> arguments = new ArrayList<>();
-                for (int i = Type.getArgumentTypes(call.desc).length; i > (opcode == INVOKESTATIC ? 0 : -1); i--) {
-                    arguments.add(0, frame.pop());
-                }
-                call(method.owner(), call, arguments, built, (returned, then) -> {
-                    Frame<BasicValue> after = new Frame<>(frame);
-                    if (returned != null) {
-                        after.push(returned);
-                    }
-                    run(method, call.getNext(), after, then, rest);
-                });
-                return;
-            } else if (opcode >= 0 && !(at instanceof MethodInsnNode)) {
-                require(opcode != TABLESWITCH && opcode != LOOKUPSWITCH && opcode != RET);
-                frame.execute(at, this);
-            }
-        }
-    }
-
-    /** Carries out a call if it is that of an accessor on an argument. */
-    private boolean readsComponent(MethodInsnNode call, Frame<BasicValue> frame) throws AnalyzerException {
-        Part part = call.getOpcode() == INVOKEVIRTUAL
-                        && call.desc.startsWith("()")
-                        && frame.getStack(frame.getStackSize() - 1) instanceof Argument of
-                ? component(of, call.name)
-                : null;
-        if (part != null) {
-            frame.pop();
-            frame.push(part);
-        }
-        return part != null;
-    }
-
-    /** Null if the record has none of this name. */
-    private Part component(Argument of, String name) throws AnalyzerException {
+    /** Empty if the record has none of this name. Throws for the argument that is null. */
+    private Optional<Part> component(Argument of, String name) {
         require(of.parameter != missing);
         RecordComponent[] components = parameters.get(of.parameter).getRecordComponents();
         for (int i = 0; i < components.length; i++) {
             if (components[i].getName().equals(name)) {
-                return new Part(
-                        new Source(of.parameter, i),
-                        Type.getType(components[i].getType()).getSize());
+                return Optional.of(new Part(new Source(of.parameter, i)));
             }
         }
-        return null;
+        return Optional.empty();
     }
 
-    private List<AbstractInsnNode> successors(JumpInsnNode jump, Frame<BasicValue> frame) throws AnalyzerException {
-        int opcode = jump.getOpcode();
-        require(opcode != JSR);
-        if (opcode == GOTO) {
-            return List.of(jump.label);
-        } else if ((opcode == IFNULL || opcode == IFNONNULL)
-                && frame.getStack(frame.getStackSize() - 1) instanceof Argument tested) {
-            frame.pop();
-            return List.of((tested.parameter == missing) == (opcode == IFNULL) ? jump.label : jump.getNext());
-        }
-        frame.execute(jump, this);
-        return List.of(jump.label, jump.getNext());
-    }
-
-    private static boolean isRecord(BasicValue value) {
-        return value instanceof Argument || RESULT.equals(value);
+    private static boolean hasRecord(List<Symbol> values) {
+        return values.stream().anyMatch(value -> value instanceof Argument || value == Simple.RESULT);
     }
 
     /** Notes that the function looks at a value. */
-    void use(BasicValue value) {
+    void use(Symbol value) {
         if (value instanceof Part part) {
             read.get(part.source.parameter()).set(part.source.component());
         }
-    }
-
-    private void lookAt(List<? extends BasicValue> operands) throws AnalyzerException {
-        require(operands.stream().noneMatch(CopyTracer::isRecord));
-        operands.forEach(this::use);
-    }
-
-    private static void require(boolean certain) throws AnalyzerException {
-        if (!certain) {
-            throw new AnalyzerException(null, "uncertain");
-        }
-    }
-
-    @Override
-    public BasicValue newOperation(AbstractInsnNode instruction) throws AnalyzerException {
-        if (instruction.getOpcode() == NEW && ((TypeInsnNode) instruction).desc.equals(Type.getInternalName(result))) {
-            return RESULT;
-        }
-        return instruction.getOpcode() == ACONST_NULL ? NULL : super.newOperation(instruction);
-    }
-
-    @Override
-    public BasicValue unaryOperation(AbstractInsnNode instruction, BasicValue value) throws AnalyzerException {
-        if (instruction.getOpcode() == GETFIELD && value instanceof Argument of) {
-            Part part = component(of, ((FieldInsnNode) instruction).name);
-            require(part != null);
-            return part;
-        }
-        lookAt(List.of(value));
-        return super.unaryOperation(instruction, value);
-    }
-
-    @Override
-    public BasicValue binaryOperation(AbstractInsnNode instruction, BasicValue first, BasicValue second)
-            throws AnalyzerException {
-        lookAt(List.of(first, second));
-        return super.binaryOperation(instruction, first, second);
-    }
-
-    @Override
-    public BasicValue ternaryOperation(
-            AbstractInsnNode instruction, BasicValue array, BasicValue index, BasicValue element)
-            throws AnalyzerException {
-        lookAt(List.of(array, index, element));
-        return null;
-    }
-
-    @Override
-    public BasicValue naryOperation(AbstractInsnNode instruction, List<? extends BasicValue> operands)
-            throws AnalyzerException {
-        lookAt(operands);
-        return super.naryOperation(instruction, operands);
     }
 }

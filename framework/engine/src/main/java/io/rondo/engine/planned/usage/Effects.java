@@ -36,7 +36,7 @@ public final class Effects {
         try {
             new CapturedObjects(effects, code).visitAll(functions);
             code.follow();
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError unreadable) {
+        } catch (RuntimeException | LinkageError unreadable) {
             effects.unseen("code that cannot be read");
         }
         return effects;

@@ -2,6 +2,7 @@ package io.rondo.engine.planned.usage;
 
 import static io.rondo.engine.data.batch.Ranges.EQUAL;
 import static io.rondo.engine.data.batch.Ranges.NOT_NULL;
+import static io.rondo.engine.planned.usage.code.UnknownCode.require;
 import static org.objectweb.asm.Opcodes.ARETURN;
 import static org.objectweb.asm.Opcodes.GOTO;
 import static org.objectweb.asm.Opcodes.IFEQ;
@@ -14,12 +15,8 @@ import static org.objectweb.asm.Opcodes.IFNONNULL;
 import static org.objectweb.asm.Opcodes.IFNULL;
 import static org.objectweb.asm.Opcodes.IF_ICMPEQ;
 import static org.objectweb.asm.Opcodes.IF_ICMPLE;
-import static org.objectweb.asm.Opcodes.INVOKEDYNAMIC;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.IRETURN;
-import static org.objectweb.asm.Opcodes.MULTIANEWARRAY;
-import static org.objectweb.asm.Opcodes.RET;
-import static org.objectweb.asm.Opcodes.RETURN;
 
 import io.rondo.api.Function1;
 import io.rondo.engine.data.batch.Ranges;
@@ -28,23 +25,28 @@ import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.planned.usage.Term.Component;
 import io.rondo.engine.planned.usage.Term.Known;
 import io.rondo.engine.planned.usage.Term.Sign;
+import io.rondo.engine.planned.usage.code.CallGraph;
+import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.Members;
+import io.rondo.engine.planned.usage.code.Operation;
+import io.rondo.engine.planned.usage.code.UnknownCode;
+import io.rondo.engine.planned.usage.code.Walker;
+import io.rondo.engine.planned.usage.code.Walker.Path;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
-import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.Frame;
 
 /**
  * Finds the {@link Ranges} of the filters that follow a read. It follows each path through their bytecode, and notes the
@@ -57,13 +59,9 @@ public final class FilterRanges {
 
     private static final int MAX_MEMBERS = 64;
 
-    /** The rest of a path. */
-    private interface Rest {
-        void go(Term result, List<Limit> path) throws AnalyzerException, ClassNotFoundException;
-    }
-
     private final Class<?> record;
     private final Set<List<Limit>> alternatives = new LinkedHashSet<>();
+    private final CallGraph calls = new CallGraph();
     private int runs;
 
     private FilterRanges(Class<?> record) {
@@ -89,7 +87,7 @@ public final class FilterRanges {
             return Ranges.ALL;
         }
         FilterRanges search = new FilterRanges(record);
-        search.filter(test, List.of(), (result, path) -> search.alternatives.add(path));
+        search.filter(test, List.of(), search.alternatives::add);
         return search.found();
     }
 
@@ -103,37 +101,23 @@ public final class FilterRanges {
             if (!next.inputs().contains(step.id()) || form instanceof Form.Rejects) {
                 continue;
             } else if (form instanceof Form.Filter filter) {
-                filter(filter.test(), path, (result, passed) -> after(plan, next, passed));
+                filter(filter.test(), path, passed -> after(plan, next, passed));
             } else {
                 alternatives.add(path);
             }
         }
     }
 
-    private void attempt(Term result, List<Limit> path, Rest rest) {
+    /** @param passed takes the limits of each path on which the test returns true */
+    private void filter(Object test, List<Limit> path, Consumer<List<Limit>> passed) {
         try {
-            if (++runs > MAX_RUNS) {
-                alternatives.add(path);
-            } else {
-                rest.go(result, path);
-            }
-        } catch (AnalyzerException | ClassNotFoundException | RuntimeException | LinkageError uncertain) {
-            alternatives.add(path);
-        }
-    }
-
-    private void filter(Object test, List<Limit> start, Rest passed) {
-        attempt(null, start, (nothing, path) -> {
-            SerializedLambda lambda = FunctionUse.lambda(test);
-            ClassLoader loader = test.getClass().getClassLoader();
-            if (lambda == null
-                    || !lambda.getFunctionalInterfaceMethodName().equals("apply")
-                    || !MethodType.fromMethodDescriptorString(lambda.getInstantiatedMethodType(), loader)
-                            .parameterType(0)
-                            .isAssignableFrom(record)) {
-                throw Terms.uncertain(null);
-            }
-            MethodInsnNode body = FunctionUse.callOf(lambda);
+            SerializedLambda lambda = LambdaBody.serialized(test);
+            require(++runs <= MAX_RUNS
+                    && lambda != null
+                    && lambda.getFunctionalInterfaceMethodName().equals("apply"));
+            Type parameter = Type.getArgumentTypes(lambda.getInstantiatedMethodType())[0];
+            require(Members.load(test.getClass(), parameter.getInternalName()).isAssignableFrom(record));
+            MethodInsnNode body = LambdaBody.callOf(lambda);
             Type[] parameters = Type.getArgumentTypes(body.desc);
             List<Term> arguments = new ArrayList<>();
             for (int i = 0, at = body.getOpcode() == INVOKESTATIC ? 0 : -1;
@@ -142,20 +126,17 @@ public final class FilterRanges {
                 arguments.add(Known.of(lambda.getCapturedArg(i), at < 0 ? "" : parameters[at].getDescriptor()));
             }
             arguments.add(Term.ROW);
-            Class<?> home = Class.forName(lambda.getCapturingClass().replace('/', '.'), false, loader);
-            new Code(home).call(home, body, arguments, path, (result, returned) -> {
-                Term truth = result instanceof Known known && known.value() instanceof Boolean flag
-                        ? Known.of(flag, "Z")
-                        : result;
-                branch(truth, IFNE, notNull(truth, returned), passed, (rejected, dropped) -> {});
-            });
-        });
+            Class<?> home = Members.load(test.getClass(), lambda.getCapturingClass());
+            Walker.eachPath(home, body, arguments, path, new Rules(home, passed));
+        } catch (RuntimeException | LinkageError unknown) {
+            alternatives.add(path);
+        }
     }
 
     /** Goes on where a term is not null. The rows in which it is make the code throw. */
-    private List<Limit> notNull(Term term, List<Limit> path) throws AnalyzerException {
+    private List<Limit> notNull(Term term, List<Limit> path) {
         if (term instanceof Known known && known.value() == null) {
-            throw Terms.uncertain(null);
+            throw new UnknownCode();
         } else if (term instanceof Component component && mayBeNull(component, path)) {
             alternatives.add(with(path, component, null, Ranges.NULL));
             return with(path, component, null, NOT_NULL);
@@ -181,153 +162,137 @@ public final class FilterRanges {
         return List.copyOf(longer);
     }
 
-    /** Follows the sides of a jump that compares an int with 0. */
-    private void branch(Term term, int opcode, List<Limit> path, Rest taken, Rest other) {
-        boolean negative = opcode == IFNE || opcode == IFLT || opcode == IFLE;
-        boolean zero = opcode == IFEQ || opcode == IFLE || opcode == IFGE;
-        boolean positive = opcode == IFNE || opcode == IFGT || opcode == IFGE;
-        Term tested = term instanceof Component ? Sign.ofNumbers(term, new Known(0, 1), 0) : term;
-        side(tested, negative, zero, positive, path, taken);
-        side(tested, !negative, !zero, !positive, path, other);
-    }
-
-    private void side(Term term, boolean negative, boolean zero, boolean positive, List<Limit> path, Rest rest) {
-        if (term instanceof Sign sign) {
+    /** The limits on one side of a jump that compares an int with 0. Empty if no row takes that side. */
+    private static Optional<List<Limit>> side(Term term, int opcode, boolean taken, List<Limit> path) {
+        boolean negative = taken == (opcode == IFNE || opcode == IFLT || opcode == IFLE);
+        boolean zero = taken == (opcode == IFEQ || opcode == IFLE || opcode == IFGE);
+        boolean positive = taken == (opcode == IFNE || opcode == IFGT || opcode == IFGE);
+        Term tested = term instanceof Component ? Sign.ofNumbers(term, new Known(0), 0) : term;
+        if (tested instanceof Sign sign) {
             int outcomes =
                     (negative ? sign.negative() : 0) | (zero ? sign.zero() : 0) | (positive ? sign.positive() : 0);
-            attempt(term, with(path, sign.component(), sign.bound(), outcomes), rest);
-        } else if (!(term instanceof Known known && known.value() instanceof Integer number)
-                || (number < 0 ? negative : number > 0 ? positive : zero)) {
-            attempt(term, path, rest);
+            return Optional.of(with(path, sign.component(), sign.bound(), outcomes));
         }
+        boolean possible = !(tested instanceof Known known && known.value() instanceof Integer number)
+                || (number < 0 ? negative : number > 0 ? positive : zero);
+        return possible ? Optional.of(path) : Optional.empty();
     }
 
-    /** The code that one lambda runs. */
-    private final class Code {
+    /** The rules for one filter. The facts of a path are its limits. */
+    private final class Rules implements Walker.PathRules<Term, List<Limit>> {
         /** The class that has made the lambda. */
         private final Class<?> home;
 
-        Code(Class<?> home) {
+        private final Consumer<List<Limit>> passed;
+
+        Rules(Class<?> home, Consumer<List<Limit>> passed) {
             this.home = home;
+            this.passed = passed;
         }
 
-        void call(Class<?> caller, MethodInsnNode call, List<Term> arguments, List<Limit> start, Rest rest)
-                throws AnalyzerException, ClassNotFoundException {
-            Terms terms = new Terms(record, caller, home);
-            List<Limit> path = start;
-            Term receiver = call.getOpcode() == INVOKESTATIC ? null : arguments.get(0);
-            if (call.owner.startsWith("java/")) {
-                for (int i = 0; i < arguments.size(); i++) {
-                    path = (i == 0 && receiver != null) || Terms.refusesNull(call)
-                            ? notNull(arguments.get(i), path)
-                            : path;
+        @Override
+        public boolean spend() {
+            return ++runs <= MAX_RUNS;
+        }
+
+        @Override
+        public void returned(Term result, List<Limit> limits) {
+            Term truth = result instanceof Known known && known.value() instanceof Boolean flag
+                    ? Known.of(flag, "Z")
+                    : result;
+            side(truth, IFNE, true, notNull(truth, limits)).ifPresent(passed);
+        }
+
+        @Override
+        public void lost(List<Limit> limits) {
+            alternatives.add(limits);
+        }
+
+        @Override
+        public List<Path<Term, List<Limit>>> apply(Operation<Term> operation, Path<Term, List<Limit>> path) {
+            Terms terms = new Terms(record, operation.owner(), home);
+            if (operation.instruction() instanceof JumpInsnNode) {
+                return jump(operation, path);
+            } else if (operation.instruction() instanceof MethodInsnNode call) {
+                if (call.owner.startsWith("java/")) {
+                    return callOfJdk(call, operation.operands(), terms, path);
                 }
-                if (call.name.equals("contains")
-                        && receiver instanceof Known known
-                        && known.value() instanceof Collection<?> members) {
-                    contains(members, (Component) arguments.get(1), path, rest);
-                } else {
-                    attempt(null, path, (nothing, checked) -> rest.go(terms.naryOperation(call, arguments), checked));
-                }
-                return;
+                Term receiver = call.getOpcode() == INVOKESTATIC ? null : operation.operand(0);
+                Class<?> exact =
+                        receiver instanceof Known known ? known.value().getClass() : receiver == null ? null : record;
+                Callee callee = calls.target(operation.owner(), call, exact);
+                require(callee != null
+                        && !call.name.equals("<init>")
+                        && (receiver != null || terms.mayInitialize(callee.owner())));
+                return List.of(path.enter(callee));
             }
-            Class<?> exact =
-                    receiver instanceof Known known ? known.value().getClass() : receiver == null ? null : record;
-            Callee callee = Callee.of(caller, call, exact);
-            if (callee == null
-                    || call.name.equals("<init>")
-                    || (receiver == null && !terms.mayInitialize(callee.owner()))) {
-                throw Terms.uncertain(call);
+            boolean returnsValue = operation.opcode() >= IRETURN && operation.opcode() <= ARETURN;
+            return List.of(returnsValue ? path.leave() : path.next(terms.resultOf(operation)));
+        }
+
+        private List<Path<Term, List<Limit>>> callOfJdk(
+                MethodInsnNode call, List<Term> arguments, Terms terms, Path<Term, List<Limit>> path) {
+            boolean hasReceiver = call.getOpcode() != INVOKESTATIC;
+            List<Limit> limits = path.facts();
+            for (int i = 0; i < arguments.size(); i++) {
+                limits =
+                        (i == 0 && hasReceiver) || Terms.refusesNull(call) ? notNull(arguments.get(i), limits) : limits;
             }
-            Frame<Term> frame = new Frame<>(callee.code().maxLocals, callee.code().maxStack);
-            int local = 0;
-            for (Term argument : arguments) {
-                frame.setLocal(local, argument);
-                local += argument.getSize();
+            if (call.name.equals("contains")
+                    && hasReceiver
+                    && arguments.get(0) instanceof Known known
+                    && known.value() instanceof Collection<?> members) {
+                return contains(members, (Component) arguments.get(1), path.with(limits));
             }
-            attempt(null, path, from(callee, callee.code().instructions.getFirst(), frame, rest));
+            try {
+                return List.of(path.with(limits).next(terms.call(call, arguments)));
+            } catch (UnknownCode unknown) {
+                lost(limits);
+                return List.of();
+            }
         }
 
         /** Only the collections of {@code Set.of} and {@code List.of} cannot change. */
-        private void contains(Collection<?> members, Component component, List<Limit> path, Rest rest)
-                throws AnalyzerException {
-            if (!members.getClass().getName().startsWith("java.util.ImmutableCollections$")
-                    || members.size() > MAX_MEMBERS
-                    || members.stream().anyMatch(member -> Terms.classOf(new Known(member, 1)) != component.type())) {
-                throw Terms.uncertain(null);
-            }
+        private List<Path<Term, List<Limit>>> contains(
+                Collection<?> members, Component component, Path<Term, List<Limit>> path) {
+            require(members.getClass().getName().startsWith("java.util.ImmutableCollections$")
+                    && members.size() <= MAX_MEMBERS
+                    && members.stream().allMatch(member -> Terms.classOf(new Known(member)) == component.type()));
+            List<Path<Term, List<Limit>>> ways = new ArrayList<>();
             for (Object member : members.stream().sorted().toList()) {
-                Sign sign = (Sign) Sign.of(component, new Known(member, 1), 0, 0, EQUAL);
-                attempt(new Known(1, 1), with(path, component, sign.bound(), EQUAL), rest);
+                Sign sign = (Sign) Sign.of(component, new Known(member), 0, 0, EQUAL);
+                ways.add(path.with(with(path.facts(), component, sign.bound(), EQUAL))
+                        .next(new Known(1)));
             }
-            attempt(new Known(0, 1), path, rest);
+            ways.add(path.next(new Known(0)));
+            return ways;
         }
 
-        private Rest from(Callee method, AbstractInsnNode first, Frame<Term> frame, Rest rest) {
-            return (ignored, path) -> run(method, first, new Frame<>(frame), path, rest);
-        }
-
-        /** Runs up to the next jump, call or return. */
-        private void run(Callee method, AbstractInsnNode first, Frame<Term> frame, List<Limit> path, Rest rest)
-                throws AnalyzerException, ClassNotFoundException {
-            Terms terms = new Terms(record, method.owner(), home);
-            for (AbstractInsnNode at = first; ; at = at.getNext()) {
-                int opcode = at.getOpcode();
-                if (opcode >= IRETURN && opcode <= ARETURN) {
-                    rest.go(frame.pop(), path);
-                    return;
-                } else if (at instanceof JumpInsnNode jump) {
-                    jump(
-                            opcode,
-                            frame,
-                            path,
-                            from(method, jump.label, frame, rest),
-                            from(method, at.getNext(), frame, rest));
-                    return;
-                } else if (at instanceof MethodInsnNode call) {
-                    List<Term> arguments = new ArrayList<>();
-                    for (int i = Type.getArgumentTypes(call.desc).length; i > (opcode == INVOKESTATIC ? 0 : -1); i--) {
-                        arguments.add(0, frame.pop());
-                    }
-                    call(method.owner(), call, arguments, path, (result, returned) -> {
-                        Frame<Term> after = new Frame<>(frame);
-                        if (call.name.equals("<init>")) {
-                            after.pop(); // the same object before its constructor
-                        }
-                        after.push(result);
-                        run(method, call.getNext(), after, returned, rest);
-                    });
-                    return;
-                } else if (opcode == RETURN || opcode == INVOKEDYNAMIC || opcode == MULTIANEWARRAY || opcode == RET) {
-                    throw Terms.uncertain(at);
-                } else if (opcode >= 0) {
-                    frame.execute(at, terms);
-                }
-            }
-        }
-
-        private void jump(int opcode, Frame<Term> frame, List<Limit> path, Rest taken, Rest other)
-                throws AnalyzerException {
-            Term top = opcode == GOTO ? null : frame.pop();
-            Rest ifNull = opcode == IFNULL ? taken : other;
-            Rest unlessNull = opcode == IFNULL ? other : taken;
+        private List<Path<Term, List<Limit>>> jump(Operation<Term> jump, Path<Term, List<Limit>> path) {
+            int opcode = jump.opcode();
+            Term first = jump.operand(0);
             boolean testsNull = opcode == IFNULL || opcode == IFNONNULL;
-            if (opcode == GOTO) {
-                attempt(null, path, taken);
-            } else if (opcode >= IFEQ && opcode <= IFLE) {
-                branch(top, opcode, path, taken, other);
-            } else if (opcode >= IF_ICMPEQ && opcode <= IF_ICMPLE) {
-                branch(Sign.ofNumbers(frame.pop(), top, 0), opcode - IF_ICMPEQ + IFEQ, path, taken, other);
-            } else if (testsNull && top instanceof Known known) {
-                attempt(null, path, known.value() == null ? ifNull : unlessNull);
-            } else if (testsNull && top instanceof Component component) {
-                if (mayBeNull(component, path)) {
-                    attempt(null, with(path, component, null, Ranges.NULL), ifNull);
+            List<Path<Term, List<Limit>>> ways = new ArrayList<>();
+            if (opcode >= IFEQ && opcode <= IF_ICMPLE) {
+                Term tested = opcode <= IFLE ? first : Sign.ofNumbers(first, jump.operand(1), 0);
+                for (boolean taken : List.of(true, false)) {
+                    side(tested, opcode <= IFLE ? opcode : opcode - IF_ICMPEQ + IFEQ, taken, path.facts())
+                            .ifPresent(limits -> ways.add(path.with(limits).jump(taken)));
                 }
-                attempt(null, with(path, component, null, NOT_NULL), unlessNull);
+            } else if (testsNull && first instanceof Known known) {
+                ways.add(path.jump((known.value() == null) == (opcode == IFNULL)));
+            } else if (testsNull && first instanceof Component component) {
+                if (mayBeNull(component, path.facts())) {
+                    ways.add(path.with(with(path.facts(), component, null, Ranges.NULL))
+                            .jump(opcode == IFNULL));
+                }
+                ways.add(
+                        path.with(with(path.facts(), component, null, NOT_NULL)).jump(opcode != IFNULL));
             } else {
-                throw Terms.uncertain(null);
+                require(opcode == GOTO);
+                ways.add(path.jump(true));
             }
+            return ways;
         }
     }
 }

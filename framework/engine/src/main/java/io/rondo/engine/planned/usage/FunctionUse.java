@@ -6,7 +6,8 @@ import io.rondo.api.Function2;
 import io.rondo.api.Mapper;
 import io.rondo.engine.data.bytecode.Beans;
 import io.rondo.engine.data.bytecode.PlainRecords;
-import io.rondo.engine.data.codec.ResultTypes;
+import io.rondo.engine.planned.usage.code.CallGraph;
+import io.rondo.engine.planned.usage.code.Callee;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
@@ -16,9 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /**
  * What a function of the user does with a record that it is given.
@@ -65,7 +63,7 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes) {
             return whole(record);
         }
         Class<?> type = function instanceof Class<?> given ? given : function.getClass();
-        SerializedLambda lambda = lambda(function);
+        SerializedLambda lambda = LambdaBody.serialized(function);
         Class<?> receiver = lambda == null ? type : receiverOf(lambda, type);
         KNOWN.get(type).putIfAbsent(record, new ConcurrentHashMap<>());
         Map<List<Object>, FunctionUse> known = KNOWN.get(type).get(record);
@@ -80,7 +78,8 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes) {
 
     private static FunctionUse trace(
             Class<?> type, SerializedLambda lambda, Class<?> receiver, int parameter, Class<?> record) {
-        RecordTracer tracer = new RecordTracer(record);
+        CallGraph calls = new CallGraph();
+        RecordTracer tracer = new RecordTracer(calls, record);
         boolean called = false;
         boolean returned = false;
         try {
@@ -90,7 +89,7 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes) {
                 }
                 called = true;
                 if (lambda == null) {
-                    Callee method = Callee.selected(type, entry.name, entry.type.toMethodDescriptorString());
+                    Callee method = calls.selected(type, entry.name, entry.type.toMethodDescriptorString());
                     returned |= tracer.follow(method, 1 + parameter, type);
                 } else {
                     // Without this method, a default one of the lambda's interface would see the record first.
@@ -98,18 +97,13 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes) {
                             .getDeclaringClass();
                     int created = lambda.getImplMethodKind() == MethodHandleInfo.REF_newInvokeSpecial ? 1 : 0;
                     int argument = created + lambda.getCapturedArgCount() + parameter;
-                    returned |= tracer.follow(caller, callOf(lambda), argument, receiver);
+                    returned |= tracer.follow(caller, LambdaBody.callOf(lambda), argument, receiver);
                 }
             }
-        } catch (AnalyzerException | NoSuchMethodException | RuntimeException | LinkageError uncertain) {
+        } catch (NoSuchMethodException | RuntimeException | LinkageError uncertain) {
             return whole(record);
         }
         return called ? new FunctionUse(tracer.read(), returned, false) : whole(record);
-    }
-
-    /** Null if the function is no serializable lambda or method reference. */
-    static SerializedLambda lambda(Object function) {
-        return function.getClass().isHidden() ? ResultTypes.lambda(function).orElse(null) : null;
     }
 
     /** The class of the object whose method the lambda calls. Null if it has none, or one of another loader. */
@@ -122,24 +116,5 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes) {
         return receiver != null && receiver.getClass().getClassLoader() == type.getClassLoader()
                 ? receiver.getClass()
                 : null;
-    }
-
-    /** The instruction by which a lambda's class calls its body, or the method that it refers to. */
-    static MethodInsnNode callOf(SerializedLambda lambda) {
-        return new MethodInsnNode(
-                opcodeOf(lambda.getImplMethodKind()),
-                lambda.getImplClass(),
-                lambda.getImplMethodName(),
-                lambda.getImplMethodSignature());
-    }
-
-    /** The instruction that a method handle of this kind stands for. */
-    static int opcodeOf(int kind) {
-        return switch (kind) {
-            case MethodHandleInfo.REF_invokeStatic -> Opcodes.INVOKESTATIC;
-            case MethodHandleInfo.REF_invokeVirtual -> Opcodes.INVOKEVIRTUAL;
-            case MethodHandleInfo.REF_invokeInterface -> Opcodes.INVOKEINTERFACE;
-            default -> Opcodes.INVOKESPECIAL;
-        };
     }
 }

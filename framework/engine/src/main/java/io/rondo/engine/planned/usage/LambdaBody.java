@@ -1,6 +1,10 @@
 package io.rondo.engine.planned.usage;
 
-import io.rondo.engine.data.bytecode.ClassFile;
+import io.rondo.engine.data.codec.ResultTypes;
+import io.rondo.engine.planned.usage.code.CallGraph;
+import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.Members;
+import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,39 +15,34 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /** The call that a lambda or a method reference stands for, and the class that has made it. */
-record LambdaBody(Class<?> host, MethodInsnNode call) {
+public record LambdaBody(Class<?> host, MethodInsnNode call) {
     /** Null unless the instruction makes a lambda. */
-    static LambdaBody madeBy(Class<?> host, AbstractInsnNode instruction) {
+    public static LambdaBody madeBy(Class<?> host, AbstractInsnNode instruction) {
         if (instruction instanceof InvokeDynamicInsnNode made
                 && made.bsm.getOwner().endsWith("/LambdaMetafactory")) {
             Handle body = (Handle) made.bsmArgs[1];
             return new LambdaBody(
-                    host,
-                    new MethodInsnNode(
-                            FunctionUse.opcodeOf(body.getTag()), body.getOwner(), body.getName(), body.getDesc()));
+                    host, new MethodInsnNode(opcodeOf(body.getTag()), body.getOwner(), body.getName(), body.getDesc()));
         }
         return null;
     }
 
     /**
      * Only a serializable lambda names its body. Any other may be each that its class makes with the same types, unless
-     * it goes straight into its wrapper, as Kotlin's do.
+     * it goes straight into its wrapper, as Kotlin's do. Empty if that class cannot be read.
      *
      * @param wrappers the bodies of the lambda that has captured this one
      */
-    static List<LambdaBody> of(Object lambda, List<LambdaBody> wrappers) throws ClassNotFoundException {
+    public static List<LambdaBody> of(Object lambda, List<LambdaBody> wrappers) {
         Class<?> type = lambda.getClass();
-        Class<?> host = ReachableCode.load(
-                type, type.getName().substring(0, type.getName().indexOf("$$Lambda")));
-        SerializedLambda serialized = FunctionUse.lambda(lambda);
+        Class<?> host =
+                Members.load(type, type.getName().substring(0, type.getName().indexOf("$$Lambda")));
+        SerializedLambda serialized = serialized(lambda);
         if (serialized != null) {
-            return List.of(new LambdaBody(host, FunctionUse.callOf(serialized)));
-        } else if (ClassFile.of(host).isEmpty()) {
-            return List.of();
+            return List.of(new LambdaBody(host, callOf(serialized)));
         }
         String descriptor = Type.getMethodDescriptor(
                 Type.getType(type.getInterfaces()[0]),
@@ -52,8 +51,8 @@ record LambdaBody(Class<?> host, MethodInsnNode call) {
                         .toArray(Type[]::new));
         List<LambdaBody> all = new ArrayList<>();
         List<LambdaBody> wrapped = new ArrayList<>();
-        for (MethodNode method : ReachableCode.methodsOf(host)) {
-            for (AbstractInsnNode instruction : method.instructions) {
+        for (Callee method : new CallGraph().methodsOf(host)) {
+            for (AbstractInsnNode instruction : method.code().instructions) {
                 LambdaBody body = madeBy(host, instruction);
                 if (body != null && ((InvokeDynamicInsnNode) instruction).desc.equals(descriptor)) {
                     all.add(body);
@@ -85,5 +84,29 @@ record LambdaBody(Class<?> host, MethodInsnNode call) {
     private boolean isMadeBy(AbstractInsnNode instruction) {
         LambdaBody other = madeBy(host, instruction);
         return other != null && call.owner.equals(other.call.owner) && call.name.equals(other.call.name);
+    }
+
+    /** Null if the function is no serializable lambda or method reference. */
+    public static SerializedLambda serialized(Object function) {
+        return function.getClass().isHidden() ? ResultTypes.lambda(function).orElse(null) : null;
+    }
+
+    /** The instruction by which a lambda's class calls its body, or the method that it refers to. */
+    public static MethodInsnNode callOf(SerializedLambda lambda) {
+        return new MethodInsnNode(
+                opcodeOf(lambda.getImplMethodKind()),
+                lambda.getImplClass(),
+                lambda.getImplMethodName(),
+                lambda.getImplMethodSignature());
+    }
+
+    /** The instruction that a method handle of this kind stands for. */
+    private static int opcodeOf(int kind) {
+        return switch (kind) {
+            case MethodHandleInfo.REF_invokeStatic -> Opcodes.INVOKESTATIC;
+            case MethodHandleInfo.REF_invokeVirtual -> Opcodes.INVOKEVIRTUAL;
+            case MethodHandleInfo.REF_invokeInterface -> Opcodes.INVOKEINTERFACE;
+            default -> Opcodes.INVOKESPECIAL;
+        };
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.usage;
 
+import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;

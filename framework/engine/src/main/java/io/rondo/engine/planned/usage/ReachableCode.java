@@ -4,15 +4,16 @@ import io.rondo.api.Program;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.bytecode.ClassFile;
 import io.rondo.engine.data.codec.Properties;
-import java.lang.invoke.MethodHandleInfo;
+import io.rondo.engine.planned.usage.code.CallGraph;
+import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.KnownClasses;
+import io.rondo.engine.planned.usage.code.Members;
+import io.rondo.engine.planned.usage.code.UnknownCode;
 import java.lang.invoke.SerializedLambda;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -20,14 +21,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -40,13 +39,16 @@ import org.objectweb.asm.tree.VarInsnNode;
  */
 final class ReachableCode {
     private static final int MAX_METHODS = 500;
-    private static final String INITIALISER = "<clinit>";
 
     private record VirtualCall(Class<?> named, String name, String descriptor) {}
 
     private final Effects effects;
-    private final Deque<Callee> unread = new ArrayDeque<>();
-    private final Set<List<Object>> found = new HashSet<>();
+    private final CallGraph calls = new CallGraph();
+    /** Found since the call graph last asked. */
+    private final List<Callee> callees = new ArrayList<>();
+    /** The methods, the classes of objects and the initialisers that have been found. */
+    private final Set<Object> found = new HashSet<>();
+
     private final Set<VirtualCall> virtualCalls = new LinkedHashSet<>();
 
     /** The classes of the objects, and the interfaces of the lambdas. */
@@ -60,7 +62,7 @@ final class ReachableCode {
 
     void addObjectOf(Class<?> type) {
         receivers.add(type);
-        if (found.add(List.of(type))) {
+        if (found.add(type)) {
             if (ClassFile.of(type).isEmpty()) {
                 effects.unseen("the code of " + type.getSimpleName());
             }
@@ -75,7 +77,7 @@ final class ReachableCode {
         }
         if (KnownClasses.isOfJdk(above) || KnownClasses.isOfRondo(above)) {
             for (Method method : above.getDeclaredMethods()) {
-                add(Callee.selected(type, method.getName(), Type.getMethodDescriptor(method)));
+                add(calls.selected(type, method.getName(), Type.getMethodDescriptor(method)));
             }
         }
         addOverriding(type, above.getSuperclass());
@@ -84,44 +86,32 @@ final class ReachableCode {
         }
     }
 
-    /** Only a serializable lambda names its body. Any other may be each that its class makes for the same interface. */
-    void addLambda(Object function) throws ClassNotFoundException {
-        Class<?> type = function.getClass();
-        receivers.addAll(List.of(type.getInterfaces()));
-        String host = type.getName().substring(0, type.getName().indexOf("$$Lambda"));
-        Class<?> caller = Class.forName(host, false, type.getClassLoader());
-        SerializedLambda lambda = FunctionUse.lambda(function);
-        if (lambda != null) {
-            call(caller, FunctionUse.callOf(lambda));
-            addCapturedConstants(caller, lambda);
-            return;
+    void addLambda(Object function) {
+        receivers.addAll(List.of(function.getClass().getInterfaces()));
+        List<LambdaBody> bodies = LambdaBody.of(function, List.of());
+        UnknownCode.require(!bodies.isEmpty());
+        for (LambdaBody body : bodies) {
+            call(body.host(), body.call());
         }
-        Type implemented = Type.getType(type.getInterfaces()[0]);
-        for (MethodNode method : methodsOf(caller)) {
-            for (AbstractInsnNode instruction : method.instructions) {
-                if (instruction instanceof InvokeDynamicInsnNode made
-                        && Type.getReturnType(made.desc).equals(implemented)) {
-                    dynamic(caller, made);
-                }
-            }
+        SerializedLambda lambda = LambdaBody.serialized(function);
+        if (lambda != null) {
+            addCapturedConstants(bodies.get(0).host(), lambda);
         }
     }
 
     /** What a lambda has captured is in the first local variables of its body. */
-    private void addCapturedConstants(Class<?> caller, SerializedLambda lambda) throws ClassNotFoundException {
-        Callee body = lambda.getCapturedArgCount() == 0 ? null : Callee.of(caller, FunctionUse.callOf(lambda), null);
+    private void addCapturedConstants(Class<?> caller, SerializedLambda lambda) {
+        Callee body = lambda.getCapturedArgCount() == 0 ? null : calls.target(caller, LambdaBody.callOf(lambda), null);
         if (body == null) {
             return;
         }
-        int ownReceiver = lambda.getImplMethodKind() == MethodHandleInfo.REF_invokeStatic ? 0 : 1;
-        Type[] parameters = Type.getArgumentTypes(body.code().desc);
         Map<Integer, Constant> byLocal = new HashMap<>();
         for (int i = 0, local = 0; i < lambda.getCapturedArgCount(); i++) {
             Object captured = lambda.getCapturedArg(i);
             if (captured instanceof Record) {
                 byLocal.put(local, new Constant.Captured(captured));
             }
-            local += i < ownReceiver ? 1 : parameters[i - ownReceiver].getSize();
+            local += body.parameters().get(i).getSize();
         }
         if (byLocal.isEmpty()) {
             return;
@@ -134,41 +124,32 @@ final class ReachableCode {
         }
     }
 
-    static List<MethodNode> methodsOf(Class<?> type) {
-        ClassFile file = ClassFile.of(type).orElseThrow();
-        List<MethodNode> methods = new ArrayList<>();
-        methods.add(file.method(INITIALISER, "()V"));
-        methods.remove(null);
-        for (Method method : type.getDeclaredMethods()) {
-            if (!method.getName().equals("$deserializeLambda$")) {
-                methods.add(file.method(method.getName(), Type.getMethodDescriptor(method)));
-            }
-        }
-        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-            methods.add(file.method("<init>", Type.getConstructorDescriptor(constructor)));
-        }
-        return methods;
-    }
-
     /** Reads on until nothing new is reached, or until it is clear that not all can be seen. */
-    void follow() throws ReflectiveOperationException {
+    void follow() {
         do {
-            while (!unread.isEmpty() && effects.isCertain()) {
-                read(unread.remove());
-            }
+            CallGraph.reach(takeCallees(), this::read);
             virtualCalls.forEach(this::dispatch);
-        } while (!unread.isEmpty() && effects.isCertain());
+        } while (!callees.isEmpty() && effects.isCertain());
         for (VirtualCall call : virtualCalls) {
             if (receivers.stream().noneMatch(call.named::isAssignableFrom)) {
                 effects.unseen("the code behind " + call.named.getSimpleName() + "." + call.name);
             }
         }
+        if (calls.unreadable().isPresent()) {
+            effects.unseen("the code of " + calls.unreadable().get().getSimpleName());
+        }
+    }
+
+    private List<Callee> takeCallees() {
+        List<Callee> taken = effects.isCertain() ? List.copyOf(callees) : List.of();
+        callees.clear();
+        return taken;
     }
 
     private void dispatch(VirtualCall call) {
         for (Class<?> receiver : receivers) {
             if (call.named.isAssignableFrom(receiver)) {
-                Callee callee = Callee.selected(receiver, call.name, call.descriptor);
+                Callee callee = calls.selected(receiver, call.name, call.descriptor);
                 add(callee);
                 if (callee == null && !receiver.isInterface()) {
                     effects.change(); // inherited from the JDK
@@ -178,17 +159,19 @@ final class ReachableCode {
     }
 
     private void add(Callee callee) {
-        if (callee != null
-                && !KnownClasses.isOfRondo(callee.owner())
-                && found.add(List.of(callee.owner(), callee.code().name, callee.code().desc))) {
-            unread.add(callee);
+        if (callee != null && !KnownClasses.isOfRondo(callee.owner()) && found.add(callee)) {
+            callees.add(callee);
             if (found.size() > MAX_METHODS) {
                 effects.unseen("the many methods that it calls");
             }
         }
     }
 
-    private void read(Callee method) throws ReflectiveOperationException {
+    /** Returns the new methods that this one leads to. */
+    private List<Callee> read(Callee method) {
+        if (!effects.isCertain()) {
+            return List.of();
+        }
         Class<?> owner = method.owner();
         Comparisons comparisons = Comparisons.in(method);
         if (comparisons.mayBeOfRebuiltObjects()) {
@@ -207,16 +190,17 @@ final class ReachableCode {
                 effects.change();
             }
         }
+        return takeCallees();
     }
 
-    private void call(Class<?> caller, MethodInsnNode call) throws ClassNotFoundException {
-        Class<?> named = load(caller, call.owner);
+    private void call(Class<?> caller, MethodInsnNode call) {
+        Class<?> named = Members.load(caller, call.owner);
         if (named.isArray() || KnownClasses.isOfJdk(named)) {
-            KnownClasses.call(call.owner, call.name, effects);
+            callOfJdk(call);
         } else if (named == TaskContext.class && call.name.startsWith("input")) {
             effects.askForInput();
         } else if (!KnownClasses.isOfRondo(named)) {
-            Callee callee = Callee.of(caller, call, null);
+            Callee callee = calls.target(caller, call, null);
             add(callee);
             if (call.name.equals("<init>")) {
                 addObjectOf(named);
@@ -226,31 +210,41 @@ final class ReachableCode {
         }
     }
 
+    private void callOfJdk(MethodInsnNode call) {
+        if (KnownClasses.isReflective(call)) {
+            effects.unseen("code that it calls by reflection");
+        } else if (call.name.equals("identityHashCode") || call.owner.equals("java/util/IdentityHashMap")) {
+            effects.compare();
+            effects.change();
+        } else if (!KnownClasses.isConfined(call)) {
+            effects.shares("what " + call.owner.substring(call.owner.lastIndexOf('/') + 1) + " reaches");
+            effects.change();
+        } else if (!KnownClasses.onlyReads(call)) {
+            effects.change();
+        }
+    }
+
     private static boolean isEnumsOwn(Class<?> type, String method) {
         return type.isEnum() && method.matches("name|ordinal|compareTo|equals|hashCode|toString");
     }
 
     /** The body of a lambda counts where the lambda is made. Other handles name the fields of a record. */
-    private void dynamic(Class<?> caller, InvokeDynamicInsnNode made) throws ClassNotFoundException {
-        if (made.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")) {
-            Handle body = (Handle) made.bsmArgs[1];
-            receivers.add(load(caller, Type.getReturnType(made.desc).getInternalName()));
-            call(
-                    caller,
-                    new MethodInsnNode(
-                            FunctionUse.opcodeOf(body.getTag()), body.getOwner(), body.getName(), body.getDesc()));
+    private void dynamic(Class<?> caller, InvokeDynamicInsnNode made) {
+        LambdaBody body = LambdaBody.madeBy(caller, made);
+        if (body != null) {
+            receivers.add(Members.load(caller, Type.getReturnType(made.desc).getInternalName()));
+            call(caller, body.call());
         } else if (!made.bsm.getOwner().startsWith("java/lang/")) {
             effects.unseen("code that is linked when it runs");
         }
     }
 
-    private void access(Class<?> caller, FieldInsnNode access, boolean inComparison)
-            throws ReflectiveOperationException {
-        Class<?> named = load(caller, access.owner);
+    private void access(Class<?> caller, FieldInsnNode access, boolean inComparison) {
+        Class<?> named = Members.load(caller, access.owner);
         if ((KnownClasses.isOfJdk(named) && named != System.class) || KnownClasses.isOfRondo(named)) {
             return;
         }
-        Field field = field(named, access.name);
+        Field field = Members.field(named, access.name);
         boolean isFinal = Modifier.isFinal(field.getModifiers());
         if (isFinal && losesIdentity(field)) {
             effects.uses(new Constant.InField(field), inComparison);
@@ -259,7 +253,7 @@ final class ReachableCode {
             effects.change();
         }
         if (!field.isSynthetic() && !(isFinal && KnownClasses.isConstant(field.getType()))) {
-            effects.shares("the static field " + nameOf(field));
+            effects.shares("the static field " + Members.nameOf(field));
             addWhatIsInitialised(field.getDeclaringClass());
         }
     }
@@ -275,45 +269,22 @@ final class ReachableCode {
     }
 
     /** A static field is not read here, since that would initialise its class. It may hold what that would make. */
-    private void addWhatIsInitialised(Class<?> type) throws ClassNotFoundException {
-        MethodNode initialiser = found.add(List.of(type, INITIALISER))
-                ? ClassFile.of(type)
-                        .map(file -> file.method(INITIALISER, "()V"))
-                        .orElse(null)
-                : null;
-        if (initialiser == null) {
+    private void addWhatIsInitialised(Class<?> type) {
+        Callee initialiser = calls.declared(type, CallGraph.INITIALISER, "()V");
+        if (initialiser == null || !found.add(initialiser)) {
             return;
         }
-        for (AbstractInsnNode instruction : initialiser.instructions) {
+        for (AbstractInsnNode instruction : initialiser.code().instructions) {
             if (instruction instanceof InvokeDynamicInsnNode made) {
                 dynamic(type, made);
             } else if (instruction.getOpcode() == Opcodes.NEW) {
-                Class<?> made = load(type, ((TypeInsnNode) instruction).desc);
+                Class<?> made = Members.load(type, ((TypeInsnNode) instruction).desc);
                 if (made == IdentityHashMap.class) {
                     effects.compare();
-                } else if (!KnownClasses.isOfJdk(made) && !KnownClasses.isOfRondo(made)) {
+                } else if (KnownClasses.isOfUser(made)) {
                     addObjectOf(made);
                 }
             }
         }
-    }
-
-    static Field field(Class<?> named, String name) throws NoSuchFieldException {
-        for (Class<?> type = named; type != null; type = type.getSuperclass()) {
-            for (Field field : type.getDeclaredFields()) {
-                if (field.getName().equals(name)) {
-                    return field;
-                }
-            }
-        }
-        return named.getField(name); // of an interface
-    }
-
-    static Class<?> load(Class<?> caller, String internalName) throws ClassNotFoundException {
-        return Class.forName(internalName.replace('/', '.'), false, caller.getClassLoader());
-    }
-
-    static String nameOf(Field field) {
-        return field.getDeclaringClass().getSimpleName() + "." + field.getName();
     }
 }

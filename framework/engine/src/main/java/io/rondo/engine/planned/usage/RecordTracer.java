@@ -1,7 +1,14 @@
 package io.rondo.engine.planned.usage;
 
 import io.rondo.engine.data.bytecode.Component;
+import io.rondo.engine.planned.usage.code.CallGraph;
+import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.Operation;
+import io.rondo.engine.planned.usage.code.UnknownCode;
+import io.rondo.engine.planned.usage.code.Walker;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,17 +20,13 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.BasicInterpreter;
-import org.objectweb.asm.tree.analysis.BasicValue;
 
 /**
  * Follows one record through a method and those that it is passed to, and collects the fields that are read.
  *
  * <p>It is an analysis of data flow that marks each local variable and each place of the operand stack which may hold
  * the record. A few instructions are known to be harmless on a marked value. With any other, such as a store into a
- * field, the record escapes: code that is not seen could read any component. An {@link AnalyzerException} says so.
+ * field, the record escapes: code that is not seen could read any component. {@link UnknownCode} says so.
  *
  * <p>A call is followed once for each argument that is marked. Methods of Object and the JDK have no bytecode here, so
  * that the record escapes into all but a few that are listed.
@@ -32,15 +35,18 @@ final class RecordTracer {
     private static final int MAX_DEPTH = 16;
     private static final int MAX_METHODS = 1_000;
 
-    /** A value that may be the record. The types of the two marks only keep them apart from other values. */
-    private static final BasicValue RECORD = new BasicValue(Type.getType(Record.class));
-
-    /** A value that is certainly {@code this}, in a method of an object whose exact class is known. */
-    private static final BasicValue SELF = new BasicValue(Type.getObjectType("this"));
+    private enum Kind {
+        /** It may be the record. */
+        RECORD,
+        /** It is certainly {@code this}, in a method of an object whose exact class is known. */
+        SELF,
+        OTHER
+    }
 
     /** The methods of {@link java.util.Objects} that only test their first argument for null, and may return it. */
     private static final Set<String> NULL_TESTS = Set.of("requireNonNull", "requireNonNullElse", "isNull", "nonNull");
 
+    private final CallGraph calls;
     private final Class<?> record;
     private final String recordName;
     private final Map<String, Integer> fields = new HashMap<>();
@@ -55,7 +61,8 @@ final class RecordTracer {
     private int depth;
 
     /** @param record a plain one, or the exact class of a plain bean */
-    RecordTracer(Class<?> record) {
+    RecordTracer(CallGraph calls, Class<?> record) {
+        this.calls = calls;
         this.record = record;
         this.recordName = Type.getInternalName(record);
         for (Component component : Component.allOf(record)) {
@@ -77,7 +84,7 @@ final class RecordTracer {
      * @param argument which one may be the record; a receiver is number 0
      * @param receiver the exact class of the receiver; null if it is not known
      */
-    boolean follow(Class<?> caller, MethodInsnNode call, int argument, Class<?> receiver) throws AnalyzerException {
+    boolean follow(Class<?> caller, MethodInsnNode call, int argument, Class<?> receiver) {
         boolean onRecord = argument == 0 && call.getOpcode() != Opcodes.INVOKESTATIC;
         if (argument == 0 && call.owner.equals("java/util/Objects") && NULL_TESTS.contains(call.name)) {
             return !call.desc.endsWith(")Z");
@@ -93,136 +100,77 @@ final class RecordTracer {
             read.set(fields.get(call.name)); // an accessor
             return false;
         }
-        try {
-            return follow(Callee.of(caller, call, onRecord ? record : receiver), argument, onRecord ? null : receiver);
-        } catch (ClassNotFoundException | LinkageError missing) {
-            throw new AnalyzerException(call, "a class is missing", missing);
-        }
+        return follow(calls.target(caller, call, onRecord ? record : receiver), argument, onRecord ? null : receiver);
     }
 
     /** The same for a method that is already found; null stands for one that was not. */
-    boolean follow(Callee callee, int argument, Class<?> receiver) throws AnalyzerException {
-        if (callee == null || depth == MAX_DEPTH || returning.size() == MAX_METHODS) {
-            throw escape();
-        }
-        List<Object> key = List.of(
-                callee.owner(), callee.code().name, callee.code().desc, argument, receiver == null ? "" : receiver);
+    boolean follow(Callee callee, int argument, Class<?> receiver) {
+        UnknownCode.require(callee != null && depth < MAX_DEPTH && returning.size() < MAX_METHODS);
+        List<Object> key = List.of(callee, argument, receiver == null ? "" : receiver);
         // A recursive call reads nothing that the call under way will not find, and is assumed to return the record.
         Boolean known = returning.putIfAbsent(key, true);
         if (known != null) {
             return known;
         }
-        Marks marks = new Marks(callee.owner(), localOf(callee, argument), receiver);
+        List<Kind> arguments = new ArrayList<>(Collections.nCopies(argument + 1, Kind.OTHER));
+        arguments.set(0, receiver == null || callee.is(Opcodes.ACC_STATIC) ? Kind.OTHER : Kind.SELF);
+        arguments.set(argument, Kind.RECORD);
+        Marks marks = new Marks(receiver);
         depth++;
-        new Analyzer<>(marks).analyze(Type.getInternalName(callee.owner()), callee.code());
+        Walker.toFixedPoint(callee, arguments, marks);
         depth--;
         returning.put(key, marks.returned);
         return marks.returned;
     }
 
-    private static int localOf(Callee callee, int argument) {
-        int receivers = callee.is(Opcodes.ACC_STATIC) ? 0 : 1;
-        Type[] parameters = Type.getArgumentTypes(callee.code().desc);
-        int local = 0;
-        for (int i = 0; i < argument; i++) {
-            local += i < receivers ? 1 : parameters[i - receivers].getSize();
-        }
-        return local;
-    }
-
-    private static AnalyzerException escape() {
-        return new AnalyzerException(null, "the record escapes");
-    }
-
-    /** Carries the marks through the instructions of one method. The analyzer repeats them until no mark changes. */
-    private final class Marks extends BasicInterpreter {
-        private final Class<?> owner;
-        private final int recordLocal;
+    /** The rules for one method. */
+    private final class Marks implements Walker.FlowRules<Kind> {
         private final Class<?> self;
         private boolean returned;
 
-        Marks(Class<?> owner, int recordLocal, Class<?> self) {
-            super(ASM9);
-            this.owner = owner;
-            this.recordLocal = recordLocal;
+        Marks(Class<?> self) {
             this.self = self;
         }
 
         @Override
-        public BasicValue newParameterValue(boolean ofInstance, int local, Type type) {
-            if (local == recordLocal) {
-                return RECORD;
-            }
-            return ofInstance && local == 0 && self != null ? SELF : newValue(type);
+        public Kind other() {
+            return Kind.OTHER;
         }
 
         @Override
-        public BasicValue merge(BasicValue one, BasicValue other) {
-            return RECORD.equals(one) || RECORD.equals(other) ? RECORD : super.merge(one, other);
+        public Kind merge(Kind one, Kind other) {
+            return one == Kind.RECORD || other == Kind.RECORD ? Kind.RECORD : one == other ? one : Kind.OTHER;
         }
 
         @Override
-        public BasicValue unaryOperation(AbstractInsnNode instruction, BasicValue value) throws AnalyzerException {
-            if (RECORD.equals(value)) {
-                switch (instruction.getOpcode()) {
-                    case CHECKCAST -> {
-                        return RECORD;
-                    }
-                    case GETFIELD -> readField((FieldInsnNode) instruction);
-                    case ARETURN -> returned = true;
-                    case IFNULL, IFNONNULL, INSTANCEOF -> {}
-                    default -> throw escape();
-                }
-            }
-            return super.unaryOperation(instruction, value);
-        }
-
-        private void readField(FieldInsnNode field) throws AnalyzerException {
-            if (owners.contains(field.owner)) { // otherwise the value is another object
-                Integer component = fields.get(field.name);
-                if (component == null) {
-                    throw escape();
-                }
-                read.set(component);
-            }
-        }
-
-        @Override
-        public BasicValue binaryOperation(AbstractInsnNode instruction, BasicValue first, BasicValue second)
-                throws AnalyzerException {
-            if (RECORD.equals(first) || RECORD.equals(second)) {
-                throw escape();
-            }
-            return super.binaryOperation(instruction, first, second);
-        }
-
-        @Override
-        public BasicValue ternaryOperation(
-                AbstractInsnNode instruction, BasicValue array, BasicValue index, BasicValue element)
-                throws AnalyzerException {
-            if (RECORD.equals(element)) {
-                throw escape();
-            }
-            return super.ternaryOperation(instruction, array, index, element);
-        }
-
-        @Override
-        public BasicValue naryOperation(AbstractInsnNode instruction, List<? extends BasicValue> arguments)
-                throws AnalyzerException {
+        public Kind apply(Operation<Kind> operation) {
             boolean marked = false;
-            for (int i = 0; i < arguments.size(); i++) {
-                if (!RECORD.equals(arguments.get(i))) {
-                    continue;
-                }
-                if (instruction instanceof MethodInsnNode call) {
-                    boolean onSelf = call.getOpcode() != INVOKESTATIC && SELF.equals(arguments.get(0));
-                    marked |= follow(owner, call, i, onSelf ? self : null);
-                } else if (!switchesOnTypes(instruction)) {
-                    throw escape();
-                }
+            for (int i = 0; i < operation.operands().size(); i++) {
+                marked |= operation.operand(i) == Kind.RECORD && takes(operation, i);
             }
-            BasicValue result = super.naryOperation(instruction, arguments);
-            return marked && result != null && result.isReference() ? RECORD : result;
+            return marked && operation.givesReference() ? Kind.RECORD : Kind.OTHER;
+        }
+
+        /** For an operand that may be the record. Returns whether the result may be it too. */
+        private boolean takes(Operation<Kind> operation, int operand) {
+            if (operation.instruction() instanceof MethodInsnNode call) {
+                boolean onSelf = call.getOpcode() != Opcodes.INVOKESTATIC && operation.operand(0) == Kind.SELF;
+                return follow(operation.owner(), call, operand, onSelf ? self : null);
+            }
+            switch (operation.opcode()) {
+                case Opcodes.GETFIELD -> readField((FieldInsnNode) operation.instruction());
+                case Opcodes.ARETURN -> returned = true;
+                case Opcodes.CHECKCAST, Opcodes.IFNULL, Opcodes.IFNONNULL, Opcodes.INSTANCEOF -> {}
+                default -> UnknownCode.require(switchesOnTypes(operation.instruction()));
+            }
+            return operation.opcode() == Opcodes.CHECKCAST;
+        }
+
+        private void readField(FieldInsnNode field) {
+            if (owners.contains(field.owner)) { // otherwise the value is another object
+                UnknownCode.require(fields.containsKey(field.name));
+                read.set(fields.get(field.name));
+            }
         }
 
         /** Whether this is the start of a {@code switch} whose cases are all patterns. */

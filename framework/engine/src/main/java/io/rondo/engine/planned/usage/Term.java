@@ -6,44 +6,27 @@ import static io.rondo.engine.data.batch.Ranges.LESS;
 import static io.rondo.engine.data.batch.Ranges.NAN;
 
 import java.math.BigDecimal;
-import org.objectweb.asm.tree.analysis.Value;
 
 /** What {@link FilterRanges} knows of a value in a filter's code. */
-sealed interface Term extends Value {
+sealed interface Term {
     Term ROW = new Row();
-
-    @Override
-    default int getSize() {
-        return 1;
-    }
 
     /** The record that is tested. */
     record Row() implements Term {}
 
     /** Any primitive, or an object whose constructor has not run. */
-    record Unknown(int size) implements Term {
-        @Override
-        public int getSize() {
-            return size;
-        }
-    }
+    record Unknown() implements Term {}
 
     /** The same for all rows. A primitive is held in its box, and one that is narrower than an int as an Integer. */
-    record Known(Object value, int size) implements Term {
+    record Known(Object value) implements Term {
         /** @param descriptor of the value's declared type */
         static Known of(Object value, String descriptor) {
             return switch (descriptor) {
-                case "Z" -> new Known((Boolean) value ? 1 : 0, 1);
-                case "C" -> new Known((int) (Character) value, 1);
-                case "B", "S" -> new Known(((Number) value).intValue(), 1);
-                case "J", "D" -> new Known(value, 2);
-                default -> new Known(value, 1);
+                case "Z" -> new Known((Boolean) value ? 1 : 0);
+                case "C" -> new Known((int) (Character) value);
+                case "B", "S" -> new Known(((Number) value).intValue());
+                default -> new Known(value);
             };
-        }
-
-        @Override
-        public int getSize() {
-            return size;
         }
     }
 
@@ -52,11 +35,6 @@ sealed interface Term extends Value {
         /** For a value that is not null. */
         Component as(Class<?> another) {
             return new Component(index, shown, another, false);
-        }
-
-        @Override
-        public int getSize() {
-            return type == long.class || type == double.class ? 2 : 1;
         }
     }
 
@@ -69,14 +47,14 @@ sealed interface Term extends Value {
             }
             return one instanceof Component component && other instanceof Known known
                     ? bounded(component, known.value(), negative, zero, positive)
-                    : new Unknown(1);
+                    : new Unknown();
         }
 
         private static Term bounded(Component component, Object value, int negative, int zero, int positive) {
             Object bound = value;
             if (bound instanceof Double || bound instanceof Float) {
                 double real = ((Number) bound).doubleValue();
-                return Double.isNaN(real) ? new Unknown(1) : new Sign(component, real, negative, zero, positive);
+                return Double.isNaN(real) ? new Unknown() : new Sign(component, real, negative, zero, positive);
             } else if (bound instanceof Boolean flag) {
                 bound = flag ? 1L : 0L;
             } else if (bound instanceof Number whole && !(bound instanceof BigDecimal)) {
@@ -88,8 +66,7 @@ sealed interface Term extends Value {
         /** The result of comparing two primitives, which is {@code forNan} if one is NaN. */
         static Term ofNumbers(Term one, Term other, int forNan) {
             if (one instanceof Known left && other instanceof Known right && forNan == 0) {
-                return new Known(
-                        Long.compare(((Number) left.value).longValue(), ((Number) right.value).longValue()), 1);
+                return new Known(Long.compare(((Number) left.value).longValue(), ((Number) right.value).longValue()));
             }
             return of(one, other, LESS | (forNan < 0 ? NAN : 0), EQUAL, GREATER | (forNan > 0 ? NAN : 0));
         }

@@ -11,6 +11,9 @@ import io.rondo.engine.planned.usage.Term.Component;
 import io.rondo.engine.planned.usage.Term.Known;
 import io.rondo.engine.planned.usage.Term.Sign;
 import io.rondo.engine.planned.usage.Term.Unknown;
+import io.rondo.engine.planned.usage.code.Members;
+import io.rondo.engine.planned.usage.code.Operation;
+import io.rondo.engine.planned.usage.code.UnknownCode;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -34,11 +37,9 @@ import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.Interpreter;
 
 /** Computes the {@link Term} that an instruction leaves. Throws for each that might have an effect or throw. */
-final class Terms extends Interpreter<Term> implements Opcodes {
+final class Terms {
     /** The classes whose values are compared. */
     private static final Set<Class<?>> ORDERED = Set.of(
             Boolean.class,
@@ -68,53 +69,52 @@ final class Terms extends Interpreter<Term> implements Opcodes {
      * @param initialized a class whose initializer has run
      */
     Terms(Class<?> record, Class<?> owner, Class<?> initialized) {
-        super(ASM9);
         this.record = record;
         this.owner = owner;
         this.initialized = initialized;
     }
 
-    static AnalyzerException uncertain(AbstractInsnNode instruction) {
-        return new AnalyzerException(instruction, "uncertain");
-    }
-
-    @Override
-    public Term newValue(Type type) {
-        return new Unknown(1);
-    }
-
-    @Override
-    public Term newOperation(AbstractInsnNode instruction) throws AnalyzerException {
-        int opcode = instruction.getOpcode();
-        if (opcode >= ICONST_M1 && opcode <= ICONST_5) {
-            return new Known(opcode - ICONST_0, 1);
-        } else if (instruction instanceof LdcInsnNode constant && ORDERED.contains(constant.cst.getClass())) {
-            return new Known(constant.cst, constant.cst instanceof Long || constant.cst instanceof Double ? 2 : 1);
-        } else if (instruction instanceof TypeInsnNode created && created.desc.equals("java/math/BigDecimal")) {
-            return new Unknown(1);
-        }
-        return switch (opcode) {
-            case LCONST_0, LCONST_1 -> new Known((long) opcode - LCONST_0, 2);
-            case FCONST_0, FCONST_1, FCONST_2 -> new Known((float) opcode - FCONST_0, 1);
-            case DCONST_0, DCONST_1 -> new Known((double) opcode - DCONST_0, 2);
-            case BIPUSH, SIPUSH -> new Known(((IntInsnNode) instruction).operand, 1);
-            case GETSTATIC -> finalField((FieldInsnNode) instruction, null);
-            default -> throw uncertain(instruction);
+    /** For any instruction but a call, a jump or the return of a value. */
+    Term resultOf(Operation<Term> operation) {
+        return switch (operation.operands().size()) {
+            case 0 -> constant(operation.instruction());
+            case 1 -> unary(operation.instruction(), operation.operand(0));
+            case 2 -> binary(operation.instruction(), operation.operand(0), operation.operand(1));
+            default -> throw new UnknownCode();
         };
     }
 
-    private Term finalField(FieldInsnNode access, Object of) throws AnalyzerException {
+    private Term constant(AbstractInsnNode instruction) {
+        int opcode = instruction.getOpcode();
+        if (opcode >= Opcodes.ICONST_M1 && opcode <= Opcodes.ICONST_5) {
+            return new Known(opcode - Opcodes.ICONST_0);
+        } else if (instruction instanceof LdcInsnNode constant && ORDERED.contains(constant.cst.getClass())) {
+            return new Known(constant.cst);
+        } else if (instruction instanceof TypeInsnNode created && created.desc.equals("java/math/BigDecimal")) {
+            return new Unknown();
+        }
+        return switch (opcode) {
+            case Opcodes.LCONST_0, Opcodes.LCONST_1 -> new Known((long) opcode - Opcodes.LCONST_0);
+            case Opcodes.FCONST_0, Opcodes.FCONST_1, Opcodes.FCONST_2 -> new Known((float) opcode - Opcodes.FCONST_0);
+            case Opcodes.DCONST_0, Opcodes.DCONST_1 -> new Known((double) opcode - Opcodes.DCONST_0);
+            case Opcodes.BIPUSH, Opcodes.SIPUSH -> new Known(((IntInsnNode) instruction).operand);
+            case Opcodes.GETSTATIC -> finalField((FieldInsnNode) instruction, null);
+            default -> throw new UnknownCode();
+        };
+    }
+
+    private Term finalField(FieldInsnNode access, Object of) {
         try {
-            Field field = named(access.owner).getDeclaredField(access.name);
+            Field field = Members.load(owner, access.owner).getDeclaredField(access.name);
             if (Modifier.isFinal(field.getModifiers())
                     && (of != null || mayInitialize(field.getDeclaringClass()))
                     && field.trySetAccessible()) {
                 return Known.of(field.get(of), access.desc);
             }
         } catch (ReflectiveOperationException inherited) {
-            throw uncertain(access);
+            throw new UnknownCode();
         }
-        throw uncertain(access);
+        throw new UnknownCode();
     }
 
     /** Whether nobody can tell when a class is initialized, or if it ever is. */
@@ -134,7 +134,7 @@ final class Terms extends Interpreter<Term> implements Opcodes {
                     ? field.owner.equals(Type.getInternalName(type)) || isImmutable(field.owner)
                     : each instanceof MethodInsnNode call
                             ? isImmutable(call.owner) && PURE.matcher(call.name).matches()
-                            : each.getOpcode() != INVOKEDYNAMIC;
+                            : each.getOpcode() != Opcodes.INVOKEDYNAMIC;
             if (!harmless) {
                 return false;
             }
@@ -142,16 +142,8 @@ final class Terms extends Interpreter<Term> implements Opcodes {
         return true;
     }
 
-    private Class<?> named(String internalName) throws ClassNotFoundException {
-        return Class.forName(internalName.replace('/', '.'), false, owner.getClassLoader());
-    }
-
     private boolean isImmutable(String internalName) {
-        try {
-            return isImmutable(named(internalName));
-        } catch (ClassNotFoundException e) {
-            return false;
-        }
+        return isImmutable(Members.load(owner, internalName));
     }
 
     private static boolean isImmutable(Class<?> type) {
@@ -160,29 +152,23 @@ final class Terms extends Interpreter<Term> implements Opcodes {
                 || type.getPackageName().equals("java.time");
     }
 
-    @Override
-    public Term copyOperation(AbstractInsnNode instruction, Term term) {
-        return term;
-    }
-
-    @Override
-    public Term unaryOperation(AbstractInsnNode instruction, Term term) throws AnalyzerException {
+    private Term unary(AbstractInsnNode instruction, Term term) {
         int opcode = instruction.getOpcode();
-        if (opcode == GETFIELD && term instanceof Known known && known.value() != null) {
+        if (opcode == Opcodes.GETFIELD && term instanceof Known known && known.value() != null) {
             return finalField((FieldInsnNode) instruction, known.value());
-        } else if (opcode == GETFIELD && term instanceof Term.Row) {
-            return component(((FieldInsnNode) instruction).name, instruction);
-        } else if (opcode != I2L && opcode != I2D && opcode != L2D && opcode != F2D) {
-            throw uncertain(instruction);
+        } else if (opcode == Opcodes.GETFIELD && term instanceof Term.Row) {
+            return component(((FieldInsnNode) instruction).name);
+        } else if (opcode != Opcodes.I2L && opcode != Opcodes.I2D && opcode != Opcodes.L2D && opcode != Opcodes.F2D) {
+            throw new UnknownCode();
         } else if (term instanceof Known known && known.value() instanceof Number number) {
-            return opcode == I2L ? new Known(number.longValue(), 2) : new Known(number.doubleValue(), 2);
+            return opcode == Opcodes.I2L ? new Known(number.longValue()) : new Known(number.doubleValue());
         }
         return term instanceof Component component
-                ? component.as(opcode == I2L ? long.class : double.class)
-                : new Unknown(2);
+                ? component.as(opcode == Opcodes.I2L ? long.class : double.class)
+                : new Unknown();
     }
 
-    private Term component(String name, AbstractInsnNode access) throws AnalyzerException {
+    private Term component(String name) {
         var components = io.rondo.engine.data.bytecode.Component.allOf(record);
         for (int i = 0; i < components.size(); i++) {
             Class<?> type = components.get(i).type();
@@ -191,26 +177,35 @@ final class Terms extends Interpreter<Term> implements Opcodes {
                 return new Component(i, name, type, !type.isPrimitive());
             }
         }
-        throw uncertain(access);
+        throw new UnknownCode();
     }
 
-    @Override
-    public Term binaryOperation(AbstractInsnNode instruction, Term one, Term other) throws AnalyzerException {
+    private static Term binary(AbstractInsnNode instruction, Term one, Term other) {
         int opcode = instruction.getOpcode();
-        if (one instanceof Known left && other instanceof Known right && (opcode == LADD || opcode == LSUB)) {
-            return new Known((Long) left.value() + (opcode == LADD ? 1 : -1) * (Long) right.value(), 2);
-        } else if (one instanceof Known left && other instanceof Known right && (opcode == IADD || opcode == ISUB)) {
-            return new Known((Integer) left.value() + (opcode == IADD ? 1 : -1) * (Integer) right.value(), 1);
-        } else if (opcode == IDIV || opcode == LDIV || opcode == IREM || opcode == LREM) {
+        if (one instanceof Known left
+                && other instanceof Known right
+                && (opcode == Opcodes.LADD || opcode == Opcodes.LSUB)) {
+            return new Known((Long) left.value() + (opcode == Opcodes.LADD ? 1 : -1) * (Long) right.value());
+        } else if (one instanceof Known left
+                && other instanceof Known right
+                && (opcode == Opcodes.IADD || opcode == Opcodes.ISUB)) {
+            return new Known((Integer) left.value() + (opcode == Opcodes.IADD ? 1 : -1) * (Integer) right.value());
+        } else if (opcode == Opcodes.IDIV
+                || opcode == Opcodes.LDIV
+                || opcode == Opcodes.IREM
+                || opcode == Opcodes.LREM) {
             if (other instanceof Known divisor && ((Number) divisor.value()).longValue() != 0) {
-                return new Unknown(one.getSize());
+                return new Unknown();
             }
-        } else if (opcode >= IADD && opcode <= LXOR) {
-            return new Unknown(one.getSize());
-        } else if (opcode >= LCMP && opcode <= DCMPG) {
-            return Sign.ofNumbers(one, other, opcode == LCMP ? 0 : opcode == FCMPL || opcode == DCMPL ? -1 : 1);
+        } else if (opcode >= Opcodes.IADD && opcode <= Opcodes.LXOR) {
+            return new Unknown();
+        } else if (opcode >= Opcodes.LCMP && opcode <= Opcodes.DCMPG) {
+            return Sign.ofNumbers(
+                    one,
+                    other,
+                    opcode == Opcodes.LCMP ? 0 : opcode == Opcodes.FCMPL || opcode == Opcodes.DCMPL ? -1 : 1);
         }
-        throw uncertain(instruction);
+        throw new UnknownCode();
     }
 
     /** Whether a method of the JDK throws for a null argument, and not only for a null receiver. */
@@ -219,14 +214,12 @@ final class Terms extends Interpreter<Term> implements Opcodes {
     }
 
     /** A call of the JDK, whose receiver is the first argument. No argument is null that it would refuse. */
-    @Override
-    public Term naryOperation(AbstractInsnNode instruction, List<? extends Term> arguments) throws AnalyzerException {
-        MethodInsnNode call = (MethodInsnNode) instruction;
+    Term call(MethodInsnNode call, List<Term> arguments) {
         Term first = arguments.isEmpty() ? null : arguments.get(0);
         if (call.owner.equals("java/lang/Boolean")
                 && (call.desc.startsWith("(Z)L") || call.name.equals("booleanValue"))) {
             if (first instanceof Known known && known.value() instanceof Integer flag) {
-                return new Known(flag != 0, 1);
+                return new Known(flag != 0);
             } else if (first instanceof Sign || first instanceof Unknown) {
                 return first; // which stands for its box too
             }
@@ -238,7 +231,7 @@ final class Terms extends Interpreter<Term> implements Opcodes {
         } else if (arguments.size() == 2 && classOf(first) != null && classOf(first) == classOf(arguments.get(1))) {
             return compared(call, first, arguments.get(1));
         }
-        throw uncertain(call);
+        throw new UnknownCode();
     }
 
     /** Null unless it is one of the ordered objects. */
@@ -251,40 +244,44 @@ final class Terms extends Interpreter<Term> implements Opcodes {
         return ORDERED.contains(type) ? type : null;
     }
 
-    private Term computed(MethodInsnNode call, List<? extends Term> arguments) throws AnalyzerException {
+    private Term computed(MethodInsnNode call, List<Term> arguments) {
         boolean creates = call.name.equals("<init>");
         List<Object> values = new ArrayList<>();
         for (Term argument : arguments.subList(creates ? 1 : 0, arguments.size())) {
             if (!(argument instanceof Known known)
                     || known.value() == null
                     || !isImmutable(known.value().getClass())) {
-                throw uncertain(call);
+                throw new UnknownCode();
             }
             values.add(known.value());
         }
         if (!isImmutable(call.owner) || !PURE.matcher(call.name).matches()) {
-            throw uncertain(call);
+            throw new UnknownCode();
         }
         try {
             Class<?>[] parameters =
                     MethodType.fromMethodDescriptorString(call.desc, null).parameterArray();
             if (creates) {
-                return new Known(named(call.owner).getConstructor(parameters).newInstance(values.toArray()), 1);
+                return new Known(Members.load(owner, call.owner)
+                        .getConstructor(parameters)
+                        .newInstance(values.toArray()));
             }
-            Object receiver = call.getOpcode() == INVOKESTATIC ? null : values.remove(0);
-            Object result = named(call.owner).getMethod(call.name, parameters).invoke(receiver, values.toArray());
+            Object receiver = call.getOpcode() == Opcodes.INVOKESTATIC ? null : values.remove(0);
+            Object result = Members.load(owner, call.owner)
+                    .getMethod(call.name, parameters)
+                    .invoke(receiver, values.toArray());
             return Known.of(result, Type.getReturnType(call.desc).getDescriptor());
         } catch (ReflectiveOperationException thrown) {
-            throw uncertain(call);
+            throw new UnknownCode();
         }
     }
 
-    private static Term viewed(MethodInsnNode call, Component of) throws AnalyzerException {
+    private static Term viewed(MethodInsnNode call, Component of) {
         Class<?> type = of.type();
         Class<?> box = MethodType.methodType(type).wrap().returnType();
         Class<?> primitive = MethodType.methodType(type).unwrap().returnType();
         if (!call.owner.equals(Type.getInternalName(box))) {
-            throw uncertain(call);
+            throw new UnknownCode();
         } else if (type.isPrimitive() && call.name.equals("valueOf")) {
             return of.as(box);
         } else if (call.name.equals(primitive.getName() + "Value")) {
@@ -296,10 +293,10 @@ final class Terms extends Interpreter<Term> implements Opcodes {
         } else if (call.name.equals("toLocalDate")) {
             return new Component(of.index(), of.shown() + ".toLocalDate()", LocalDate.class, false);
         }
-        throw uncertain(call);
+        throw new UnknownCode();
     }
 
-    private static Term compared(MethodInsnNode call, Term one, Term other) throws AnalyzerException {
+    private static Term compared(MethodInsnNode call, Term one, Term other) {
         Class<?> type = classOf(one);
         boolean real = type == Double.class || type == Float.class;
         if (call.name.equals("equals")) {
@@ -307,31 +304,15 @@ final class Terms extends Interpreter<Term> implements Opcodes {
             int unequal = (NOT_NULL | Ranges.NULL) & ~(real || type == BigDecimal.class ? 0 : EQUAL);
             return Sign.of(one, other, 0, unequal, EQUAL);
         } else if (real) {
-            throw uncertain(call);
+            throw new UnknownCode();
         }
         return switch (call.name) {
             case "compareTo" -> Sign.of(one, other, LESS, EQUAL, GREATER);
             case "isBefore" -> Sign.of(one, other, 0, EQUAL | GREATER, LESS);
             case "isAfter" -> Sign.of(one, other, 0, LESS | EQUAL, GREATER);
             case "isEqual" -> Sign.of(one, other, 0, LESS | GREATER, EQUAL);
-            case "startsWith", "endsWith", "contains", "equalsIgnoreCase" -> new Unknown(1);
-            default -> throw uncertain(call);
+            case "startsWith", "endsWith", "contains", "equalsIgnoreCase" -> new Unknown();
+            default -> throw new UnknownCode();
         };
-    }
-
-    @Override
-    public Term ternaryOperation(AbstractInsnNode instruction, Term array, Term index, Term value)
-            throws AnalyzerException {
-        throw uncertain(instruction);
-    }
-
-    @Override
-    public void returnOperation(AbstractInsnNode instruction, Term term, Term expected) throws AnalyzerException {
-        throw uncertain(instruction);
-    }
-
-    @Override
-    public Term merge(Term one, Term other) {
-        throw new UnsupportedOperationException("each path is followed alone");
     }
 }

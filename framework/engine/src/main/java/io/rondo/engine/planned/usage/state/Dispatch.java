@@ -1,6 +1,8 @@
-package io.rondo.engine.planned.usage;
+package io.rondo.engine.planned.usage.state;
 
-import io.rondo.engine.data.bytecode.ClassFile;
+import io.rondo.engine.planned.usage.LambdaBody;
+import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.Members;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +15,6 @@ import java.util.function.IntFunction;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /** Follows a call into the methods and lambdas of the program. Any other call is a {@link LibraryCall}. */
 final class Dispatch {
@@ -22,9 +23,8 @@ final class Dispatch {
 
     private Dispatch() {}
 
-    static Traced call(Site site, Class<?> caller, MethodInsnNode call, List<Traced> arguments)
-            throws AnalyzerException, ReflectiveOperationException {
-        Class<?> named = ReachableCode.load(caller, call.owner);
+    static Traced call(Site site, Class<?> caller, MethodInsnNode call, List<Traced> arguments) {
+        Class<?> named = Members.load(caller, call.owner);
         boolean isVirtual = call.getOpcode() == Opcodes.INVOKEVIRTUAL || call.getOpcode() == Opcodes.INVOKEINTERFACE;
         if (!isVirtual || arguments.get(0).objects().isEmpty()) {
             return callOn(named, site, caller, call, arguments);
@@ -50,8 +50,7 @@ final class Dispatch {
                         result.or(callLambda(inner, lambda, i -> arguments.get(Math.min(i + 1, arguments.size() - 1))));
             } else {
                 List<Traced> narrowed = new ArrayList<>(arguments);
-                narrowed.set(
-                        0, new Traced(1, target.getValue(), arguments.get(0).origins(), null));
+                narrowed.set(0, new Traced(target.getValue(), arguments.get(0).origins(), null));
                 result = result.or(callOn((Class<?>) target.getKey(), inner, caller, call, narrowed));
             }
             after = after == null ? site.function.cells : after.or(site.function.cells);
@@ -76,8 +75,7 @@ final class Dispatch {
     }
 
     /** @param given the arguments that follow what the lambda has captured */
-    static Traced callLambda(Site site, HeapObject lambda, IntFunction<Traced> given)
-            throws AnalyzerException, ReflectiveOperationException {
+    static Traced callLambda(Site site, HeapObject lambda, IntFunction<Traced> given) {
         Traced result = Traced.NOTHING;
         for (LambdaBody body : lambda.bodies) {
             site.function.spend(site);
@@ -88,7 +86,7 @@ final class Dispatch {
             MethodInsnNode call = body.call();
             List<Traced> arguments = new ArrayList<>(lambda.captured);
             if (call.name.equals("<init>")) {
-                inner.made.type = ReachableCode.load(body.host(), call.owner);
+                inner.made.type = Members.load(body.host(), call.owner);
                 arguments.add(0, Traced.of(inner.made));
                 result = result.or(arguments.get(0));
             }
@@ -101,8 +99,8 @@ final class Dispatch {
         return result;
     }
 
-    private static Traced callOn(Class<?> type, Site site, Class<?> caller, MethodInsnNode call, List<Traced> arguments)
-            throws AnalyzerException, ReflectiveOperationException {
+    private static Traced callOn(
+            Class<?> type, Site site, Class<?> caller, MethodInsnNode call, List<Traced> arguments) {
         StateUse function = site.function;
         boolean isOwn = function.isOwn(type);
         // A jar may bundle libraries, so only those of its other classes are read that the program calls itself.
@@ -110,15 +108,16 @@ final class Dispatch {
                 || (function.isBundled(type)
                         && (caller == type || function.isOwn(caller))
                         && !LibraryCall.isKnown(type))) {
-            Callee callee = Callee.of(caller, call, type);
+            Callee callee = function.calls.target(caller, call, type);
             if (callee != null && isRunning(site, callee)) {
                 return Traced.of(site.made).from(site.within(arguments));
             } else if (callee != null && (callee.owner() == type || function.isOwn(callee.owner()))) {
                 Site inner = site.inner(callee.code());
                 inner.kind = isOwn ? inner.kind : inner.kind.atMost(StateUse.Kind.OTHER);
                 return new StateTracer(inner, callee).run(arguments);
-            } else if (isOwn && ClassFile.of(type).isEmpty()) {
-                function.cannotRead("the code of " + type.getName());
+            } else if (function.calls.unreadable().isPresent()) {
+                function.cannotRead(
+                        "the code of " + function.calls.unreadable().get().getName());
             } else if (isOwn
                     && isAbstract(type, call)
                     && !type.isEnum()

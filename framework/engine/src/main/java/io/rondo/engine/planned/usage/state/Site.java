@@ -1,5 +1,7 @@
-package io.rondo.engine.planned.usage;
+package io.rondo.engine.planned.usage.state;
 
+import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.Members;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -88,7 +90,7 @@ final class Site {
         if (!cell.owner.lasts() || function.cells.overwritten().contains(cell)) {
             return cell.content;
         }
-        return new Traced(1, Traced.union(cell.initial.objects(), cell.content.objects()), Set.of(cell), null);
+        return new Traced(Traced.union(cell.initial.objects(), cell.content.objects()), Set.of(cell), null);
     }
 
     /** The origins of some values, and of all that code which is not followed can find in them. */
@@ -145,10 +147,9 @@ final class Site {
     }
 
     /** Whether the function may catch an exception that is thrown here, and go on to a result. */
-    boolean catches(HeapObject exception) throws ClassNotFoundException {
+    boolean catches(HeapObject exception) {
         for (String name : caught) {
-            if (exception.type == null
-                    || ReachableCode.load(method.owner(), name).isAssignableFrom(exception.type)) {
+            if (exception.type == null || Members.load(method.owner(), name).isAssignableFrom(exception.type)) {
                 return true;
             }
         }

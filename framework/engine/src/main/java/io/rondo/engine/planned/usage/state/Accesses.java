@@ -1,8 +1,4 @@
-package io.rondo.engine.planned.usage;
-
-import static io.rondo.engine.planned.usage.Mark.counted;
-import static io.rondo.engine.planned.usage.Mark.isCount;
-import static io.rondo.engine.planned.usage.Mark.placeOf;
+package io.rondo.engine.planned.usage.state;
 
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +13,6 @@ import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.analysis.BasicValue;
 
 /** The reads and writes of {@link Places} in one call of a method: which of them carry a count, and which start anew. */
 final class Accesses {
@@ -45,17 +40,16 @@ final class Accesses {
         this.caller = caller;
     }
 
-    BasicValue read(String place, AbstractInsnNode at, BasicValue plain) {
-        BasicValue value = plain != null && plain.isReference() ? Mark.held(place) : plain;
-        return remembers(place, at) ? counted(value) : value;
+    Mark read(String place, AbstractInsnNode at) {
+        return Mark.held(place).countedIf(remembers(place, at));
     }
 
     private boolean remembers(String place, AbstractInsnNode at) {
         return places.isSuspect(place) && !(caller != null && places.wasReset(place)) && !isResetBefore(place, at);
     }
 
-    void write(String place, AbstractInsnNode at, BasicValue value) {
-        if (isCount(value)) {
+    void write(String place, AbstractInsnNode at, Mark value) {
+        if (value.isCount()) {
             places.markCarrying(place);
         } else {
             reset(place, at);
@@ -95,10 +89,10 @@ final class Accesses {
     }
 
     /** Returns whether the JDK gets a container that remembers. It may also fill an array. */
-    boolean handOver(MethodInsnNode call, AbstractInsnNode at, List<? extends BasicValue> arguments) {
+    boolean handOver(MethodInsnNode call, AbstractInsnNode at, List<Mark> arguments) {
         boolean remembers = false;
         for (String place :
-                arguments.stream().map(Mark::placeOf).filter(Objects::nonNull).toList()) {
+                arguments.stream().map(Mark::place).filter(Objects::nonNull).toList()) {
             if (fills(call.name)) {
                 reset(place + "[", at);
                 places.markScratch(Places.contentOf(place));
@@ -108,12 +102,11 @@ final class Accesses {
         return remembers;
     }
 
-    BasicValue callContainer(
-            MethodInsnNode call, AbstractInsnNode at, List<? extends BasicValue> arguments, BasicValue plain) {
-        String container = placeOf(arguments.get(0));
+    Mark callContainer(MethodInsnNode call, AbstractInsnNode at, List<Mark> arguments) {
+        String container = arguments.get(0).place();
         String content = Places.contentOf(container);
-        BasicValue result = read(content, at, plain);
-        BasicValue last = arguments.get(arguments.size() - 1);
+        Mark result = read(content, at);
+        Mark last = arguments.get(arguments.size() - 1);
         if (call.name.matches("clear|reset") && arguments.size() == 1) {
             reset(container, at);
             places.markReset(content);
@@ -143,8 +136,7 @@ final class Accesses {
     }
 
     /** A map is a cache if it gets only values of its own keys, only where it lacks them, and gives them back. */
-    private BasicValue callMap(
-            MethodInsnNode call, AbstractInsnNode at, String map, BasicValue last, BasicValue result) {
+    private Mark callMap(MethodInsnNode call, AbstractInsnNode at, String map, Mark last, Mark result) {
         String method = call.name;
         if (method.startsWith("get")) {
             places.markScratch(map + Places.KEYS);
@@ -157,14 +149,14 @@ final class Accesses {
                 places.markCarrying(map + Places.KEYS);
                 places.markCarrying(map + Places.SIZE);
             }
-            if (replaces || isCount(last) || !(onlyStores || mayBeLoading(call, at, map))) {
+            if (replaces || last.isCount() || !(onlyStores || mayBeLoading(call, at, map))) {
                 places.markCarrying(Places.contentOf(map));
             }
-            if (onlyStores && replaces && !isCount(last)) {
+            if (onlyStores && replaces && !last.isCount()) {
                 reset(Places.contentOf(map), at);
             }
         }
         boolean tellsOfKeys = method.matches("containsKey|putIfAbsent") && remembers(map + Places.KEYS, at);
-        return tellsOfKeys || (method.equals("size") && remembers(map + Places.SIZE, at)) ? counted(result) : result;
+        return result.countedIf(tellsOfKeys || (method.equals("size") && remembers(map + Places.SIZE, at)));
     }
 }

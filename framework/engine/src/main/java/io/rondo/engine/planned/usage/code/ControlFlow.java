@@ -1,4 +1,4 @@
-package io.rondo.engine.planned.usage;
+package io.rondo.engine.planned.usage.code;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,21 +7,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
-import org.objectweb.asm.tree.analysis.Analyzer;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.BasicInterpreter;
-import org.objectweb.asm.tree.analysis.BasicValue;
-import org.objectweb.asm.tree.analysis.Frame;
 
 /** The control flow graph of a method, and the instructions that each branch controls. Nodes are instruction indexes. */
-final class ControlFlow {
+public final class ControlFlow {
     /**
      * What lies between a branch and its immediate post-dominator.
      *
@@ -30,7 +24,8 @@ final class ControlFlow {
      * @param leavesValue whether the arms leave a value on the stack, as those of {@code ?:} do
      * @param returnsAlike whether all returns in the arms name the same variable or constant
      */
-    record Fork(int branch, int join, List<BitSet> arms, BitSet assigned, boolean leavesValue, boolean returnsAlike) {}
+    public record Fork(
+            int branch, int join, List<BitSet> arms, BitSet assigned, boolean leavesValue, boolean returnsAlike) {}
 
     private final InsnList code;
     private final int exit;
@@ -40,47 +35,71 @@ final class ControlFlow {
     /** The successors, and an edge from the start of each try block to its handler. */
     private final BitSet[] edges;
 
+    /** Of the operand stack before each instruction. */
+    private final int[] heights;
+
     private final BitSet inLoop = new BitSet();
     private final List<Fork> forks = new ArrayList<>();
 
     /** The try blocks whose handlers may return, unlike those that only clean up or wrap the exception. */
     private final List<TryCatchBlockNode> recovering = new ArrayList<>();
 
-    ControlFlow(Callee method) throws AnalyzerException {
+    public ControlFlow(Callee method) {
         code = method.code().instructions;
         exit = code.size();
         successors = emptySets();
         handlers = emptySets();
         edges = emptySets();
-        Frame<BasicValue>[] frames = new Analyzer<>(new BasicInterpreter()) {
-            @Override
-            protected void newControlFlowEdge(int from, int to) {
-                successors[from].set(to);
-                edges[from].set(to);
-                if (to <= from) {
-                    inLoop.set(to, from + 1);
-                }
-            }
-
-            @Override
-            protected boolean newControlFlowExceptionEdge(int from, TryCatchBlockNode block) {
-                handlers[from].set(code.indexOf(block.handler));
-                edges[code.indexOf(block.start)].set(code.indexOf(block.handler));
-                return true;
-            }
-        }.analyze(Type.getInternalName(method.owner()), method.code());
+        heights = new int[exit];
+        Walker.toFixedPoint(method, List.of(), new Edges());
+        for (TryCatchBlockNode block : method.code().tryCatchBlocks) {
+            edges[code.indexOf(block.start)].set(code.indexOf(block.handler));
+        }
         BitSet[] postDominators = postDominators();
         for (TryCatchBlockNode block : method.code().tryCatchBlocks) {
             if (block.type != null
                     && reached(successors, code.indexOf(block.handler), exit).stream()
-                            .anyMatch(at -> isReturn(code.get(at)))) {
+                            .anyMatch(at -> Walker.isReturn(code.get(at)))) {
                 recovering.add(block);
             }
         }
         for (int at = 0; at < exit; at++) {
             if (successors[at].cardinality() > 1) {
-                forks.add(fork(at, nearest(at, postDominators), frames));
+                forks.add(fork(at, nearest(at, postDominators)));
             }
+        }
+    }
+
+    /** Notes the edges and the heights, for which all values are alike. */
+    private final class Edges implements Walker.FlowRules<Boolean> {
+        @Override
+        public Boolean other() {
+            return true;
+        }
+
+        @Override
+        public Boolean merge(Boolean one, Boolean other) {
+            return true;
+        }
+
+        @Override
+        public Boolean apply(Operation<Boolean> operation) {
+            return true;
+        }
+
+        @Override
+        public void before(int at, StackFrame<Boolean> frame) {
+            heights[at] = frame.height();
+        }
+
+        @Override
+        public boolean edge(int from, int to, boolean toHandler) {
+            (toHandler ? handlers : successors)[from].set(to);
+            edges[from].or(successors[from]);
+            if (!toHandler && to <= from) {
+                inLoop.set(to, from + 1);
+            }
+            return false;
         }
     }
 
@@ -94,7 +113,7 @@ final class ControlFlow {
     private BitSet[] postDominators() {
         BitSet[] sets = emptySets();
         for (int at = 0; at < exit; at++) {
-            boolean returns = isReturn(code.get(at));
+            boolean returns = Walker.isReturn(code.get(at));
             sets[at].set(returns ? at : 0, returns ? at + 1 : exit + 1);
         }
         for (boolean changed = true; changed; ) {
@@ -120,7 +139,7 @@ final class ControlFlow {
         return exit;
     }
 
-    private Fork fork(int branch, int join, Frame<BasicValue>[] frames) {
+    private Fork fork(int branch, int join) {
         List<BitSet> arms = new ArrayList<>();
         BitSet assigned = new BitSet();
         Set<Object> returned = new HashSet<>();
@@ -133,7 +152,7 @@ final class ControlFlow {
                     assigned.set(store.var);
                 } else if (instruction instanceof IincInsnNode increment) {
                     assigned.set(increment.var);
-                } else if (isReturn(instruction)) {
+                } else if (Walker.isReturn(instruction)) {
                     AbstractInsnNode operand = operandOf(instruction);
                     returned.add(operand instanceof VarInsnNode load ? (Object) load.var : constantOr(operand));
                 }
@@ -143,8 +162,8 @@ final class ControlFlow {
                 returned.size() == 1 && !(returned.iterator().next() instanceof Integer local && assigned.get(local));
         // Kotlin's ?: keeps the tested value on the stack, and replaces it in one arm.
         int kept = code.get(branch).getPrevious().getOpcode() == Opcodes.DUP ? 1 : 0;
-        int height = frames[successors[branch].nextSetBit(0)].getStackSize() - kept;
-        return new Fork(branch, join, arms, assigned, join < exit && frames[join].getStackSize() > height, alike);
+        int height = heights[successors[branch].nextSetBit(0)] - kept;
+        return new Fork(branch, join, arms, assigned, join < exit && heights[join] > height, alike);
     }
 
     private static Object constantOr(AbstractInsnNode operand) {
@@ -171,7 +190,7 @@ final class ControlFlow {
         return reached;
     }
 
-    static int[] members(BitSet set) {
+    public static int[] members(BitSet set) {
         int[] members = new int[set.cardinality()];
         for (int i = 0, at = -1; i < members.length; i++) {
             at = set.nextSetBit(at + 1);
@@ -180,41 +199,29 @@ final class ControlFlow {
         return members;
     }
 
-    static boolean isReturn(AbstractInsnNode instruction) {
-        return instruction.getOpcode() >= Opcodes.IRETURN && instruction.getOpcode() <= Opcodes.RETURN;
-    }
-
     /** In the order of the code, so that an outer one precedes those within it. */
-    List<Fork> forks() {
+    public List<Fork> forks() {
         return forks;
     }
 
-    int[] successors(int at) {
-        return members(successors[at]);
-    }
-
-    int[] handlers(int at) {
-        return members(handlers[at]);
-    }
-
     /** The exception classes from which the method recovers at an instruction. */
-    List<String> caught(int at) {
+    public List<String> caught(int at) {
         return recovering.stream()
                 .filter(block -> handlers[at].get(code.indexOf(block.handler)))
                 .map(block -> block.type)
                 .toList();
     }
 
-    boolean isInLoop(int at) {
+    public boolean isInLoop(int at) {
         return inLoop.get(at);
     }
 
     /** Whether the method can only return false from here on. */
-    boolean leadsToFalse(int from) {
+    public boolean leadsToFalse(int from) {
         BitSet ahead = reached(edges, from, exit);
         boolean returns = false;
         for (int at : members(ahead)) {
-            if (isReturn(code.get(at))) {
+            if (Walker.isReturn(code.get(at))) {
                 returns = true;
                 if (operandOf(code.get(at)).getOpcode() != Opcodes.ICONST_0) {
                     return false;

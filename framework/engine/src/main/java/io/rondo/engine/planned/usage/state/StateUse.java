@@ -1,5 +1,8 @@
-package io.rondo.engine.planned.usage;
+package io.rondo.engine.planned.usage.state;
 
+import io.rondo.engine.planned.usage.code.CallGraph;
+import io.rondo.engine.planned.usage.code.KnownClasses;
+import io.rondo.engine.planned.usage.code.UnknownCode;
 import io.rondo.engine.recorded.graph.Step;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -18,7 +21,6 @@ import java.util.stream.IntStream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /**
  * Whether the result of one function in one step depends on what earlier calls have left behind.
@@ -60,6 +62,8 @@ public final class StateUse {
     private String unreadable;
     private String race;
     private int instructions;
+
+    final CallGraph calls = new CallGraph();
 
     /** The origins of its result. */
     final Set<Object> result = new LinkedHashSet<>();
@@ -114,17 +118,13 @@ public final class StateUse {
             result.addAll(entry.within(parameters)); // which it may have modified
             cells.changed().forEach(cell -> cell.isLeftChanged = true);
             return cells.overwritten();
-        } catch (AnalyzerException
-                | ReflectiveOperationException
-                | RuntimeException
-                | LinkageError
-                | StackOverflowError e) {
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
             cannotRead("all the code that it calls");
             return overwritten;
         }
     }
 
-    private Traced call(Traced held) throws AnalyzerException, ReflectiveOperationException {
+    private Traced call(Traced held) {
         HeapObject object = held.objects().iterator().next();
         Class<?> type = function.getClass();
         if (type.isHidden()) {
@@ -233,23 +233,17 @@ public final class StateUse {
 
     /** Whether the class's package begins like the function's. */
     boolean isOwn(Class<?> type) {
-        return isOfUser(type) && domain.equals(domainOf(type.getPackageName()));
+        return KnownClasses.isOfUser(type) && domain.equals(domainOf(type.getPackageName()));
     }
 
     /** Whether the class comes from the function's jar or directory. */
     boolean isBundled(Class<?> type) {
-        return isOfUser(type)
+        return KnownClasses.isOfUser(type)
                 && type.getProtectionDomain() == function.getClass().getProtectionDomain();
     }
 
-    private static boolean isOfUser(Class<?> type) {
-        return !type.isArray() && !KnownClasses.isOfJdk(type) && !KnownClasses.isOfRondo(type);
-    }
-
-    void spend(Site site) throws AnalyzerException {
-        if (++instructions > MAX_INSTRUCTIONS || site.depth > MAX_NESTING) {
-            throw new AnalyzerException(null, "The function is too large.");
-        }
+    void spend(Site site) {
+        UnknownCode.require(++instructions <= MAX_INSTRUCTIONS && site.depth <= MAX_NESTING);
     }
 
     void cannotRead(String what) {

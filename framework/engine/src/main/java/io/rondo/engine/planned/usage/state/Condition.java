@@ -1,4 +1,4 @@
-package io.rondo.engine.planned.usage;
+package io.rondo.engine.planned.usage.state;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

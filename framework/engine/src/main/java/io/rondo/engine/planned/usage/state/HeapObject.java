@@ -1,5 +1,6 @@
-package io.rondo.engine.planned.usage;
+package io.rondo.engine.planned.usage.state;
 
+import io.rondo.engine.planned.usage.LambdaBody;
 import java.lang.reflect.Array;
 import java.util.LinkedHashMap;
 import java.util.List;

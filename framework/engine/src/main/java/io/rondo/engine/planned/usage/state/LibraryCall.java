@@ -1,5 +1,6 @@
-package io.rondo.engine.planned.usage;
+package io.rondo.engine.planned.usage.state;
 
+import io.rondo.engine.planned.usage.code.KnownClasses;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -18,7 +19,6 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /**
  * A call whose code is not read. Its result depends on all its arguments, and it calls the lambdas among them. Of the
@@ -50,8 +50,6 @@ final class LibraryCall {
     private static final Pattern EMPTYING = Pattern.compile("clear|reset|\\w+ThenReset");
     private static final Pattern VIEW =
             Pattern.compile("iterator|stream|values|keySet|entrySet|toString|toArray|clone");
-    private static final Pattern LOGGER =
-            Pattern.compile(".*(Logger|\\.Log|LoggingEventBuilder)|java\\.io\\.PrintStream");
 
     private final Site site;
     private final Class<?> type;
@@ -76,7 +74,7 @@ final class LibraryCall {
         return isContainer(type)
                 || type.getName().startsWith("kotlin.")
                 || type.getName().startsWith("scala.")
-                || LOGGER.matcher(type.getName()).matches();
+                || KnownClasses.isLogger(type.getName());
     }
 
     private static boolean isContainer(Class<?> type) {
@@ -92,7 +90,7 @@ final class LibraryCall {
         return HOLDER.matcher(type.getName()).matches();
     }
 
-    Traced result() throws AnalyzerException, ReflectiveOperationException {
+    Traced result() {
         if (arguments.isEmpty()) {
             return Traced.of(site.made);
         }
@@ -116,7 +114,7 @@ final class LibraryCall {
             }
         }
         result = result.from(site.within(List.of(callBack(elements, result.origins()))));
-        boolean logs = LOGGER.matcher(type.getName()).matches() || name.equals("printStackTrace");
+        boolean logs = KnownClasses.isLogger(type.getName()) || name.equals("printStackTrace");
         if (!usesResult && !logs && !lasts) {
             update(first, result.origins());
         }
@@ -126,7 +124,7 @@ final class LibraryCall {
         return chains ? result.or(first) : result;
     }
 
-    private void update(Traced target, Set<Object> origins) throws ReflectiveOperationException {
+    private void update(Traced target, Set<Object> origins) {
         for (HeapObject object : target.objects()) {
             Cell content = site.heap.element(object, Cell.CONTENT);
             site.write(content, Cell.Change.UPDATE, Traced.NOTHING, Traced.NOTHING.from(origins), false);
@@ -134,7 +132,7 @@ final class LibraryCall {
     }
 
     /** A copy within one array keeps earlier elements, as a sliding window does. */
-    private Traced copy(Traced source, Traced destination) throws ReflectiveOperationException {
+    private Traced copy(Traced source, Traced destination) {
         for (HeapObject array : destination.objects()) {
             site.heap.element(array, Cell.CONTENT).isBuffer |= !source.objects().contains(array);
         }
@@ -142,7 +140,7 @@ final class LibraryCall {
         return Traced.NOTHING;
     }
 
-    private void noteBuffersAndRaces(Traced first) throws ReflectiveOperationException {
+    private void noteBuffersAndRaces(Traced first) {
         if (Accesses.fills(name) && call.desc.contains("[")) {
             for (Traced argument : isStatic ? arguments : arguments.subList(1, arguments.size())) {
                 for (HeapObject array : argument.objects()) {
@@ -168,7 +166,7 @@ final class LibraryCall {
      *
      * @param deciding the origins of whether they are called
      */
-    private Traced callBack(Traced given, Set<Object> deciding) throws AnalyzerException, ReflectiveOperationException {
+    private Traced callBack(Traced given, Set<Object> deciding) {
         Traced results = Traced.NOTHING;
         for (Traced argument : arguments) {
             for (HeapObject lambda : argument.objects()) {
@@ -187,8 +185,7 @@ final class LibraryCall {
         return results;
     }
 
-    private Traced ofContainer(Traced container, List<Traced> given)
-            throws AnalyzerException, ReflectiveOperationException {
+    private Traced ofContainer(Traced container, List<Traced> given) {
         List<Cell> cells = new ArrayList<>();
         Traced held = Traced.NOTHING.from(container.origins());
         for (HeapObject object : container.objects()) {

@@ -1,4 +1,4 @@
-package io.rondo.engine.planned.usage;
+package io.rondo.engine.planned.usage.state;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -10,9 +10,13 @@ import java.util.Set;
  * @param changed on some path, and not emptied since
  */
 record CellStates(Set<Cell> overwritten, Set<Cell> changed) {
-    /** Returns this object if the other path adds nothing. */
+    /** Whether the other path adds nothing. */
+    boolean covers(CellStates other) {
+        return other.overwritten.containsAll(overwritten) && changed.containsAll(other.changed);
+    }
+
     CellStates or(CellStates other) {
-        if (other.overwritten.containsAll(overwritten) && changed.containsAll(other.changed)) {
+        if (covers(other)) {
             return this;
         }
         Set<Cell> both = new HashSet<>(overwritten);

@@ -1,5 +1,10 @@
-package io.rondo.engine.planned.usage;
+package io.rondo.engine.planned.usage.state;
 
+import io.rondo.engine.planned.usage.LambdaBody;
+import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.ControlFlow;
+import io.rondo.engine.planned.usage.code.KnownClasses;
+import io.rondo.engine.planned.usage.code.Members;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -13,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.objectweb.asm.tree.MethodNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
 
 /** The objects that the functions of a plan reach. It looks into those that exist, and runs none of their code. */
 final class Heap {
@@ -25,7 +28,7 @@ final class Heap {
 
     private final Map<Object, HeapObject> held = new IdentityHashMap<>();
     private final Map<Class<?>, HeapObject> statics = new HashMap<>();
-    private final Map<MethodNode, ControlFlow> graphs = new IdentityHashMap<>();
+    private final Map<Callee, ControlFlow> graphs = new HashMap<>();
 
     /** Only the static fields of these are read, since reading would initialise any other class. */
     private final Set<Class<?>> initialised = new HashSet<>();
@@ -45,14 +48,11 @@ final class Heap {
         }
     }
 
-    ControlFlow graphOf(Callee method) throws AnalyzerException {
-        if (!graphs.containsKey(method.code())) {
-            graphs.put(method.code(), new ControlFlow(method));
-        }
-        return graphs.get(method.code());
+    ControlFlow graphOf(Callee method) {
+        return graphs.computeIfAbsent(method, ControlFlow::new);
     }
 
-    Traced hold(Object instance, String name, List<LambdaBody> wrappers) throws ReflectiveOperationException {
+    Traced hold(Object instance, String name, List<LambdaBody> wrappers) {
         if (instance == null || instance instanceof String || isBox(instance)) {
             return Traced.NOTHING;
         } else if (held.containsKey(instance)) {
@@ -63,14 +63,15 @@ final class Heap {
         held.put(instance, object);
         object.instance = instance;
         object.type = type;
-        if (type.isHidden() && !KnownClasses.isOfJdk(type) && !KnownClasses.isOfRondo(type)) {
+        if (type.isHidden() && KnownClasses.isOfUser(type)) {
             object.bodies = LambdaBody.of(instance, wrappers);
             object.bodies.forEach(body -> initialised.add(body.host()));
             object.captured = new ArrayList<>();
             for (Field field : type.getDeclaredFields()) {
-                field.setAccessible(true);
                 Traced value = hold(
-                        field.get(instance), "a captured " + field.getType().getSimpleName(), object.bodies);
+                        Members.valueOf(field, instance),
+                        "a captured " + field.getType().getSimpleName(),
+                        object.bodies);
                 value.objects().forEach(captured -> captured.isCaptured = true);
                 object.captured.add(value);
             }
@@ -88,12 +89,12 @@ final class Heap {
         return statics.computeIfAbsent(type, absent -> new HeapObject(type.getSimpleName()));
     }
 
-    Cell field(HeapObject owner, Field field) throws ReflectiveOperationException {
+    Cell field(HeapObject owner, Field field) {
         Cell cell = owner.cells.get(field.getName());
         if (cell != null) {
             return cell;
         }
-        cell = new Cell(owner, owner.isVariable() ? "a captured variable" : "the field " + ReachableCode.nameOf(field));
+        cell = new Cell(owner, owner.isVariable() ? "a captured variable" : "the field " + Members.nameOf(field));
         owner.cells.put(field.getName(), cell);
         cell.isBoolean = field.getType() == boolean.class;
         if (owner.lasts()) {
@@ -103,7 +104,7 @@ final class Heap {
                     && field.trySetAccessible();
             begin(
                     cell,
-                    isAtHand ? Collections.singletonList(field.get(owner.instance)) : List.of(),
+                    isAtHand ? Collections.singletonList(Members.valueOf(field, owner.instance)) : List.of(),
                     field.getType().isPrimitive());
             for (HeapObject object : cell.initial.objects()) {
                 object.isStatic |= isStatic;
@@ -114,7 +115,7 @@ final class Heap {
     }
 
     /** @param index {@link Cell#CONTENT}, or a name for one element */
-    Cell element(HeapObject owner, String index) throws ReflectiveOperationException {
+    Cell element(HeapObject owner, String index) {
         Cell cell = owner.cells.get(index);
         if (cell != null) {
             return cell;
@@ -148,7 +149,7 @@ final class Heap {
                 : List.of();
     }
 
-    private void begin(Cell cell, List<?> values, boolean isPrimitive) throws ReflectiveOperationException {
+    private void begin(Cell cell, List<?> values, boolean isPrimitive) {
         Traced initial = Traced.NOTHING;
         Set<Class<?>> classes = new HashSet<>();
         boolean zero = !values.isEmpty();
@@ -163,6 +164,6 @@ final class Heap {
             unknown.depth = cell.owner.depth + 1;
             initial = Traced.of(unknown);
         }
-        cell.initial = new Traced(1, initial.objects(), Set.of(), zero ? 0 : null);
+        cell.initial = new Traced(initial.objects(), Set.of(), zero ? 0 : null);
     }
 }

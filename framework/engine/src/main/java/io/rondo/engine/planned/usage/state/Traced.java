@@ -1,10 +1,9 @@
-package io.rondo.engine.planned.usage;
+package io.rondo.engine.planned.usage.state;
 
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
-import org.objectweb.asm.tree.analysis.Value;
 
 /**
  * A value as {@link StateTracer} knows it.
@@ -14,31 +13,21 @@ import org.objectweb.asm.tree.analysis.Value;
  *     or a string that names a part of the function's arguments, such as {@code 0.shop.}
  * @param constant null unless it is a small constant; the null reference is 0
  */
-record Traced(int size, Set<HeapObject> objects, Set<Object> origins, Integer constant) implements Value {
-    static final Traced NOTHING = new Traced(1, Set.of(), Set.of(), null);
+record Traced(Set<HeapObject> objects, Set<Object> origins, Integer constant) {
+    static final Traced NOTHING = new Traced(Set.of(), Set.of(), null);
 
     private static final int MAX_PATH = 3;
 
     static Traced of(HeapObject object) {
-        return new Traced(1, Set.of(object), Set.of(), null);
-    }
-
-    @Override
-    public int getSize() {
-        return size;
-    }
-
-    Traced sized(int words) {
-        return new Traced(words, objects, origins, constant);
+        return new Traced(Set.of(object), Set.of(), null);
     }
 
     Traced from(Collection<?> more) {
-        return new Traced(size, objects, union(origins, more), null);
+        return new Traced(objects, union(origins, more), null);
     }
 
     Traced or(Traced other) {
         return new Traced(
-                size,
                 union(objects, other.objects),
                 union(origins, other.origins),
                 Objects.equals(constant, other.constant) ? constant : null);
@@ -103,7 +92,6 @@ record Traced(int size, Set<HeapObject> objects, Set<Object> origins, Integer co
     @Override
     public boolean equals(Object other) {
         return other instanceof Traced that
-                && size == that.size
                 && objects.equals(that.objects)
                 && origins.equals(that.origins)
                 && Objects.equals(constant, that.constant);
@@ -111,6 +99,6 @@ record Traced(int size, Set<HeapObject> objects, Set<Object> origins, Integer co
 
     @Override
     public int hashCode() {
-        return Objects.hash(size, objects, origins, constant);
+        return Objects.hash(objects, origins, constant);
     }
 }

@@ -1,120 +1,78 @@
-package io.rondo.engine.planned.usage;
+package io.rondo.engine.planned.usage.state;
 
+import io.rondo.engine.planned.usage.LambdaBody;
+import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.ControlFlow;
+import io.rondo.engine.planned.usage.code.Members;
+import io.rondo.engine.planned.usage.code.Operation;
+import io.rondo.engine.planned.usage.code.StackFrame;
+import io.rondo.engine.planned.usage.code.Walker;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
-import org.objectweb.asm.tree.analysis.AnalyzerException;
-import org.objectweb.asm.tree.analysis.BasicInterpreter;
-import org.objectweb.asm.tree.analysis.BasicValue;
-import org.objectweb.asm.tree.analysis.Frame;
-import org.objectweb.asm.tree.analysis.Interpreter;
 
 /** Interprets one call of a method, to learn the origins of what it returns and writes. */
-final class StateTracer extends Interpreter<Traced> implements Opcodes {
-    /** Knows the size of each instruction's result. */
-    private static final BasicInterpreter TYPES = new BasicInterpreter();
-
+final class StateTracer implements Walker.FlowRules<Traced> {
     private final Site call;
     private final StateUse function;
     private final Callee method;
     private final InsnList code;
     private final ControlFlow graph;
-    private final Map<Integer, Frame<Traced>> frames = new HashMap<>();
     private final Map<Integer, CellStates> states = new HashMap<>();
-    private final BitSet open = new BitSet();
+    private CellStates atExit;
     private boolean locks;
     private Traced result = Traced.NOTHING;
 
-    StateTracer(Site call, Callee method) throws AnalyzerException {
-        super(ASM9);
+    StateTracer(Site call, Callee method) {
         this.call = call;
         this.function = call.function;
         this.method = method;
         this.code = method.code().instructions;
         this.graph = call.heap.graphOf(method);
-        this.locks = method.is(ACC_SYNCHRONIZED);
+        this.locks = method.is(Opcodes.ACC_SYNCHRONIZED);
     }
 
-    Traced run(List<? extends Traced> arguments) throws AnalyzerException {
-        CellStates atExit = null;
-        flowTo(0, entry(arguments), function.cells);
-        for (int at = 0; at >= 0; at = open.nextSetBit(0)) {
-            open.clear(at);
-            function.spend(call);
-            function.cells = states.get(at);
-            for (int handler : graph.handlers(at)) {
-                Frame<Traced> caught = new Frame<>(frames.get(at));
-                caught.clearStack();
-                caught.push(Traced.NOTHING);
-                flowTo(handler, caught, function.cells);
-            }
-            Frame<Traced> frame = new Frame<>(frames.get(at));
-            join(at, frame);
-            if (code.get(at).getOpcode() >= 0) {
-                frame.execute(code.get(at), this);
-            }
-            if (ControlFlow.isReturn(code.get(at))) {
-                atExit = atExit == null ? function.cells : atExit.or(function.cells);
-            }
-            for (int next : graph.successors(at)) {
-                flowTo(next, frame, function.cells);
-            }
-        }
+    Traced run(List<Traced> arguments) {
+        states.put(0, function.cells);
+        Walker.toFixedPoint(method, arguments, this);
         function.cells = atExit == null ? states.get(0) : atExit;
         return result;
     }
 
-    private Frame<Traced> entry(List<? extends Traced> arguments) {
-        Frame<Traced> frame = new Frame<>(method.code().maxLocals, method.code().maxStack);
-        for (int local = 0; local < frame.getLocals(); local++) {
-            frame.setLocal(local, Traced.NOTHING);
-        }
-        Type[] types = Type.getArgumentTypes(method.code().desc);
-        int receivers = method.is(ACC_STATIC) ? 0 : 1;
-        for (int i = 0, local = 0; i < receivers + types.length; i++) {
-            int size = i < receivers ? 1 : types[i - receivers].getSize();
-            frame.setLocal(local, arguments.get(i).sized(size));
-            local += size;
-        }
-        return frame;
-    }
-
-    private void flowTo(int next, Frame<Traced> frame, CellStates cells) throws AnalyzerException {
-        CellStates before = states.get(next);
-        states.put(next, before == null ? cells : before.or(cells));
-        if (before == null) {
-            frames.put(next, new Frame<>(frame));
-            open.set(next);
-        } else if (frames.get(next).merge(frame, this)
-                || !cells.overwritten().containsAll(before.overwritten())
-                || !before.changed().containsAll(cells.changed())) {
-            open.set(next);
-        }
+    @Override
+    public boolean edge(int from, int to, boolean toHandler) {
+        CellStates cells = toHandler ? states.get(from) : function.cells;
+        CellStates before = states.get(to);
+        states.put(to, before == null ? cells : before.or(cells));
+        return before == null || !before.covers(cells);
     }
 
     /** Where the arms of a branch meet, what they have assigned depends on its condition. */
-    private void join(int at, Frame<Traced> frame) {
+    @Override
+    public void before(int at, StackFrame<Traced> frame) {
+        function.spend(call);
+        function.cells = states.get(at);
         for (ControlFlow.Fork fork : graph.forks()) {
             if (fork.join() == at) {
                 Set<Condition> condition = Set.of(conditionOf(fork));
                 for (int local : ControlFlow.members(fork.assigned())) {
-                    frame.setLocal(local, frame.getLocal(local).from(condition));
+                    if (frame.local(local) != null) {
+                        frame.setLocal(local, frame.local(local).from(condition));
+                    }
                 }
                 if (fork.leavesValue()) {
-                    frame.push(frame.pop().from(condition));
+                    frame.setTop(frame.top().from(condition));
                 }
             }
         }
@@ -128,13 +86,14 @@ final class StateTracer extends Interpreter<Traced> implements Opcodes {
         Site site = call.inner(instruction);
         if (site.method == null) {
             int at = code.indexOf(instruction);
-            int next =
-                    instruction.getNext() == null ? NOP : instruction.getNext().getOpcode();
+            int next = instruction.getNext() == null
+                    ? Opcodes.NOP
+                    : instruction.getNext().getOpcode();
             site.method = method;
             site.caught = graph.caught(at);
             site.isInLoop |= graph.isInLoop(at);
             site.isLocked |= locks;
-            site.usesResult = next != POP && next != POP2;
+            site.usesResult = next != Opcodes.POP && next != Opcodes.POP2;
             site.leadsToFalse = () -> graph.leadsToFalse(at) || call.leadsToFalse.getAsBoolean();
             for (ControlFlow.Fork fork : graph.forks()) {
                 for (int arm = 0; fork.branch() < at && arm < fork.arms().size(); arm++) {
@@ -148,7 +107,7 @@ final class StateTracer extends Interpreter<Traced> implements Opcodes {
     }
 
     @Override
-    public Traced newValue(Type type) {
+    public Traced other() {
         return Traced.NOTHING;
     }
 
@@ -158,39 +117,16 @@ final class StateTracer extends Interpreter<Traced> implements Opcodes {
     }
 
     @Override
-    public Traced copyOperation(AbstractInsnNode instruction, Traced value) {
-        return value;
+    public Traced apply(Operation<Traced> operation) {
+        if (Walker.isReturn(operation.instruction())) {
+            atExit = atExit == null ? function.cells : atExit.or(function.cells);
+            operation.operands().forEach(value -> returns(operation.instruction(), value));
+        }
+        Traced value = evaluate(operation.instruction(), operation.operands());
+        return operation.givesReference() ? value : new Traced(Set.of(), value.origins(), value.constant());
     }
 
-    @Override
-    public Traced newOperation(AbstractInsnNode instruction) throws AnalyzerException {
-        return execute(instruction, List.of(), TYPES.newOperation(instruction));
-    }
-
-    @Override
-    public Traced unaryOperation(AbstractInsnNode instruction, Traced value) throws AnalyzerException {
-        return execute(instruction, List.of(value), TYPES.unaryOperation(instruction, null));
-    }
-
-    @Override
-    public Traced binaryOperation(AbstractInsnNode instruction, Traced first, Traced second) throws AnalyzerException {
-        return execute(instruction, List.of(first, second), TYPES.binaryOperation(instruction, null, null));
-    }
-
-    @Override
-    public Traced ternaryOperation(AbstractInsnNode instruction, Traced array, Traced index, Traced element)
-            throws AnalyzerException {
-        return execute(instruction, List.of(array, index, element), null);
-    }
-
-    @Override
-    public Traced naryOperation(AbstractInsnNode instruction, List<? extends Traced> operands)
-            throws AnalyzerException {
-        return execute(instruction, List.copyOf(operands), TYPES.naryOperation(instruction, null));
-    }
-
-    @Override
-    public void returnOperation(AbstractInsnNode instruction, Traced value, Traced expected) {
+    private void returns(AbstractInsnNode instruction, Traced value) {
         result = result.or(value);
         for (ControlFlow.Fork fork : graph.forks()) {
             if (!fork.returnsAlike() && fork.arms().stream().anyMatch(arm -> arm.get(code.indexOf(instruction)))) {
@@ -199,65 +135,54 @@ final class StateTracer extends Interpreter<Traced> implements Opcodes {
         }
     }
 
-    /** @param type of the result; null if there is none */
-    private Traced execute(AbstractInsnNode instruction, List<Traced> operands, BasicValue type)
-            throws AnalyzerException {
-        try {
-            Traced value = evaluate(instruction, operands);
-            return type == null
-                    ? null
-                    : new Traced(
-                            type.getSize(),
-                            type.isReference() ? value.objects() : Set.of(),
-                            value.origins(),
-                            value.constant());
-        } catch (ReflectiveOperationException e) {
-            throw new AnalyzerException(instruction, e.toString(), e);
-        }
-    }
-
-    private Traced evaluate(AbstractInsnNode instruction, List<Traced> operands)
-            throws AnalyzerException, ReflectiveOperationException {
+    private Traced evaluate(AbstractInsnNode instruction, List<Traced> operands) {
         int opcode = instruction.getOpcode();
         if (instruction instanceof FieldInsnNode access) {
             return field(access, operands);
         } else if (instruction instanceof MethodInsnNode called) {
             locks |= called.owner.startsWith("java/util/concurrent/locks/");
             return Dispatch.call(site(instruction), method.owner(), called, operands);
-        } else if (opcode == INVOKEDYNAMIC) {
+        } else if (opcode == Opcodes.INVOKEDYNAMIC) {
             return dynamic(site(instruction), LambdaBody.madeBy(method.owner(), instruction), operands);
-        } else if ((opcode >= IALOAD && opcode <= SALOAD) || (opcode >= IASTORE && opcode <= SASTORE)) {
+        } else if ((opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD)
+                || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)) {
             return element(site(instruction), operands);
-        } else if (opcode == NEW || opcode == NEWARRAY || opcode == ANEWARRAY || opcode == MULTIANEWARRAY) {
+        } else if (opcode == Opcodes.NEW
+                || opcode == Opcodes.NEWARRAY
+                || opcode == Opcodes.ANEWARRAY
+                || opcode == Opcodes.MULTIANEWARRAY) {
             HeapObject made = site(instruction).made;
-            made.type = opcode == NEW ? ReachableCode.load(method.owner(), ((TypeInsnNode) instruction).desc) : null;
+            made.type = opcode == Opcodes.NEW ? Members.load(method.owner(), ((TypeInsnNode) instruction).desc) : null;
             return Traced.of(made);
-        } else if (opcode == CHECKCAST) {
+        } else if (opcode == Opcodes.CHECKCAST) {
             return operands.get(0);
-        } else if (opcode >= ICONST_0 && opcode <= ICONST_5) {
-            return new Traced(1, Set.of(), Set.of(), opcode - ICONST_0);
-        } else if (opcode == ACONST_NULL || opcode == LCONST_0 || opcode == FCONST_0 || opcode == DCONST_0) {
-            return new Traced(1, Set.of(), Set.of(), 0);
+        } else if (opcode >= Opcodes.ICONST_0 && opcode <= Opcodes.ICONST_5) {
+            return new Traced(Set.of(), Set.of(), opcode - Opcodes.ICONST_0);
+        } else if (opcode == Opcodes.ACONST_NULL
+                || opcode == Opcodes.LCONST_0
+                || opcode == Opcodes.FCONST_0
+                || opcode == Opcodes.DCONST_0) {
+            return new Traced(Set.of(), Set.of(), 0);
         }
         Traced value = Traced.NOTHING;
         for (Traced operand : operands) {
             value = value.from(operand.origins());
         }
-        if (instruction instanceof JumpInsnNode || opcode == TABLESWITCH || opcode == LOOKUPSWITCH) {
+        if (instruction instanceof JumpInsnNode || opcode == Opcodes.TABLESWITCH || opcode == Opcodes.LOOKUPSWITCH) {
             Condition condition = call.inner(instruction).condition;
             condition.origins.addAll(value.origins());
-            condition.orders = (opcode >= IFLT && opcode <= IFLE)
-                    || (opcode >= IF_ICMPLT && opcode <= IF_ICMPLE)
+            condition.orders = (opcode >= Opcodes.IFLT && opcode <= Opcodes.IFLE)
+                    || (opcode >= Opcodes.IF_ICMPLT && opcode <= Opcodes.IF_ICMPLE)
                     || (instruction.getPrevious() instanceof MethodInsnNode test
                             && test.name.matches("isAfter|isBefore|after|before"));
-        } else if (opcode == ATHROW) {
+        } else if (opcode == Opcodes.ATHROW) {
             for (HeapObject exception : operands.get(0).objects()) {
                 if (site(instruction).catches(exception)) {
                     function.result.addAll(site(instruction).conditions());
                 }
             }
         }
-        locks |= opcode == MONITORENTER;
+        locks |= opcode == Opcodes.MONITORENTER;
         return value;
     }
 
@@ -271,16 +196,16 @@ final class StateTracer extends Interpreter<Traced> implements Opcodes {
         return Traced.of(site.made);
     }
 
-    private Traced field(FieldInsnNode access, List<Traced> operands) throws ReflectiveOperationException {
+    private Traced field(FieldInsnNode access, List<Traced> operands) {
         Site site = site(access);
-        Field field = ReachableCode.field(ReachableCode.load(method.owner(), access.owner), access.name);
+        Field field = Members.field(Members.load(method.owner(), access.owner), access.name);
         Traced owner = Modifier.isStatic(field.getModifiers())
                 ? Traced.of(site.heap.staticsOf(field.getDeclaringClass()))
                 : operands.get(0);
         Traced value = Traced.NOTHING.from(owner.originsOf(access.name));
         for (HeapObject object : owner.objects()) {
             Cell cell = site.heap.field(object, field);
-            if (access.getOpcode() == GETFIELD || access.getOpcode() == GETSTATIC) {
+            if (access.getOpcode() == Opcodes.GETFIELD || access.getOpcode() == Opcodes.GETSTATIC) {
                 value = value.or(site.read(cell));
                 if (!object.lasts() && object.type == null) {
                     value = value.or(Traced.of(object)); // an object that was made elsewhere stands for its parts too
@@ -295,7 +220,7 @@ final class StateTracer extends Interpreter<Traced> implements Opcodes {
     }
 
     /** @param operands an array, an index, and for a store the element */
-    private static Traced element(Site site, List<Traced> operands) throws ReflectiveOperationException {
+    private static Traced element(Site site, List<Traced> operands) {
         Traced array = operands.get(0);
         Traced index = operands.get(1);
         boolean isConstant = index.constant() != null && !site.isInLoop;

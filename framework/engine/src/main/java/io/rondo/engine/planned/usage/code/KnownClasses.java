@@ -1,4 +1,4 @@
-package io.rondo.engine.planned.usage;
+package io.rondo.engine.planned.usage.code;
 
 import io.rondo.api.Plan;
 import io.rondo.engine.data.codec.Copies;
@@ -6,9 +6,10 @@ import io.rondo.engine.data.codec.DataType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.regex.Pattern;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /** What is known without bytecode about the classes of the JDK and of Rondo. */
-final class KnownClasses {
+public final class KnownClasses {
     private static final Pattern CONSTANT = Pattern.compile("java\\.(time\\.format\\.DateTimeFormatter|lang\\.Class"
             + "|math\\.MathContext|net\\.URI|nio\\.charset\\.Charset|util\\.(Locale|Currency|regex\\.Pattern))");
 
@@ -29,12 +30,12 @@ final class KnownClasses {
 
     private KnownClasses() {}
 
-    static boolean isOfJdk(Class<?> type) {
+    public static boolean isOfJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
     }
 
     /** Of the API or the engine, whose objects hold the user's functions, and show no state to them. */
-    static boolean isOfRondo(Class<?> type) {
+    public static boolean isOfRondo(Class<?> type) {
         return type.getName().startsWith("io.rondo.")
                 && (type.getProtectionDomain() == Plan.class.getProtectionDomain()
                         || type.getProtectionDomain() == KnownClasses.class.getProtectionDomain())
@@ -44,7 +45,7 @@ final class KnownClasses {
     }
 
     /** Whether no object of this declared type can change. An enum may, as a singleton with fields does. */
-    static boolean isConstant(Class<?> type) {
+    public static boolean isConstant(Class<?> type) {
         if (type.isEnum() && !isOfJdk(type)) {
             for (Field field : type.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())
@@ -61,18 +62,29 @@ final class KnownClasses {
                 || CONSTANT.matcher(type.getName()).matches();
     }
 
-    /** Notes what a method of the JDK may do. */
-    static void call(String owner, String name, Effects effects) {
-        if (REFLECTIVE.matcher(owner).matches()) {
-            effects.unseen("code that it calls by reflection");
-        } else if (name.equals("identityHashCode") || owner.equals("java/util/IdentityHashMap")) {
-            effects.compare();
-            effects.change();
-        } else if (!name.equals("arraycopy") && !CONFINED.matcher(owner).matches()) {
-            effects.shares("what " + owner.substring(owner.lastIndexOf('/') + 1) + " reaches");
-            effects.change();
-        } else if (!READING.matcher(owner + "." + name).matches()) {
-            effects.change();
-        }
+    /** Of the program or one of its libraries. */
+    public static boolean isOfUser(Class<?> type) {
+        return !type.isArray() && !isOfJdk(type) && !isOfRondo(type);
+    }
+
+    public static boolean isReflective(MethodInsnNode call) {
+        return REFLECTIVE.matcher(call.owner).matches();
+    }
+
+    public static boolean isConfined(MethodInsnNode call) {
+        return call.name.equals("arraycopy") || CONFINED.matcher(call.owner).matches();
+    }
+
+    public static boolean onlyReads(MethodInsnNode call) {
+        return READING.matcher(call.owner + "." + call.name).matches();
+    }
+
+    /** Goes by the class's name, with dots or slashes. */
+    public static boolean isLogger(String className) {
+        String name = className.replace('/', '.');
+        return name.endsWith("Logger")
+                || name.endsWith(".Log")
+                || name.endsWith("LoggingEventBuilder")
+                || name.equals("java.io.PrintStream");
     }
 }

@@ -1,0 +1,36 @@
+package io.rondo.mapreduce.classes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.URL;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SharedStaticsTest {
+    public static final class Task {}
+
+    /** Defines its own {@link Task}, and may hide the class file, as for a class that is generated. */
+    private static Optional<String> reason(boolean readable) throws IOException {
+        byte[] code = JobClasses.code(Task.class).orElseThrow();
+        ClassLoader job = new ClassLoader(Task.class.getClassLoader()) {
+            {
+                defineClass(Task.class.getName(), code, 0, code.length);
+            }
+
+            @Override
+            public URL getResource(String name) {
+                return readable ? super.getResource(name) : null;
+            }
+        };
+        return new SharedStatics(new ProgramCode(job, List.of(Task.class.getName()), List.of())).passedInStatics();
+    }
+
+    @Test
+    void codeThatCannotBeReadMayUseStaticFields() throws IOException {
+        assertEquals(Optional.empty(), reason(true));
+        assertTrue(reason(false).orElseThrow().contains("cannot read the code of " + Task.class.getName()));
+    }
+}
