@@ -8,6 +8,7 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
+import java.lang.reflect.Proxy;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -159,7 +160,7 @@ class ParametersTest {
     @Test
     void aDefineThatReadsTheClockIsWarnedOf() throws Exception {
         Observed.of(new ReadsClock())
-                .assertWarns("ReadsClock.today at ParametersTest.java:42 .* LocalDate.now.*plan.startTime.*args.named");
+                .assertWarns("ReadsClock.today at ParametersTest.java:43 .* LocalDate.now.*plan.startTime.*args.named");
         Observed.of(new ReadsClockForEachRecord()).assertQuietly("true");
         Observed.of(new StampsRows()).assertWarns("Instant.now");
         Observed.of(new StampsFromField()).assertWarns("nanoTime");
@@ -169,5 +170,15 @@ class ParametersTest {
     void aTimeThatIsOnlyLoggedOrMayBeUnusedGetsANotice() throws Exception {
         Observed.of(new LogsClock()).assertNotices("Instant.now");
         Observed.of(new ReplacesClock(), "2026-01-31").assertNotices("LocalDate.now");
+    }
+
+    @Test
+    void aDefineThatCannotBeReadGetsANotice() throws Exception {
+        Program target = new ReadsClock();
+        Object generated = Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Program.class},
+                (proxy, method, given) -> method.invoke(target, given));
+        Observed.of((Program) generated).assertNotices("not checked for readings of the clock");
     }
 }

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -175,6 +176,21 @@ class StateRuleTest {
                         }
                         return true;
                     });
+                case "limit" ->
+                    rows.map(row -> {
+                        if (++variable[0] > ROWS) {
+                            LOG.fine("too many");
+                            throw new IllegalStateException();
+                        }
+                        return row.id;
+                    });
+                case "one message" ->
+                    rows.map(row -> {
+                        if (seen.add(row.key) && LOG.isLoggable(Level.FINE)) {
+                            LOG.severe(row + " in " + Thread.currentThread().getName());
+                        }
+                        return row.id;
+                    });
                 case "unreadable" ->
                     rows.map(Row::id).filter((Function1<Long, Boolean>) Proxy.newProxyInstance(
                             Steps.class.getClassLoader(),
@@ -265,7 +281,7 @@ class StateRuleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"parser", "counter", "resized"})
+    @ValueSource(strings = {"parser", "counter", "resized", "one message"})
     void harmlessOrDeclaredStateIsNotMentioned(String step) throws Exception {
         assertEquals("", notices(step, "none", "8k"));
     }
@@ -294,6 +310,7 @@ class StateRuleTest {
         assertTrue(notices("logged", "none", "8k").contains("one task takes all its input"));
         assertEquals("", notices("logged", "none", "1m"));
         assertTrue(notices("first of each key", "none", "1m").contains("cannot tell whether a captured Map"));
+        assertTrue(notices("limit", "none", "1m").contains("may decide a call or a failure"));
         assertTrue(notices("unreadable", "none", "1m").contains("was not checked for state"));
         assertEquals("", notices("unreadable", "perTask", "1m"));
     }

@@ -22,9 +22,7 @@ public final class DirectWrites {
 
     /** The call by which they may, as a clause, for an output with this scheme. */
     public static Optional<String> in(ProgramCode code, String scheme) {
-        List<MethodCode> own = code.tasks.stream()
-                .filter(method -> code.graph.isOwn(method.owner))
-                .toList();
+        List<MethodCode> own = code.own(code.tasks);
         if (scheme.equals("hdfs")) {
             return ProgramCode.call(own, HDFS);
         } else if (!scheme.equals("file") || own.stream().noneMatch(method -> method.asksForOutputPath)) {

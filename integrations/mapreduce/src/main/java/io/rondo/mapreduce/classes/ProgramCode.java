@@ -68,6 +68,11 @@ public final class ProgramCode {
                 .toList();
     }
 
+    /** Leaves out those of libraries. */
+    List<MethodCode> own(Set<MethodCode> methods) {
+        return methods.stream().filter(method -> graph.isOwn(method.owner)).toList();
+    }
+
     List<Class<?>> classes(Stream<String> names) {
         return names.distinct().flatMap(name -> graph.find(name).stream()).toList();
     }

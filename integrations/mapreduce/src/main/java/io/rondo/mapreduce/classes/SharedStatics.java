@@ -62,11 +62,7 @@ public final class SharedStatics {
                 .or(() -> passedBetweenTasks()
                         .map(field ->
                                 "one kind of task reads the static field " + name(field) + ", which another changes"))
-                .or(() -> ProgramCode.call(
-                        code.driver.stream()
-                                .filter(method -> graph.isOwn(method.owner))
-                                .toList(),
-                        UNSEEN))
+                .or(() -> ProgramCode.call(code.own(code.driver), UNSEEN))
                 .or(() -> ProgramCode.call(
                         code.driver.stream()
                                 .filter(method -> !code.initialisedTasks.contains(method))

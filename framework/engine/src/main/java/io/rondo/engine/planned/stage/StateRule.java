@@ -67,14 +67,16 @@ final class StateRule {
             return Optional.empty();
         }
         List<StateUse> own = new ArrayList<>();
-        boolean hasIdiom = effects.of(step).leavesTrace()
-                && ObjectSteps.mayCount(step)
-                && step.functions().stream().anyMatch(RunningCounts::occurIn);
+        boolean hasIdiom = false;
         for (StateUse use : uses) {
             if (use.step().id() == step.id() && !perTask.contains(use.function())) {
                 own.add(use);
                 hasIdiom |= hasIdiom(use);
             }
+        }
+        if (!hasIdiom && effects.of(step).leavesTrace() && ObjectSteps.mayCount(step)) {
+            boolean onlyLogs = !own.isEmpty() && own.stream().allMatch(use -> use.onlyLogsItsState(uses));
+            hasIdiom = RunningCounts.occurIn(step.functions().toArray(), !onlyLogs);
         }
         boolean declared = step.state() == StateScope.SEQUENTIAL;
         for (StateUse use : own) {
@@ -88,10 +90,16 @@ final class StateRule {
     private boolean hasIdiom(StateUse use) {
         return ObjectSteps.mayCount(use.step())
                 && isDirect(use)
-                && use.inResult().stream()
-                        .anyMatch(state -> state.kind() == StateUse.Kind.IDIOM
-                                && state.writer().step().state() != StateScope.PER_TASK
-                                && inOneTask.test(state.writer().step(), use.step()));
+                && (idiomIn(use.inResult(), use).isPresent()
+                        || idiomIn(use.inSideEffects(), use).isPresent());
+    }
+
+    private Optional<StateUse.State> idiomIn(List<StateUse.State> states, StateUse use) {
+        return states.stream()
+                .filter(state -> state.kind() == StateUse.Kind.IDIOM
+                        && state.writer().step().state() != StateScope.PER_TASK
+                        && inOneTask.test(state.writer().step(), use.step()))
+                .findFirst();
     }
 
     /** The functions of an aggregate, a fold or an order also run before their step's shuffle. */
@@ -102,7 +110,11 @@ final class StateRule {
 
     private void report(StateUse use, boolean isSequential) {
         Step step = use.step();
-        Optional<String> doubt = use.unreadable().map(code -> "cannot read " + code);
+        Optional<String> doubt = use.unreadable()
+                .map(code -> "cannot read " + code)
+                .or(() -> idiomIn(use.inPossibleSideEffects(), use)
+                        .map(state -> "cannot tell whether each task may decide a call or a failure by its own copy of "
+                                + state.name()));
         for (StateUse.State state : use.inResult()) {
             Step writer = state.writer().step();
             if (state.kind() == StateUse.Kind.UNKNOWN) {

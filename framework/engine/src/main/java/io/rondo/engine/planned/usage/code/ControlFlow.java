@@ -6,10 +6,13 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.IntInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -26,6 +29,9 @@ public final class ControlFlow {
      */
     public record Fork(
             int branch, int join, List<BitSet> arms, BitSet assigned, boolean leavesValue, boolean returnsAlike) {}
+
+    private static final String CONSTANT = "constant ";
+    private static final Pattern EMPTY = Pattern.compile("java/util/\\w+\\.(of|empty\\w*)\\(\\)");
 
     private final InsnList code;
     private final int exit;
@@ -166,15 +172,26 @@ public final class ControlFlow {
         return new Fork(branch, join, arms, assigned, join < exit && heights[join] > height, alike);
     }
 
+    /** A string that names the constant which an instruction gives, or else the instruction. */
     private static Object constantOr(AbstractInsnNode operand) {
-        return operand.getOpcode() > Opcodes.NOP && operand.getOpcode() <= Opcodes.DCONST_1
-                ? "constant " + operand.getOpcode()
-                : operand;
+        int opcode = operand.getOpcode();
+        if (operand instanceof LdcInsnNode literal) {
+            return literal.cst.getClass() + " " + literal.cst;
+        } else if (operand instanceof IntInsnNode small && opcode != Opcodes.NEWARRAY) {
+            return "int " + small.operand;
+        } else if (operand instanceof MethodInsnNode call
+                && opcode == Opcodes.INVOKESTATIC
+                && EMPTY.matcher(call.owner + "." + call.name + call.desc).lookingAt()) {
+            return call.owner + "." + call.name;
+        }
+        return opcode > Opcodes.NOP && opcode <= Opcodes.DCONST_1 ? CONSTANT + opcode : operand;
     }
 
     private static AbstractInsnNode operandOf(AbstractInsnNode returning) {
         AbstractInsnNode operand = returning.getPrevious();
-        boolean boxes = operand instanceof MethodInsnNode call && call.desc.equals("(Z)Ljava/lang/Boolean;");
+        boolean boxes = operand instanceof MethodInsnNode call
+                && call.name.equals("valueOf")
+                && call.desc.startsWith(")Ljava/lang/", 2);
         return boxes ? operand.getPrevious() : operand;
     }
 
@@ -218,16 +235,46 @@ public final class ControlFlow {
 
     /** Whether the method can only return false from here on. */
     public boolean leadsToFalse(int from) {
-        BitSet ahead = reached(edges, from, exit);
-        boolean returns = false;
-        for (int at : members(ahead)) {
+        return resultsFrom(from).equals(Set.of(CONSTANT + Opcodes.ICONST_0));
+    }
+
+    /** Whether an instruction in one arm leads only to the constant that the other arm returns, unlike the rest of its arm. */
+    public boolean endsLikeOtherArm(Fork fork, int at) {
+        Set<Object> results = resultsFrom(at);
+        int[] firsts = members(successors[fork.branch]);
+        int own = fork.arms.get(0).get(at) ? 0 : 1;
+        return firsts.length == 2
+                && results.size() == 1
+                && results.iterator().next() instanceof String
+                && results.equals(resultsFrom(firsts[1 - own]))
+                && !results.equals(resultsFrom(firsts[own]));
+    }
+
+    private Set<Object> resultsFrom(int from) {
+        Set<Object> results = new HashSet<>();
+        for (int at : members(reached(edges, from, exit))) {
             if (Walker.isReturn(code.get(at))) {
-                returns = true;
-                if (operandOf(code.get(at)).getOpcode() != Opcodes.ICONST_0) {
-                    return false;
-                }
+                AbstractInsnNode operand = operandOf(code.get(at));
+                results.add(
+                        operand instanceof VarInsnNode load && isNull(load.var, from)
+                                ? CONSTANT + Opcodes.ACONST_NULL
+                                : constantOr(operand));
             }
         }
-        return returns;
+        return results;
+    }
+
+    /** Whether an instruction runs only after a test has found a local variable to be null. */
+    private boolean isNull(int local, int at) {
+        return forks.stream().anyMatch(fork -> {
+            AbstractInsnNode test = code.get(fork.branch);
+            int arm = test.getOpcode() == Opcodes.IFNONNULL ? 0 : 1;
+            return (arm == 0 || test.getOpcode() == Opcodes.IFNULL)
+                    && test.getPrevious() instanceof VarInsnNode load
+                    && load.var == local
+                    && !fork.assigned.get(local)
+                    && fork.arms.get(arm).get(at)
+                    && !fork.arms.get(1 - arm).get(at);
+        });
     }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -37,6 +38,24 @@ final class Cell {
         List<Condition.Arm> control;
 
         boolean leadsToFalse;
+        Predicate<Condition> endsLikeOtherArm;
+
+        /** Whether it puts a part of the record into a container. */
+        boolean collectsRecords() {
+            return change != Change.ASSIGN && (Traced.hasArguments(key) || Traced.hasArguments(value));
+        }
+
+        /** What the condition of one of its arms tests, with those that {@code ||} joins to it as parts of one key. */
+        private Set<Object> keyTested(int arm) {
+            Set<Object> tested = control.get(arm).condition().tested();
+            for (int i = arm - 1; i >= 0 && control.containsAll(control.get(i).condition().arms); i--) {
+                Condition outer = control.get(i).condition();
+                if (outer.arms.size() > 1 && !outer.orders && control.get(i).isMiss()) {
+                    tested.addAll(outer.tested());
+                }
+            }
+            return tested;
+        }
 
         /** Whether a buffer is replaced along with it after a comparison, as when it notes the buffer's capacity. */
         boolean growsBuffer() {
@@ -98,7 +117,7 @@ final class Cell {
                     && (Traced.hasArguments(tested) || (write.change == Change.ASSIGN && tested.contains(this)));
             if (write.control.get(i).isMiss()
                     && !repeats
-                    && Traced.argumentsWithin(needed, condition.orders ? Set.of() : tested)) {
+                    && Traced.argumentsWithin(needed, condition.orders ? Set.of() : write.keyTested(i))) {
                 return true;
             }
             needed.addAll(condition.origins);
@@ -113,6 +132,23 @@ final class Cell {
                 && !accumulates(write)
                 && (write.change == Change.PUT_IF_ABSENT
                         || write.control.stream().anyMatch(arm -> looksUp(arm.condition(), write.key)));
+    }
+
+    /**
+     * The test of a negative cache, if a write fills one: a key is added where a miss has come to the constant that a hit
+     * returns, and no condition on the way has asked about anything but that key.
+     */
+    Optional<Condition> shortcutFor(Write write) {
+        Set<Object> key = write.change == Change.UPDATE ? write.value : write.key;
+        for (int i = write.control.size() - 1; i >= 0 && write.collectsRecords(); i--) {
+            Condition test = write.control.get(i).condition();
+            if (!Traced.argumentsWithin(test.tested(), key)) {
+                break;
+            } else if (looksUp(test, key) && write.endsLikeOtherArm.test(test)) {
+                return Optional.of(test);
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean looksUp(Condition test, Set<Object> key) {

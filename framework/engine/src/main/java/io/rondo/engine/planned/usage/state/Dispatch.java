@@ -113,7 +113,10 @@ final class Dispatch {
                 return Traced.of(site.made).from(site.within(arguments));
             } else if (callee != null && (callee.owner() == type || function.isOwn(callee.owner()))) {
                 Site inner = site.inner(callee.code());
-                inner.kind = isOwn ? inner.kind : inner.kind.atMost(StateUse.Kind.OTHER);
+                if (!isOwn) {
+                    inner.kind = inner.kind.atMost(StateUse.Kind.OTHER);
+                    function.effects.call(site, type, call, arguments);
+                }
                 return new StateTracer(inner, callee).run(arguments);
             } else if (function.calls.unreadable().isPresent()) {
                 function.cannotRead(
@@ -130,6 +133,7 @@ final class Dispatch {
             function.cannotRead(
                     "the code behind " + call.owner.substring(call.owner.lastIndexOf('/') + 1) + "." + call.name);
         }
+        function.effects.call(site, type, call, arguments);
         return new LibraryCall(site, type, call, arguments).result();
     }
 

@@ -77,7 +77,11 @@ final class LibraryCall {
                 || KnownClasses.isLogger(type.getName());
     }
 
-    private static boolean isContainer(Class<?> type) {
+    static boolean logs(Class<?> type, MethodInsnNode call) {
+        return KnownClasses.isLogger(type.getName()) || call.name.equals("printStackTrace");
+    }
+
+    static boolean isContainer(Class<?> type) {
         for (Class<?> container : CONTAINERS) {
             if (container.isAssignableFrom(type)) {
                 return true;
@@ -114,8 +118,7 @@ final class LibraryCall {
             }
         }
         result = result.from(site.within(List.of(callBack(elements, result.origins()))));
-        boolean logs = KnownClasses.isLogger(type.getName()) || name.equals("printStackTrace");
-        if (!usesResult && !logs && !lasts) {
+        if (!usesResult && !logs(type, call) && !lasts) {
             update(first, result.origins());
         }
         // A builder returns itself.

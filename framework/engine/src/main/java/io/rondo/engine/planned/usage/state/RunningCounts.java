@@ -69,7 +69,12 @@ public final class RunningCounts implements Walker.FlowRules<Mark> {
     private String placeReturned;
 
     /** One reading of a function. */
-    private record Pass(String domain, List<Object> held, Places places, Map<List<Object>, RunningCounts> methods) {}
+    private record Pass(
+            boolean inBranches,
+            String domain,
+            List<Object> held,
+            Places places,
+            Map<List<Object>, RunningCounts> methods) {}
 
     private RunningCounts(Pass pass, Callee method, Accesses.Site caller) {
         this.pass = pass;
@@ -77,10 +82,13 @@ public final class RunningCounts implements Walker.FlowRules<Mark> {
         this.accesses = new Accesses(pass.places, method.code().instructions, caller);
     }
 
-    /** @param function one of a step's, or an array of them */
-    public static boolean occurIn(Object function) {
+    /**
+     * @param function one of a step's, or an array of them
+     * @param inBranches whether a count that reaches only a branch is enough
+     */
+    public static boolean occurIn(Object function, boolean inBranches) {
         if (function == null || function instanceof Object[]) {
-            return function != null && Arrays.stream((Object[]) function).anyMatch(RunningCounts::occurIn);
+            return function != null && Arrays.stream((Object[]) function).anyMatch(one -> occurIn(one, inBranches));
         }
         try {
             Class<?> type = function.getClass();
@@ -90,7 +98,8 @@ public final class RunningCounts implements Walker.FlowRules<Mark> {
                     if (method.getName().equals("apply") && !method.isBridge()) {
                         return occurIn(
                                 new CallGraph().selected(type, "apply", Type.getMethodDescriptor(method)),
-                                List.of(function));
+                                List.of(function),
+                                inBranches);
                     }
                 }
                 return false;
@@ -99,11 +108,11 @@ public final class RunningCounts implements Walker.FlowRules<Mark> {
                     .mapToObj(lambda::getCapturedArg)
                     .toList();
             if (KnownClasses.isOfRondo(type)) {
-                return held.stream().anyMatch(RunningCounts::occurIn);
+                return held.stream().anyMatch(one -> occurIn(one, inBranches));
             }
             MethodInsnNode call = LambdaBody.callOf(lambda);
             return (Places.isContainer(call.owner) && Places.changes(call.name) && !held.isEmpty())
-                    || occurIn(callee(Members.load(type, lambda.getCapturingClass()), call, held), held);
+                    || occurIn(callee(Members.load(type, lambda.getCapturingClass()), call, held), held, inBranches);
         } catch (RuntimeException | LinkageError unreadable) {
             return false; // StateUse reports it
         }
@@ -123,7 +132,7 @@ public final class RunningCounts implements Walker.FlowRules<Mark> {
     }
 
     /** All places are suspects at first, and then those that a suspect was carried into, until these stay. */
-    private static boolean occurIn(Callee body, List<Object> held) {
+    private static boolean occurIn(Callee body, List<Object> held, boolean inBranches) {
         if (body == null) {
             return false;
         }
@@ -134,7 +143,7 @@ public final class RunningCounts implements Walker.FlowRules<Mark> {
                 places.isPresent();
                 places = places.get().narrowed()) {
             String name = Type.getInternalName(body.owner());
-            Pass pass = new Pass(domain(name), held, places.get(), new HashMap<>());
+            Pass pass = new Pass(inBranches, domain(name), held, places.get(), new HashMap<>());
             RunningCounts marks = new RunningCounts(pass, body, null);
             marks.walk(captured);
             if (!marks.givesCount()) {
@@ -167,7 +176,7 @@ public final class RunningCounts implements Walker.FlowRules<Mark> {
     }
 
     private boolean givesCount() {
-        return inResult || (inBranch && !reports);
+        return inResult || (inBranch && pass.inBranches && !reports);
     }
 
     private void walk(List<Mark> arguments) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** An instruction in one chain of calls from a function, through which it reads and writes the {@link Heap}. */
 final class Site {
@@ -41,6 +42,8 @@ final class Site {
     boolean isLocked;
     boolean usesResult = true;
     BooleanSupplier leadsToFalse = () -> false;
+    /** Whether a condition's method goes on from here to the constant that the condition's other arm returns. */
+    Predicate<Condition> endsLikeOtherArm = test -> false;
 
     final HeapObject made = new HeapObject(null);
     final Condition condition = new Condition();
@@ -64,6 +67,7 @@ final class Site {
             site.isLocked = isLocked;
             site.usesResult = usesResult;
             site.leadsToFalse = leadsToFalse;
+            site.endsLikeOtherArm = endsLikeOtherArm;
             inner.put(key, site);
         }
         return site;
@@ -139,6 +143,7 @@ final class Site {
         write.function = function;
         write.kind = isIdiom ? kind : kind.atMost(StateUse.Kind.OTHER);
         write.control = control;
+        write.endsLikeOtherArm = endsLikeOtherArm;
         write.leadsToFalse = leadsToFalse.getAsBoolean();
         control.forEach(arm -> arm.written.add(cell));
         boolean refills = change == Cell.Change.PUT && !Traced.hasArguments(write.key) && !origins.contains(cell);

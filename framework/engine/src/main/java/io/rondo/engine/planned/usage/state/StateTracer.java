@@ -95,6 +95,8 @@ final class StateTracer implements Walker.FlowRules<Traced> {
             site.isLocked |= locks;
             site.usesResult = next != Opcodes.POP && next != Opcodes.POP2;
             site.leadsToFalse = () -> graph.leadsToFalse(at) || call.leadsToFalse.getAsBoolean();
+            site.endsLikeOtherArm = call.endsLikeOtherArm.or(test -> graph.forks().stream()
+                    .anyMatch(fork -> conditionOf(fork) == test && graph.endsLikeOtherArm(fork, at)));
             for (ControlFlow.Fork fork : graph.forks()) {
                 for (int arm = 0; fork.branch() < at && arm < fork.arms().size(); arm++) {
                     if (fork.arms().get(arm).get(at)) {
@@ -176,6 +178,7 @@ final class StateTracer implements Walker.FlowRules<Traced> {
                     || (instruction.getPrevious() instanceof MethodInsnNode test
                             && test.name.matches("isAfter|isBefore|after|before"));
         } else if (opcode == Opcodes.ATHROW) {
+            function.effects.failure(site(instruction));
             for (HeapObject exception : operands.get(0).objects()) {
                 if (site(instruction).catches(exception)) {
                     function.result.addAll(site(instruction).conditions());

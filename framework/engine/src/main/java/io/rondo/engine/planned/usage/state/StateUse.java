@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -28,6 +29,11 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * <p>It is an analysis of data and control dependence. So state that reaches only a logger or a counter is no part of
  * the result, wherever that call stands. Nor is a cell that is overwritten before it is read, emptied before the call
  * ends, or {@linkplain Cell#isMemo a memo} whose hits cannot be told from its misses.
+ *
+ * <p>{@link StateTracer} walks each function, and each method once for every chain of calls. A value carries the objects
+ * that it may refer to and the origins that it was computed from. A write adds both to a {@link Cell} of the shared
+ * {@link Heap}, and all functions are walked again until no cell grows. The state behind a result or the
+ * {@link SideEffects} is then the written cells in the transitive closure of their origins.
  */
 public final class StateUse {
     private static final int MAX_INSTRUCTIONS = 100_000;
@@ -64,6 +70,7 @@ public final class StateUse {
     private int instructions;
 
     final CallGraph calls = new CallGraph();
+    final SideEffects effects = new SideEffects();
 
     /** The origins of its result. */
     final Set<Object> result = new LinkedHashSet<>();
@@ -173,14 +180,56 @@ public final class StateUse {
 
     /** The state that its result depends on. */
     public List<State> inResult() {
-        Set<Object> all = Cell.closure(result, origin -> true);
+        return stateIn(result, result, write -> true);
+    }
+
+    /**
+     * The state that certainly decides for which records it has a side effect: either the effect takes the record, or the
+     * state collects records. A mere count that decides a flush or a failure may be meant for each task.
+     */
+    public List<State> inSideEffects() {
+        List<State> found = stateIn(effects.withRecord, observed(), write -> true);
+        found.addAll(stateIn(effects.certain, observed(), Cell.Write::collectsRecords));
+        return found;
+    }
+
+    /** The state that any of its side effects may depend on. */
+    public List<State> inPossibleSideEffects() {
+        return stateIn(effects.possible, observed(), write -> true);
+    }
+
+    /** Whether what it writes reaches a logger, and no result or side effect of these functions, not even as a cache. */
+    public boolean onlyLogsItsState(List<StateUse> all) {
+        return unreadable == null
+                && writesTo(effects.logged)
+                && all.stream().noneMatch(use -> writesTo(use.observed()));
+    }
+
+    private boolean writesTo(Set<Object> origins) {
+        return Cell.closure(origins, origin -> true).stream()
+                .anyMatch(origin -> origin instanceof Cell cell
+                        && cell.writes.values().stream().anyMatch(write -> write.function == this));
+    }
+
+    private Set<Object> observed() {
+        return Traced.union(Traced.union(result, effects.possible), effects.arguments);
+    }
+
+    /** @param observed where the values of a cache are used */
+    private List<State> stateIn(Set<Object> origins, Set<Object> observed, Predicate<Cell.Write> counts) {
+        Set<Object> all = Cell.closure(origins, origin -> true);
         List<State> found = new ArrayList<>();
         for (Object origin : all) {
             if (origin instanceof Cell cell && cell.outlivesCall()) {
-                for (Cell.Write write : cell.writes.values()) {
+                if (isNegativeCache(cell, origins)) {
+                    found.add(new State(cell.name, Kind.UNKNOWN, this));
+                    continue;
+                }
+                for (Cell.Write write :
+                        cell.writes.values().stream().filter(counts).toList()) {
                     boolean isMemo = cell.isLatch || cell.isMemo(write);
                     boolean isInDoubt = !isMemo && (cell.fillsMissingKey(write) || write.growsBuffer());
-                    if (isMemo || isInDoubt ? showsMisses(cell, all) : !isHandedOn(write)) {
+                    if (isMemo || isInDoubt ? showsMisses(cell, all, observed) : !isHandedOn(write)) {
                         found.add(new State(cell.name, write.kind, write.function));
                     } else if (isInDoubt) {
                         found.add(new State(cell.name, Kind.UNKNOWN, write.function));
@@ -191,8 +240,21 @@ public final class StateUse {
         return found;
     }
 
+    /** Whether a cell is only asked for shortcuts. A doubt remains, since a failure may not be due to its key. */
+    private static boolean isNegativeCache(Cell cell, Set<Object> origins) {
+        Set<Object> tests = new HashSet<>();
+        for (Cell.Write write : cell.writes.values()) {
+            Optional<Condition> test = cell.shortcutFor(write);
+            if (write.kind == Kind.IDIOM || test.isEmpty()) {
+                return false;
+            }
+            tests.add(test.get());
+        }
+        return !Cell.closure(origins, origin -> !tests.contains(origin)).contains(cell);
+    }
+
     /** Whether the result depends on the test for a memo, but on nothing that a miss stores, as with a flag for a header. */
-    private boolean showsMisses(Cell memo, Set<Object> origins) {
+    private static boolean showsMisses(Cell memo, Set<Object> origins, Set<Object> observed) {
         Set<Object> tests = new HashSet<>();
         Set<Cell> stored = new HashSet<>(Set.of(memo));
         for (Object origin : origins) {
@@ -208,7 +270,7 @@ public final class StateUse {
                 }
             }
         }
-        Set<Object> otherwise = Cell.closure(result, origin -> !tests.contains(origin));
+        Set<Object> otherwise = Cell.closure(observed, origin -> !tests.contains(origin));
         if (memo.isBoolean && (memo.isLatch || !tests.isEmpty()) && otherwise.contains(memo)) {
             return true;
         }

@@ -299,7 +299,7 @@ class RunningCountsTest {
 
     private List<String> those(boolean counting) {
         return functions.keySet().stream()
-                .filter(name -> RunningCounts.occurIn(functions.get(name)) == counting
+                .filter(name -> RunningCounts.occurIn(functions.get(name), true) == counting
                         || dependsOnState(functions.get(name)) == counting)
                 .toList();
     }
