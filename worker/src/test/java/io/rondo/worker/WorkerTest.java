@@ -21,10 +21,13 @@ import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.planned.job.ReducerCount;
 import io.rondo.engine.planned.job.SizeEstimates;
+import io.rondo.engine.planned.stage.EarlierSizes;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.planned.stage.JobSizes;
+import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -46,6 +49,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,14 +116,13 @@ class WorkerTest {
 
     private void writeJobFile(int maps) {
         List<InputSplit> read = splits.subList(0, maps);
-        JobSizes sizes = SizeEstimates.of(
-                Plans.define(new Count(), List.of("in", "out")),
-                List.of(read),
-                new ReducerCount(1, 1),
-                0,
-                0,
-                List.of());
-        store.put("/job", Wire.of(JobFile.class).encode(new JobFile(read, sizes)));
+        JobPlan plan = Plans.define(new Count(), List.of("in", "out"));
+        JobSizes sizes = SizeEstimates.of(plan, List.of(read), new ReducerCount(1, 1), 0, 0, List.of());
+        store.put(
+                "/job",
+                Wire.of(JobFile.class)
+                        .encode(new JobFile(
+                                read, PhysicalPlanner.plan(plan, sizes).physical())));
     }
 
     @BeforeEach
@@ -202,6 +205,39 @@ class WorkerTest {
         assertTrue(master.hasNoReports());
         master.answerWith(new Work(0, false, List.of(), List.of(), List.of(JOB), List.of(), false));
         assertEquals(List.of(), master.afterNextPolls().jobs());
+    }
+
+    private void writeEarlierJobFile(int maps, boolean sinceLevel5) {
+        int steps = Plans.define(new Count(), List.of("in", "out")).steps().size();
+        List<JobSizes.StepSize> each = Collections.nCopies(steps, new JobSizes.StepSize(1, 1, List.of()));
+        EarlierSizes sizes = new EarlierSizes(List.of(maps), each, 0, 1 << 20, 16, true, true, List.of(), sinceLevel5);
+        store.put(
+                "/job",
+                Wire.of(JobFile.class).encode(new JobFile(splits.subList(0, maps), sizes, List.of(), List.of(), null)));
+    }
+
+    @Test
+    void aJobOfTheLastReleaseRunsWithoutAStoredPlan() throws Exception {
+        writeEarlierJobFile(1, true);
+        start(UnaryOperator.identity());
+        aJobRunsFromTheReservationToThePublicationOfItsOutput();
+    }
+
+    @Test
+    void anOlderJobRunsOnlyIfItsMasterKeepsItFromOlderWorkers() throws Exception {
+        writeEarlierJobFile(1, false);
+        master.start(map(0, 0));
+        assertEquals(2L, master.awaitReport(Report.MapDone.class).counters().get("rondo.map-input-records"));
+        start(UnaryOperator.identity());
+        master.start(map(0, 0));
+        assertEquals("wrong-version", master.awaitReport(Report.Failed.class).code());
+    }
+
+    @Test
+    void aJobIsRefusedIfItsMasterHasOtherStagesThanThePlan() throws Exception {
+        writeEarlierJobFile(2, false);
+        master.start(map(0, 0));
+        assertEquals("wrong-version", master.awaitReport(Report.Failed.class).code());
     }
 
     @Test

@@ -3,9 +3,11 @@ package io.rondo.cli;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
-import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.planned.io.Passwords;
-import io.rondo.engine.planned.usage.NeededComponents;
+import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.physical.PlanNode;
+import io.rondo.engine.planned.physical.RowColumns;
+import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -22,21 +24,26 @@ record ColumnReport(List<Columns> inputs) {
     /** @param declared the number of the record's components */
     record Columns(String path, List<String> read, int declared) {}
 
-    static ColumnReport of(JobPlan plan) {
-        NeededComponents needed = NeededComponents.of(plan);
+    static ColumnReport of(StageGraph graph) {
+        JobPlan plan = graph.plan();
         List<Columns> inputs = new ArrayList<>();
-        for (Step step : plan.steps()) {
-            InputPlan<?, ?> input =
-                    step.action() instanceof Action.Read reading ? plan.inputs().get(reading.input()) : null;
+        for (PlanNode node : graph.physical().nodes()) {
+            Step step = graph.step(node);
+            InputPlan<?, ?> input = node.operator() == OperatorKind.SCAN && step.action() instanceof Action.Read reading
+                    ? plan.inputs().get(reading.input())
+                    : null;
             if (input != null
                     && input.files()
                             .filter(files -> files.format() instanceof RowInput)
                             .isPresent()) {
                 List<RowType.Field> fields =
                         RowType.of(step.types().valueClass()).fields();
-                BitSet read = needed.after(step.id());
-                if (input.tapped().orElseThrow().isReaderTapped()
-                        || !PlainRecords.isPlainRow(step.types().valueClass())) {
+                BitSet read = new BitSet();
+                node.output().ifPresent(columns -> columns.values().components().forEach(read::set));
+                if (node.output()
+                                .filter(columns -> columns.values().encoding() == RowColumns.Encoding.COMPONENTS)
+                                .isEmpty()
+                        || input.tapped().orElseThrow().isReaderTapped()) {
                     read.set(0, fields.size()); // to find the bad rows, or for the code of the class
                 }
                 inputs.add(new Columns(

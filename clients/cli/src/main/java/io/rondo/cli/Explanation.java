@@ -18,7 +18,8 @@ import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.News;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.PositionDirectory;
-import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.physical.PlanText;
+import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +65,7 @@ final class Explanation {
             JobPlanner.Explained job = planner.explain(request);
             StageGraph graph = job.graph();
             StageReport report = new StageReport(new StageNumbers(graph).specs());
-            ColumnReport columns = ColumnReport.of(graph.plan());
+            ColumnReport columns = ColumnReport.of(graph);
             SkipReport skips = SkipReport.of(graph.plan(), job.splits(), storages);
             String name = graph.plan().name();
             return Printout.done(
@@ -75,6 +76,7 @@ final class Explanation {
                     new JsonObject()
                             .with("name", name)
                             .with("plan", report.json())
+                            .with("operators", PlanText.lines(graph))
                             .with("columns", columns.json())
                             .with("skipped", skips.json())
                             .with(

@@ -1,8 +1,8 @@
 package io.rondo.spark;
 
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
-import io.rondo.engine.planned.stage.Shuffle;
-import io.rondo.engine.planned.stage.Stage;
+import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.planned.physical.Stage;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;

@@ -2,7 +2,7 @@ package io.rondo.worker.attempt;
 
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.operator.BatchHost;
-import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.physical.Shuffle;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

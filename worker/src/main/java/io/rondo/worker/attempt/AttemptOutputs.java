@@ -19,7 +19,7 @@ import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.executed.io.OutputHost;
 import io.rondo.engine.executed.io.TaskOutputs;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
-import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;

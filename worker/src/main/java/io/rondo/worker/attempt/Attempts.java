@@ -3,6 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.time.Clock;
 import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.log.AttemptOutput;
@@ -59,6 +60,9 @@ public final class Attempts implements AutoCloseable {
     }
 
     private Report runTask(RunningAttempt attempt, JobCode code) throws Exception {
+        if (attempt.id().stage() == Replanning.STAGE) {
+            return EarlierJobs.replan(attempt.id(), code);
+        }
         try (TaskClasses.Lease classes = code.lease()) {
             Report report = new TaskAttempt(attempt, code, classes, environment).run();
             classes.succeeded();

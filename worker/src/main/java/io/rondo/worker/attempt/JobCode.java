@@ -12,7 +12,9 @@ import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.LoadedProgram;
-import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.physical.PhysicalPlan;
+import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.JobFile;
@@ -49,7 +51,10 @@ import java.util.zip.ZipException;
 /** The code of a job on this worker, in its own class loader, and its job file. Closed when the job is over. */
 public final class JobCode implements AutoCloseable {
     private final JobSubmission submission;
-    private final JobFile file;
+
+    /** An earlier client's file is replaced when the first attempt has asked for the {@link #graph}. */
+    private volatile JobFile file;
+
     private final JobLoaders loaders;
     private final URLClassLoader loader;
     private final TaskClasses taskClasses;
@@ -163,16 +168,26 @@ public final class JobCode implements AutoCloseable {
      * Defines the plan again, with new user objects for one attempt. Makes the job's class loader the thread's context
      * class loader, since user code may look for it there.
      */
-    StageGraph graph() {
-        return graph(loader);
-    }
-
-    /** The same with the classes that an attempt has {@link #lease leased}. */
-    StageGraph graph(ClassLoader classes) {
+    JobPlan plan(ClassLoader classes) {
         Thread.currentThread().setContextClassLoader(classes);
         JobPlan plan = define(classes);
         JobPlanner.requireSame(submission.fingerprint(), plan);
-        return StageGraph.of(plan, file.sizes());
+        return plan;
+    }
+
+    /** The physical plan, with a new definition from the classes that an attempt has {@link #lease leased}. */
+    StageGraph graph(ClassLoader classes) {
+        JobPlan plan = plan(classes);
+        PhysicalPlan physical = migrated(plan).plan();
+        JobLevel.requireSupported(physical.version());
+        return new StageGraph(plan, physical);
+    }
+
+    private synchronized JobFile migrated(JobPlan plan) {
+        if (file.plan() == null) {
+            file = EarlierJobs.migrate(submission, file, plan);
+        }
+        return file;
     }
 
     /** The one object of this class, which the first attempt that asks opens. Those that wait for it do not hang. */

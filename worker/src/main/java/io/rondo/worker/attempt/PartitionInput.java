@@ -4,11 +4,11 @@ import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.merge.MergedRecords;
 import io.rondo.engine.executed.merge.ParallelMerge;
 import io.rondo.engine.executed.merge.ReduceInput;
+import io.rondo.engine.executed.operator.SourceOperator;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.segment.SegmentSource;
-import io.rondo.engine.executed.task.Pipeline;
-import io.rondo.engine.planned.stage.Operation;
+import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report.Progress;
 import java.io.IOException;
 import java.util.List;
@@ -24,7 +24,8 @@ final class PartitionInput implements TaskInput {
 
     private final TaskAttempt task;
     private final RunningAttempt attempt;
-    private final Operation.Receive receive;
+    private final Shuffle shuffle;
+    private final boolean inGroups;
     private final ShuffleShape<Object, Object> shape;
     private final ShuffleInputs shuffles;
     private final DataSettings settings;
@@ -34,27 +35,28 @@ final class PartitionInput implements TaskInput {
     private long steps;
 
     /** Fetches the segments, and blocks until all are there. */
-    PartitionInput(TaskAttempt task, Operation.Receive receive, ShuffleInputs shuffles)
+    PartitionInput(TaskAttempt task, Shuffle shuffle, boolean inGroups, ShuffleInputs shuffles)
             throws IOException, InterruptedException {
         this.task = task;
         this.attempt = task.attempt();
-        this.receive = receive;
-        this.shape = receive.shuffle().receiving();
+        this.shuffle = shuffle;
+        this.inGroups = inGroups;
+        this.shape = shuffle.receiving(task.plan());
         this.shuffles = shuffles;
-        this.settings = task.reserveMerge(receive.shuffle());
-        this.read = new ReadProgress(shuffles.partition(receive.shuffle()));
+        this.settings = task.reserveMerge(shuffle);
+        this.read = new ReadProgress(shuffles.partition(shuffle));
     }
 
     @Override
-    public void feed(Pipeline pipeline) throws Exception {
+    public void feed(SourceOperator first) throws Exception {
         double share = shape.fold().isPresent() ? shuffles.share() : 0;
         try (ParallelMerge segments =
                 ParallelMerge.of(read.sources(), share, task.mergeThreads(), task::shapeForAnotherThread, settings)) {
             try {
-                if (receive.reducer().isPresent()) {
-                    feedGroups(segments.sources(), pipeline);
+                if (inGroups) {
+                    feedGroups(segments.sources(), first);
                 } else {
-                    feedRecords(segments.sources(), pipeline);
+                    feedRecords(segments.sources(), first);
                 }
             } finally {
                 if (segments.failedKey() != null) {
@@ -64,7 +66,7 @@ final class PartitionInput implements TaskInput {
         }
     }
 
-    private void feedGroups(List<SegmentSource> sources, Pipeline pipeline) throws Exception {
+    private void feedGroups(List<SegmentSource> sources, SourceOperator first) throws Exception {
         ReduceInput<Object, Object> input = shuffles.groups(sources, shape, settings);
         attempt.reads(input::records);
         while (input.nextGroup()) {
@@ -72,7 +74,7 @@ final class PartitionInput implements TaskInput {
             progress(++groups, input.records());
             try {
                 shape.requirePartition(attempt.id().task(), input.key());
-                pipeline.reduce(input.key(), input.values());
+                first.reduce(input.key(), input.values());
             } catch (Exception | Error e) {
                 throw task.failure(e);
             }
@@ -80,38 +82,38 @@ final class PartitionInput implements TaskInput {
         records = input.records();
     }
 
-    private void feedRecords(List<SegmentSource> sources, Pipeline pipeline) throws Exception {
+    private void feedRecords(List<SegmentSource> sources, SourceOperator first) throws Exception {
         attempt.timer().switchTo(AttemptTimer.Work.MERGING);
         try (MergedRecords<Object, Object> input =
                 new MergedRecords<>(sources, shape, task.passesViews(), settings, attempt.timer())) {
             try {
-                while (feedSome(input, pipeline)) {
+                while (feedSome(input, first)) {
                     // a method that is called often is compiled much sooner than one long loop
                 }
             } catch (UserCode.Failed | RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
-                attempt.position().group(receive.shuffle().inChunks() ? null : input.lastKeyRead());
+                attempt.position().group(shuffle.inChunks() ? null : input.lastKeyRead());
                 throw e;
             }
         }
     }
 
     /** Returns false at the end. */
-    private boolean feedSome(MergedRecords<Object, Object> input, Pipeline pipeline) throws Exception {
+    private boolean feedSome(MergedRecords<Object, Object> input, SourceOperator first) throws Exception {
         for (int i = 0; i < STRIDE; i++) {
             if (!input.next()) {
                 return false;
             }
-            accept(input.key(), input.value(), pipeline);
+            accept(input.key(), input.value(), first);
             progress(input.keys(), input.records());
         }
         return true;
     }
 
-    private void accept(Object key, Object value, Pipeline pipeline) throws Exception {
-        attempt.position().group(receive.shuffle().inChunks() ? null : key);
+    private void accept(Object key, Object value, SourceOperator first) throws Exception {
+        attempt.position().group(shuffle.inChunks() ? null : key);
         try {
             shape.requirePartition(attempt.id().task(), key);
-            pipeline.accept(key, value);
+            first.emit(key, value);
         } catch (Exception | Error e) {
             throw task.failure(e);
         }

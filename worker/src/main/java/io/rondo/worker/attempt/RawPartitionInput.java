@@ -3,11 +3,11 @@ package io.rondo.worker.attempt;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.shuffle.RawPartition;
 import io.rondo.engine.executed.merge.MultiPassMerge;
+import io.rondo.engine.executed.operator.SourceOperator;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.segment.SegmentCursor;
-import io.rondo.engine.executed.task.Pipeline;
-import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.physical.Shuffle;
 import java.io.IOException;
 import java.util.Map;
 
@@ -31,14 +31,14 @@ final class RawPartitionInput implements TaskInput, RawPartition {
         this.attempt = task.attempt();
         DataSettings settings = task.reserveMerge(shuffle);
         this.read = new ReadProgress(shuffles.partition(shuffle));
-        this.merged = new MultiPassMerge(read.sources(), shuffle.receiving(), settings, attempt.timer());
+        this.merged = new MultiPassMerge(read.sources(), shuffle.receiving(task.plan()), settings, attempt.timer());
     }
 
     @Override
-    public void feed(Pipeline pipeline) throws Exception {
+    public void feed(SourceOperator first) throws Exception {
         try (merged) {
             try {
-                pipeline.accept(attempt.id().task(), this);
+                first.emit(attempt.id().task(), this);
             } catch (Exception | Error e) {
                 check();
                 throw task.failure(e);

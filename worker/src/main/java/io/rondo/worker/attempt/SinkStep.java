@@ -18,7 +18,7 @@ final class SinkStep {
      */
     static Report run(RunOutput step, JobCode code, AttemptEnvironment environment) {
         String job = code.submission().uniqueName(step.attempt().job());
-        String receipt = Participant.of(code.graph().plan(), job).stream()
+        String receipt = Participant.of(code.plan(code.loader()), job).stream()
                 .filter(sinks -> sinks.outputs().get(0) == step.output())
                 .findFirst()
                 .map(sinks -> call(sinks, step, environment))

@@ -11,8 +11,8 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.io.SplitReader;
 import io.rondo.engine.executed.operator.BatchSource;
+import io.rondo.engine.executed.operator.SourceOperator;
 import io.rondo.engine.executed.resources.AttemptTimer;
-import io.rondo.engine.executed.task.Pipeline;
 import io.rondo.engine.planned.usage.FilterRanges;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.InputSplit;
@@ -69,12 +69,12 @@ final class SplitInput implements TaskInput {
     }
 
     @Override
-    public void feed(Pipeline pipeline) throws Exception {
+    public void feed(SourceOperator first) throws Exception {
         try (reader) {
-            if (pipeline.source().isPresent()) {
-                feedBatches(pipeline);
+            if (first.batches().isPresent()) {
+                feedBatches(first);
             }
-            while (feedSome(pipeline)) {
+            while (feedSome(first)) {
                 attempt.reportProgress(reader.fraction(), task::counters);
             }
         }
@@ -82,17 +82,17 @@ final class SplitInput implements TaskInput {
     }
 
     /** Returns false at the end. A method that is called often is compiled much sooner than one long loop. */
-    private boolean feedSome(Pipeline pipeline) throws Exception {
+    private boolean feedSome(SourceOperator first) throws Exception {
         AttemptContext context = task.context();
         for (int i = 0; i < AttemptTimer.SAMPLE; i++) {
-            if (pipeline.hasEnough() || !next()) {
+            if (first.hasEnough() || !next()) {
                 return false;
             }
             context.setPosition(reader.input(), reader.offset());
             try {
                 Object key = reader.key();
                 attempt.position().read(key);
-                pipeline.accept(key, reader.value());
+                first.emit(key, reader.value());
             } catch (Exception | Error e) {
                 throw task.failure(e);
             }
@@ -101,8 +101,8 @@ final class SplitInput implements TaskInput {
         return true;
     }
 
-    private void feedBatches(Pipeline pipeline) throws Exception {
-        BatchSource source = pipeline.source().orElseThrow();
+    private void feedBatches(SourceOperator first) throws Exception {
+        BatchSource source = first.batches().orElseThrow();
         int[] rows = new int[Column.BATCH_ROWS];
         for (BatchReader slice; (slice = reader.nextInBatches(source.rowClass())) != null; ) {
             WatchedBatches batches = new WatchedBatches(slice, attempt.timer());
@@ -119,7 +119,7 @@ final class SplitInput implements TaskInput {
                     throw task.failure(e);
                 }
                 records += count;
-                if (pipeline.hasEnough()) {
+                if (first.hasEnough()) {
                     return;
                 }
                 attempt.reportProgress(reader.fraction(), task::counters);

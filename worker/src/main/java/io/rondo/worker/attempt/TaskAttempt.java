@@ -12,25 +12,26 @@ import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.executed.operator.TaskHost;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.engine.executed.sort.MapOutputBuilder;
 import io.rondo.engine.executed.sort.MapOutputFile;
-import io.rondo.engine.executed.task.Pipeline;
-import io.rondo.engine.executed.task.TaskHost;
+import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.RecordLimits;
 import io.rondo.engine.planned.job.ReplacedInput;
-import io.rondo.engine.planned.stage.Operation;
-import io.rondo.engine.planned.stage.Operator;
-import io.rondo.engine.planned.stage.Shuffle;
-import io.rondo.engine.planned.stage.Stage;
-import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.physical.PlanNode;
+import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.planned.physical.Stage;
+import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.engine.recorded.FailedAt;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
@@ -46,11 +47,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Runs a task of any stage: gives its input to its pipeline, and finishes its map output and its files. For one thread.
+ * Runs a task of any stage: gives its input to its operators, and finishes its map output and its files. For one thread.
  */
 final class TaskAttempt implements TaskHost {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskAttempt.class);
+
     private final RunningAttempt attempt;
     private final AttemptId id;
     private final JobCode code;
@@ -58,7 +63,7 @@ final class TaskAttempt implements TaskHost {
     private final AttemptServices services;
     private final StageGraph graph;
     private final Stage stage;
-    private final Operator head;
+    private final PlanNode head;
     private final boolean views;
     private final Path scratch;
     private final WorkerMemory.Share memory;
@@ -71,6 +76,7 @@ final class TaskAttempt implements TaskHost {
     private final Map<Integer, CheckedEmitter<Object, Object>> emitterOfOutput = new HashMap<>();
     private final Map<String, Long> countedBySteps = new HashMap<>();
     private TaskInput input;
+    private byte[] chosen;
     private MapOutputFile mapOutput;
     private Warnings.Watch warnings;
 
@@ -83,7 +89,7 @@ final class TaskAttempt implements TaskHost {
         this.graph = code.graph(classes.loader());
         this.stage = new StageNumbers(graph).stage(id.stage());
         this.head = graph.head(stage, id.task());
-        this.views = PassThrough.possible(graph, head);
+        this.views = head.operator().leavesViews();
         this.scratch = services.scratch().resolve(id.job());
         this.memory = services.memory().open();
         this.shuffles = new ShuffleInputs(attempt, graph, stage, services.openShuffles(scratch, memory));
@@ -125,7 +131,7 @@ final class TaskAttempt implements TaskHost {
                 }
                 input = openInput();
                 classes.awaitTurn(context::progress);
-                return runPipeline();
+                return runOperators();
             } catch (IOException e) {
                 throw shuffles.cause(e);
             } catch (UserCode.Failed e) {
@@ -166,10 +172,11 @@ final class TaskAttempt implements TaskHost {
     }
 
     private TaskInput openInput() throws IOException, InterruptedException {
-        if (head.operation() instanceof Operation.Receive receive) {
-            return receive.shuffle().format().isRaw()
-                    ? new RawPartitionInput(this, receive.shuffle(), shuffles)
-                    : new PartitionInput(this, receive, shuffles);
+        if (stage.kind() != Stage.Kind.MAP) {
+            Shuffle shuffle = graph.physical().shuffle(head.shuffle());
+            return shuffle.format(plan()).isRaw()
+                    ? new RawPartitionInput(this, shuffle, shuffles)
+                    : new PartitionInput(this, shuffle, head.operator() == OperatorKind.REDUCE, shuffles);
         }
         InputSplit split = split(id.task());
         return new SplitInput(this, graph.plan(), split, services.storages());
@@ -179,32 +186,35 @@ final class TaskAttempt implements TaskHost {
         return code.file().splits().get(graph.split(stage, task));
     }
 
-    private Report runPipeline() throws Exception {
+    private Report runOperators() throws Exception {
         mapOutput = openMapOutput();
         try (MapOutputFile file = mapOutput;
-                Pipeline pipeline = new Pipeline(graph, stage, id.task(), this)) {
-            UserCode.call(this::check, pipeline::setup);
-            input.feed(pipeline);
+                Driver driver = new Driver(graph, stage, id.task(), this)) {
+            UserCode.call(this::check, driver::open);
+            input.feed(driver.source());
             attempt.position().clear();
-            UserCode.call(this::checkAfterSteps, pipeline::cleanup);
+            UserCode.call(this::checkAfterSteps, driver::finish);
+            if (LOG.isDebugEnabled()) {
+                LOG.debug("{}: rows of its operators: {}", id, driver.rows());
+            }
             context.check();
-            return stage.kind() == Stage.Kind.PLAN ? planned(pipeline.choice(Choice.MAX_BYTES)) : finish(file);
+            return stage.kind() == Stage.Kind.PLAN ? planned(chosen) : finish(file);
         }
     }
 
     private MapOutputFile openMapOutput() throws IOException {
         List<ShuffleShape<Object, Object>> shapes = new ArrayList<>();
         for (Shuffle shuffle : stage.sends()) {
-            ShuffleShape<Object, Object> shape = shuffle.sending(planner -> choice(graph.stageOf(planner)));
-            shapes.add(views ? PassThrough.ofViews(shape) : shape);
+            ShuffleShape<Object, Object> shape = shuffle.sending(plan(), planner -> choice(graph.stageOf(planner)));
+            shapes.add(views ? shape.ofViews() : shape);
         }
         if (!shapes.isEmpty()) {
             Files.deleteIfExists(scratch().resolve(id.name()));
         }
         DataSettings settings = new DataSettings(services.memory().equalShare(), scratch, memory)
-                .fixedBy(graph.sizes())
+                .fixedBy(graph.physical().buffers())
                 .atLevel(code.submission().level());
-        if (!(head.operation() instanceof Operation.Receive)) {
+        if (stage.kind() == Stage.Kind.MAP) {
             // A short last split takes the buffer that an earlier task has left.
             settings = settings.forSplitOf(
                     Math.max(split(0).length(), split(id.task()).length()));
@@ -276,7 +286,7 @@ final class TaskAttempt implements TaskHost {
         }
     }
 
-    /** The exception to throw when the pipeline has thrown one: an earlier failure of the engine comes first. */
+    /** The exception to throw when an operator has thrown one: an earlier failure of the engine comes first. */
     Exception failure(Throwable e) throws IOException {
         checkAfterSteps();
         return UserCode.failure(e);
@@ -297,6 +307,10 @@ final class TaskAttempt implements TaskHost {
 
     RunningAttempt attempt() {
         return attempt;
+    }
+
+    JobPlan plan() {
+        return graph.plan();
     }
 
     boolean passesViews() {
@@ -323,8 +337,8 @@ final class TaskAttempt implements TaskHost {
      */
     DataSettings reserveMerge(Shuffle shuffle) {
         DataSettings settings = new DataSettings(services.memory().equalShare() / 2, scratch, memory);
-        if (shuffle.format().fold().isPresent() && !stage.sends().isEmpty()) {
-            settings = settings.fixedBy(graph.sizes());
+        if (shuffle.format(plan()).fold().isPresent() && !stage.sends().isEmpty()) {
+            settings = settings.fixedBy(graph.physical().buffers());
         }
         memory.need(settings.mergeMemory());
         return settings;
@@ -342,10 +356,7 @@ final class TaskAttempt implements TaskHost {
 
     /** The shape of the task's partition with a fold of its own, since the user's is for one thread. */
     ShuffleShape<?, ?> shapeForAnotherThread() {
-        return ((Operation.Receive)
-                        code.graph(classes.loader()).operators().get(head.id()).operation())
-                .shuffle()
-                .receiving();
+        return graph.physical().shuffle(head.shuffle()).receiving(code.plan(classes.loader()));
     }
 
     @Override
@@ -361,7 +372,7 @@ final class TaskAttempt implements TaskHost {
     @Override
     public Emitter<Object, Object> send(Shuffle shuffle) {
         sent.add(new CheckedEmitter<>(
-                attempt, builder(shuffle), Work.SORTING, shuffle.format().isRaw()));
+                attempt, builder(shuffle), Work.SORTING, shuffle.format(plan()).isRaw()));
         return sent.get(sent.size() - 1);
     }
 
@@ -409,8 +420,13 @@ final class TaskAttempt implements TaskHost {
     }
 
     @Override
-    public Optional<BatchHost> batchHost() {
-        return Optional.of(batches);
+    public BatchHost batchHost() {
+        return batches;
+    }
+
+    @Override
+    public void chose(byte[] choice) {
+        chosen = choice;
     }
 
     @Override

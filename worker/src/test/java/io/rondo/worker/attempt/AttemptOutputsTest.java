@@ -19,7 +19,7 @@ import io.rondo.engine.data.storage.BucketStorage.Upload;
 import io.rondo.engine.planned.job.ReducerCount;
 import io.rondo.engine.planned.job.SizeEstimates;
 import io.rondo.engine.planned.stage.JobSizes;
-import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -98,7 +98,7 @@ class AttemptOutputsTest {
                 plan, List.of(List.of(new InputSplit(0, List.of()))), new ReducerCount(1, 1), 0, 0, List.of());
         return new AttemptOutputs(
                 new RunningAttempt(new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0), report -> {}),
-                StageGraph.of(plan, sizes),
+                PhysicalPlanner.plan(plan, sizes),
                 submission,
                 false,
                 null,

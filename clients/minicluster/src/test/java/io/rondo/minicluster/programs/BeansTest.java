@@ -255,7 +255,7 @@ class BeansTest {
                         .map(Sale::getCents)
                         .write(Text.values("out")),
                 List.of());
-        Layouts layouts = new Layouts(defined, List.of(), true);
+        Layouts layouts = new Layouts(defined, List.of());
 
         assertEquals(
                 List.of(true, true, false, false),

@@ -178,7 +178,8 @@ final class RejectSteps {
         return all.gather(VERB, format, Flow.INTERNAL)
                 .then(
                         VERB,
-                        new Action.Each(() -> new RejectTally(limit, needsGood), Code.CHANGES_KEYS),
+                        new Action.Each(
+                                () -> new RejectTally(limit, needsGood), Code.CHANGES_KEYS, new Form.TallyRejects()),
                         StepTypes.of(DataType.of(Void.class), DataType.of(Reject.class)));
     }
 }

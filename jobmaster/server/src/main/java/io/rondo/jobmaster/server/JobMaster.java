@@ -31,12 +31,14 @@ import io.rondo.coordination.leader.LeaderSpec;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.client.FileStore;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.JobFeature;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.LogProtocol;
 import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import io.rondo.jobmaster.client.protocol.QueueRule;
+import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.jobmaster.server.core.JobAttempts;
@@ -316,11 +318,18 @@ public final class JobMaster implements AutoCloseable {
     }
 
     private CompletableFuture<ClientProtocol.Submitted> submit(JobSubmission request, Caller caller) {
-        JobSubmission submission = request.using(request.features().stream()
-                .filter(feature -> feature != JobFeature.STATED_LEVEL)
-                .toList());
+
         LeaderHost<JobCommand, JobRecord, JobEffect> now = host;
         Optional<Term> term = now == null ? Optional.empty() : now.term();
+        if (Replanning.isUsedBy(request)) {
+            throw RondoException.user("bad-submission", "Only the master adds the stage that plans a job again.");
+        }
+        JobSubmission submission = caller.levels().newest() < JobLevel.LAST_UNSTATED
+                ? Replanning.adopt(
+                        request, term.isPresent() && term.get().journal().level() > JobLevel.LAST_UNSTATED)
+                : request.using(request.features().stream()
+                        .filter(feature -> feature != JobFeature.STATED_LEVEL)
+                        .toList());
         return term.map(leading -> lookup.lastNumber(leading.epoch()))
                 // another master leads and this one will refuse the submission
                 .orElse(CompletableFuture.completedFuture(0L))

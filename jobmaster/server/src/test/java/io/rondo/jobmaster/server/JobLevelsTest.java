@@ -15,8 +15,8 @@ import io.rondo.coordination.Coordination;
 import io.rondo.coordination.memory.MemoryService;
 import io.rondo.coordination.memory.MemorySnapshots;
 import io.rondo.dfs.client.FileStore;
+import io.rondo.engine.planned.stage.EarlierSizes;
 import io.rondo.engine.planned.stage.JobLevel;
-import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.profile.Diagnosis;
@@ -47,7 +47,10 @@ class JobLevelsTest {
         byte[] file = Wire.of(JobFile.class)
                 .encode(new JobFile(
                         List.of(new InputSplit(0, List.of())),
-                        new JobSizes(List.of(1), List.of(), 0, 0, 0, true, true, List.of(), fewerSorts)));
+                        new EarlierSizes(List.of(1), List.of(), 0, 0, 0, true, true, List.of(), fewerSorts),
+                        List.of(),
+                        List.of(),
+                        null));
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> switch (method.getName()) {
                     case "transactions", "open" -> store(method.getReturnType(), fewerSorts);

@@ -139,6 +139,11 @@ public final class Shape {
         return new Shape(long.class, new PackedKeys(keys));
     }
 
+    /** Whether it was made with a codec, and not from a class. */
+    public boolean isCoded() {
+        return coded != null;
+    }
+
     public boolean isPacked() {
         return coded instanceof PackedKeys;
     }

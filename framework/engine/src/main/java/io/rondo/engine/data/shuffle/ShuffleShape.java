@@ -2,7 +2,10 @@ package io.rondo.engine.data.shuffle;
 
 import io.rondo.api.Combiner;
 import io.rondo.api.Partitioner;
+import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.KeyHash;
@@ -97,5 +100,18 @@ public record ShuffleShape<K, V>(
             }
         }
         return low;
+    }
+
+    /** The same shape for records that are views of their bytes. */
+    @SuppressWarnings("unchecked") // a codec that is not plain is given what it was made for
+    public ShuffleShape<Object, Object> ofViews() {
+        DataType view = DataType.of(ByteView.class);
+        return new ShuffleShape<>(
+                keys.plain() ? Codecs.shuffleKey(view) : (Codec<Object>) keys,
+                values.plain() ? Codecs.value(view) : (Codec<Object>) values,
+                Optional.empty(),
+                Optional.empty(),
+                boundaries,
+                partitions);
     }
 }

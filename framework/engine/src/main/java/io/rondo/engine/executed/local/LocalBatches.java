@@ -4,7 +4,7 @@ import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.table.ParallelWork;
-import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.physical.Shuffle;
 import java.nio.file.Path;
 import java.util.function.Function;
 

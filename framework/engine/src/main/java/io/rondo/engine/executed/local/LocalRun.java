@@ -19,18 +19,17 @@ import io.rondo.engine.executed.io.SplitReader;
 import io.rondo.engine.executed.io.TaskOutputs;
 import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.operator.BatchSource;
-import io.rondo.engine.executed.task.Pipeline;
-import io.rondo.engine.executed.task.StrictEmitter;
-import io.rondo.engine.executed.task.TaskHost;
+import io.rondo.engine.executed.operator.SourceOperator;
+import io.rondo.engine.executed.operator.StrictEmitter;
+import io.rondo.engine.executed.operator.TaskHost;
+import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.job.JobPlanner;
-import io.rondo.engine.planned.stage.JobLimits;
-import io.rondo.engine.planned.stage.Operation;
-import io.rondo.engine.planned.stage.Shuffle;
-import io.rondo.engine.planned.stage.Stage;
-import io.rondo.engine.planned.stage.StageGraph;
-import io.rondo.engine.planned.stage.TaskNames;
+import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.planned.physical.Stage;
+import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.planned.physical.TaskNames;
 import io.rondo.engine.recorded.FailedAt;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
@@ -94,13 +93,13 @@ final class LocalRun {
             for (int task = 0; task < stage.tasks() && !skipped.get(stage.index()); task++) {
                 JobPlan plan = Plans.define(job.program().get(), job.arguments(), planned.settings());
                 JobPlanner.requireSame(planned.plan().fingerprint(), plan);
-                new LocalTask(StageGraph.of(plan, planned.graph().sizes()), stage.index(), task).run();
+                new LocalTask(new StageGraph(plan, planned.graph().physical()), stage.index(), task).run();
             }
         }
     }
 
     private LocalShuffle<Object, Object> records(Shuffle shuffle) {
-        return shuffles.computeIfAbsent(shuffle.id(), id -> new LocalShuffle<>(shuffle.receiving()));
+        return shuffles.computeIfAbsent(shuffle.id(), id -> new LocalShuffle<>(shuffle.receiving(planned.plan())));
     }
 
     private InputFile open(FileSlice slice) throws IOException {
@@ -133,46 +132,41 @@ final class LocalRun {
 
         void run() throws Exception {
             try (outputs;
-                    Pipeline pipeline = new Pipeline(graph, stage, task, this)) {
-                pipeline.setup();
-                if (graph.head(stage, task).operation() instanceof Operation.Receive receive) {
-                    receive(receive.shuffle(), pipeline);
+                    Driver driver = new Driver(graph, stage, task, this)) {
+                driver.open();
+                if (stage.kind() == Stage.Kind.MAP) {
+                    read(planned.splits().get(graph.split(stage, task)), driver.source());
                 } else {
-                    read(planned.splits().get(graph.split(stage, task)), pipeline);
+                    receive(graph.physical().shuffle(graph.head(stage, task).shuffle()), driver.source());
                 }
                 position.clear();
-                callSteps(pipeline::cleanup);
-                if (stage.kind() == Stage.Kind.PLAN) {
-                    byte[] choice = pipeline.choice(JobLimits.MAX_CHOICE_BYTES);
-                    choices.put(stage.index(), choice);
-                    graph.skipped(stage, choice).forEach(needless -> skipped.set(needless.index()));
-                }
+                callSteps(driver::finish);
                 emitters.forEach(StrictEmitter::check);
                 context.check();
                 receipts.add(outputs.prepare());
             }
         }
 
-        private void read(InputSplit split, Pipeline pipeline) throws Exception {
+        private void read(InputSplit split, SourceOperator first) throws Exception {
             try (SplitReader reader = SplitReader.of(graph.plan(), split, LocalRun.this::open)) {
                 position.reading(graph.plan().inputs().get(split.input()), reader);
-                if (pipeline.source().isPresent()) {
-                    readBatches(reader, pipeline);
+                if (first.batches().isPresent()) {
+                    readBatches(reader, first);
                 }
-                while (!pipeline.hasEnough() && reader.next()) {
+                while (!first.hasEnough() && reader.next()) {
                     context.at(reader.input(), reader.offset());
                     BorrowedView<?> key = BorrowedView.of(reader.key());
                     BorrowedView<?> value = BorrowedView.of(reader.value());
                     position.read(reader.key());
-                    callSteps(() -> pipeline.accept(key.value(), value.value()));
+                    callSteps(() -> first.emit(key.value(), value.value()));
                     key.end();
                     value.end();
                 }
             }
         }
 
-        private void readBatches(SplitReader reader, Pipeline pipeline) throws Exception {
-            BatchSource source = pipeline.source().orElseThrow();
+        private void readBatches(SplitReader reader, SourceOperator first) throws Exception {
+            BatchSource source = first.batches().orElseThrow();
             int[] rows = new int[Column.BATCH_ROWS];
             for (BatchReader slice; (slice = reader.nextInBatches(source.rowClass())) != null; ) {
                 source.begin(slice, reader.input());
@@ -180,21 +174,21 @@ final class LocalRun {
                     context.at(reader.input(), reader.offset());
                     int listed = count;
                     callSteps(() -> source.accept(rows, listed));
-                    if (pipeline.hasEnough()) {
+                    if (first.hasEnough()) {
                         return;
                     }
                 }
             }
         }
 
-        private void receive(Shuffle shuffle, Pipeline pipeline) throws Exception {
+        private void receive(Shuffle shuffle, SourceOperator first) throws Exception {
             records(shuffle)
                     .reduce(
                             task,
-                            shuffle.receiving(),
+                            shuffle.receiving(graph.plan()),
                             (key, values, none) -> {
                                 position.group(shuffle.inChunks() ? null : key);
-                                callSteps(() -> pipeline.reduce(key, values));
+                                callSteps(() -> first.reduce(key, values));
                             },
                             null);
         }
@@ -206,7 +200,7 @@ final class LocalRun {
                 throw namesItsRow;
             } catch (Exception | Error e) {
                 position.keepCursor();
-                if (!(graph.head(stage, task).operation() instanceof Operation.Receive)) {
+                if (stage.kind() == Stage.Kind.MAP) {
                     InputSplit split = planned.splits().get(graph.split(stage, task));
                     position.findRow(graph.plan().inputs().get(split.input()), split, LocalRun.this::open, () -> {});
                 }
@@ -235,7 +229,8 @@ final class LocalRun {
 
         @Override
         public Emitter<Object, Object> send(Shuffle shuffle) {
-            ShuffleShape<Object, Object> shape = shuffle.sending(planner -> choice(graph.stageOf(planner)));
+            ShuffleShape<Object, Object> shape =
+                    shuffle.sending(graph.plan(), planner -> choice(graph.stageOf(planner)));
             LocalShuffle<Object, Object> records = records(shuffle);
             return strict((key, value) -> records.add(shape, key, value));
         }
@@ -251,8 +246,14 @@ final class LocalRun {
         }
 
         @Override
-        public Optional<BatchHost> batchHost() {
-            return Optional.of(new LocalBatches(position, scratch(), LocalRun.this::records));
+        public BatchHost batchHost() {
+            return new LocalBatches(position, scratch(), LocalRun.this::records);
+        }
+
+        @Override
+        public void chose(byte[] choice) {
+            choices.put(stage.index(), choice);
+            graph.skipped(stage, choice).forEach(needless -> skipped.set(needless.index()));
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.table.ParallelWork;
-import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.physical.Shuffle;
 import java.io.IOException;
 import java.nio.file.Path;
 

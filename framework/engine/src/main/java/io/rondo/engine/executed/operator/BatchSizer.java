@@ -47,16 +47,17 @@ final class BatchSizer {
      * @param results the columns in which it leaves them
      * @param step makes the step, which passes its results to the sink that it is given
      */
-    BatchSink around(Column[] results, BatchSink next, UnaryOperator<BatchSink> step) {
+    BatchOperator around(Column[] results, BatchOperator next, UnaryOperator<BatchOperator> step) {
         return around(results, () -> results, next, step);
     }
 
     /** @param weighed the results with what the step has gathered beside them, which a later step may copy for each row */
-    BatchSink around(Column[] results, Supplier<Column[]> weighed, BatchSink next, UnaryOperator<BatchSink> step) {
+    BatchOperator around(
+            Column[] results, Supplier<Column[]> weighed, BatchOperator next, UnaryOperator<BatchOperator> step) {
         if (!schema.varies()) {
             return step.apply(next);
         }
-        BatchSink sized = step.apply(batch -> {
+        BatchOperator sized = step.apply(batch -> {
             saw(weighed.get(), batch.rows(), batch.count());
             next.accept(batch);
             if (rows < Column.BATCH_ROWS) {

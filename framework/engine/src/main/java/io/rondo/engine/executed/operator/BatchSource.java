@@ -15,7 +15,7 @@ import java.util.BitSet;
 public final class BatchSource {
     private final Shape components;
     private final Cursor cursor;
-    private final BatchSink next;
+    private final BatchOperator next;
     private final Column[] decoded;
     private final Column positions = Column.ofNumbers(Column.BATCH_ROWS);
     private final Keys keys = new Keys();
@@ -29,7 +29,7 @@ public final class BatchSource {
      * @param components those to read
      * @param rows the shape in which the steps take the records
      */
-    BatchSource(Shape components, Shape rows, Cursor cursor, BatchSink next) {
+    BatchSource(Shape components, Shape rows, Cursor cursor, BatchOperator next) {
         this.components = components;
         this.cursor = cursor;
         this.next = rows.isRecord() ? next : building(rows, next);
@@ -37,7 +37,7 @@ public final class BatchSource {
     }
 
     /** A constructor that checks or changes its arguments runs once for each row, and its objects go on. */
-    private BatchSink building(Shape rows, BatchSink steps) {
+    private BatchOperator building(Shape rows, BatchOperator steps) {
         RowGetter getter = components.getter();
         Results records = Results.of(rows);
         MapLoop loop = MapLoop.of(record -> record, getter, records.setter());

@@ -8,9 +8,9 @@ import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.JoinTable;
 import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.engine.executed.table.Schema;
-import io.rondo.engine.planned.stage.Layouts;
-import io.rondo.engine.planned.stage.Layouts.Layout;
-import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.physical.JoinLayout;
+import io.rondo.engine.planned.physical.Layout;
+import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
 import java.io.IOException;
@@ -34,15 +34,14 @@ final class BucketJoin extends ChunkReceiver {
     private final JoinProbe probe;
     private final Bucket bucket = new Bucket(1);
     private boolean hasRight;
-    private long records;
 
     BucketJoin(
             Action.Join join,
-            Layouts.Join layout,
+            JoinLayout layout,
             long maxBytes,
             BatchHost host,
             Groups<ByteView, ByteView> rightBuckets,
-            BatchSink next)
+            BatchOperator next)
             throws IOException {
         super(host);
         this.type = join.type();
@@ -72,14 +71,14 @@ final class BucketJoin extends ChunkReceiver {
 
     @Override
     void add(ByteView chunk) throws Exception {
-        records += Chunks.rowsOf(chunk);
+
         bucket.addLeft(chunk);
     }
 
     @Override
     void end() throws Exception {
         bucket.endLeft();
-        host.received(records, 0);
+        host.received(rows, 0);
     }
 
     @Override
@@ -245,11 +244,11 @@ final class BucketJoin extends ChunkReceiver {
         }
 
         private void joinPiece() throws Exception {
-            probe.use(tableOfRight(), type.filters() ? JoinType.SEMI : JoinType.INNER);
+            probe.use(tableOfRight(), type.onlyMatches());
             forEachLeft(batch -> {
-                if (type == JoinType.SEMI) {
+                if (type.ofLeft(true) == JoinType.Result.ITSELF) {
                     joinUnmatched(batch);
-                } else if (type != JoinType.ANTI) {
+                } else if (type.keepsMatches()) {
                     probe.accept(batch);
                 }
                 Batch found = probe.matching(batch);
@@ -271,7 +270,7 @@ final class BucketJoin extends ChunkReceiver {
             }
         }
 
-        private void forEachLeft(BatchSink sink) throws Exception {
+        private void forEachLeft(BatchOperator sink) throws Exception {
             first = 0;
             leftFiles.read(number, chunk -> {
                 Batch batch = decodeLeft(chunk);

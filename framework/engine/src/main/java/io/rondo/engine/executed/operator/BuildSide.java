@@ -8,9 +8,9 @@ import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.JoinTable;
 import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.engine.executed.table.Schema;
-import io.rondo.engine.planned.stage.Layouts.Layout;
-import io.rondo.engine.planned.stage.Operation;
-import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.physical.Layout;
+import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.plan.bytes.ByteInput;
 import java.io.IOException;
@@ -23,12 +23,13 @@ final class BuildSide {
 
     private BuildSide() {}
 
-    static JoinTable load(Layout layout, Operation.HashJoin join, BatchHost host, ParallelWork work) throws Exception {
-        ColumnBuffer rows = join.right().inChunks()
-                ? ofChunks(layout, join.right(), host, work)
-                : ofRecords(layout, join.right(), host);
-        return new JoinTable(
-                layout.keys(), layout.values(), rows, join.join().type().filters(), work);
+    static JoinTable load(OperatorContext context, JoinType type, ParallelWork work) throws Exception {
+        Layout layout = context.table();
+        Shuffle shuffle = context.shuffle();
+        ColumnBuffer rows = shuffle.inChunks()
+                ? ofChunks(layout, shuffle, context.batchHost(), work)
+                : ofRecords(layout, shuffle, shuffle.format(context.plan()), context.batchHost());
+        return new JoinTable(layout.keys(), layout.values(), rows, type.filters(), work);
     }
 
     /** Chunks are smaller than columns, so they are kept until the number of rows is known. */
@@ -54,12 +55,13 @@ final class BuildSide {
         return Schema.concat(batch.keys(layout.keys()), batch.values(layout.values()));
     }
 
-    private static ColumnBuffer ofRecords(Layout layout, Shuffle shuffle, BatchHost host) throws Exception {
+    private static ColumnBuffer ofRecords(Layout layout, Shuffle shuffle, ShuffleFormat format, BatchHost host)
+            throws Exception {
         ColumnBuffer rows = new ColumnBuffer(Schema.of(layout).width(), Column.BATCH_ROWS);
         Collector collector =
                 new Collector(layout, host, batch -> rows.append(columns(batch, layout), batch.rows(), batch.count()));
-        Emitter<Object, Object> out = collector.emitter();
-        ShuffleFormat format = shuffle.format();
+        Emitter<Object, Object> out = collector.input();
+
         ByteInput in = new ByteInput();
         host.readAll(shuffle, (key, value) -> {
             Object decoded = format.keys().read(in.reset(key.bytes, key.offset, key.length));
@@ -70,14 +72,16 @@ final class BuildSide {
     }
 
     /** Measures what records would take in such a table. It stops when they are too many for one. */
-    static final class Size implements BatchSink {
+    static final class Size implements BatchOperator {
         private final Layout layout;
         private final Schema schema;
         private final long limit;
+        private final Emitter<Object, Object> out;
         private long bytes;
         private long headers;
 
-        Size(Layout layout, long limit) {
+        Size(Layout layout, long limit, Emitter<Object, Object> out) {
+            this.out = out;
             this.layout = layout;
             this.schema = Schema.of(layout);
             this.limit = limit;
@@ -96,7 +100,8 @@ final class BuildSide {
          * The headers of strings count against the heap, but not against the limit for broadcasts. They can be most of a
          * table, and a join whose side is measured here would otherwise sort its large side.
          */
-        void emit(Emitter<Object, Object> out) throws Exception {
+        @Override
+        public void finish() {
             out.emit(TableWeight.CONTENT.key(), (double) (bytes - headers));
             out.emit(TableWeight.HEAP_ONLY.key(), (double) headers);
         }

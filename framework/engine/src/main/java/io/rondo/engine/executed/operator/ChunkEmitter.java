@@ -5,7 +5,7 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.table.Schema;
-import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.physical.Shuffle;
 import java.io.IOException;
 
 /** Gives rows to a shuffle that is {@linkplain Shuffle#inChunks in chunks}, each chunk as one record. */
@@ -15,7 +15,7 @@ final class ChunkEmitter {
     private long chunks;
 
     ChunkEmitter(Shape keys, Schema schema, Shuffle shuffle, Emitter<Object, Object> out) {
-        this.scatter = Scatter.ofShuffle(keys, schema, shuffle.partitions() * shuffle.buckets(), shuffle.compact());
+        this.scatter = Scatter.ofShuffle(keys, schema, shuffle.partitions() * shuffle.buckets());
         this.out = out;
     }
 

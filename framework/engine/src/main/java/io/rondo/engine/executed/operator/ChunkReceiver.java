@@ -1,12 +1,13 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
-import java.io.Closeable;
-import java.io.IOException;
+import io.rondo.engine.executed.table.Chunks;
 
-/** Begins a task whose input is in chunks. These come in the order of their buckets, and it works on one at a time. */
-abstract class ChunkReceiver implements Emitter<Object, Object>, Closeable {
+/** Takes the chunks of a partition. These come in the order of their buckets, and it works on one at a time. */
+abstract class ChunkReceiver extends ObjectOperator {
+    /** The memory of a table, in fold buffers. */
+    private static final int TABLE = 4;
+
     private static final int NONE = -1;
 
     final BatchHost host;
@@ -22,8 +23,9 @@ abstract class ChunkReceiver implements Emitter<Object, Object>, Closeable {
 
     void end() throws Exception {}
 
-    @Override
-    public void close() throws IOException {}
+    static long tableBytes(OperatorContext context) {
+        return (long) TABLE * context.buffers().foldBuffer();
+    }
 
     @Override
     public final void emit(Object key, Object chunk) {
@@ -34,6 +36,7 @@ abstract class ChunkReceiver implements Emitter<Object, Object>, Closeable {
                 bucket = number;
                 begin(number);
             }
+            rows += Chunks.rowsOf((ByteView) chunk);
             add((ByteView) chunk);
             host.cursor().leave();
         } catch (Exception e) {
@@ -42,9 +45,11 @@ abstract class ChunkReceiver implements Emitter<Object, Object>, Closeable {
     }
 
     /** Ends the present bucket. */
-    final void finish() throws Exception {
+    @Override
+    public final void finish() throws Exception {
         if (bucket != NONE) {
             end();
+            host.cursor().leave();
         }
     }
 }

@@ -7,14 +7,14 @@ import io.rondo.engine.data.loop.ColumnEmitter;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.operator.NarrowSteps.Results;
 import io.rondo.engine.executed.table.Schema;
-import io.rondo.engine.planned.stage.Layouts.Layout;
+import io.rondo.engine.planned.physical.Layout;
 import io.rondo.plan.bytes.ByteOutput;
 
 /**
  * Makes batches of single records, and notes where each came from. User code may be given its emitter: the first
  * failure stays, even if that code catches it, and other threads are refused.
  */
-final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
+final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Cursor.Origins {
     private static final int PACKED_BYTES = 64 << 10;
 
     private final BatchHost host;
@@ -24,8 +24,9 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
     /** Null unless the keys are packed. */
     private final ByteOutput packed;
 
-    private final BatchSink next;
+    private final BatchOperator next;
     private final BatchSizer sizer;
+    private final Emitter<Object, Object> input;
     private final TaskThread thread = new TaskThread();
     private final Object[] places = new Object[Column.BATCH_ROWS];
     private final long[] offsets = new long[Column.BATCH_ROWS];
@@ -36,7 +37,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
 
     private Throwable failure;
 
-    Collector(Layout layout, BatchHost host, BatchSink next) {
+    Collector(Layout layout, BatchHost host, BatchOperator next) {
         this.host = host;
         this.cursor = host.cursor();
         this.keys = Results.of(layout.keys());
@@ -44,10 +45,34 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
         this.packed = layout.keys().isPacked() ? keys.columns()[0].packed : null;
         this.next = next;
         this.sizer = new BatchSizer(layout.keys(), layout.values());
+        this.input = ColumnEmitter.of(keys.setter(), values.setter(), this);
     }
 
-    Emitter<Object, Object> emitter() {
-        return ColumnEmitter.of(keys.setter(), values.setter(), this);
+    static Collector of(OperatorContext context) {
+        Collector collector = new Collector(context.output(), context.batchHost(), context.batches());
+        context.task().checks().add(collector::check);
+        return collector;
+    }
+
+    /** An emitter that is compiled for the classes of the keys and values. */
+    @Override
+    Emitter<Object, Object> input() {
+        return input;
+    }
+
+    @Override
+    public void emit(Object key, Object value) {
+        input.emit(key, value);
+    }
+
+    @Override
+    boolean isStrict() {
+        return true;
+    }
+
+    @Override
+    public void finish() {
+        flush();
     }
 
     @Override
@@ -99,6 +124,7 @@ final class Collector implements ColumnEmitter.Rows, Cursor.Origins {
         try {
             host.progress();
             if (count > 0) {
+                rows += count;
                 sizer.saw(Schema.concat(keys.columns(), values.columns()), Column.ALL_ROWS, count);
                 next.accept(new Batch(
                         Column.ALL_ROWS,

@@ -6,7 +6,7 @@ import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.GroupTable;
-import io.rondo.engine.planned.stage.Layouts;
+import io.rondo.engine.planned.physical.Fold;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -22,18 +22,18 @@ final class FoldReceiver extends ChunkReceiver {
 
     private final GroupTable table;
     private final long maxBytes;
-    private final BatchSink next;
+    private final BatchOperator next;
     private final Chunks chunks;
     private final ColumnBuffer decoded;
     private final KeyOrigins origins;
     private final FoldedRows results;
     private final Bucket bucket = new Bucket(1);
-    private long records;
+
     private long groups;
     private long unweighed;
 
     /** @param next takes the groups as {@link FoldedRows} gives them */
-    FoldReceiver(Layouts.Fold fold, long maxBytes, BatchHost host, BatchSink next) {
+    FoldReceiver(Fold fold, long maxBytes, BatchHost host, BatchOperator next) {
         super(host);
         this.keys = fold.keys();
         this.table = GroupTable.ofStates(keys, fold.values(), fold.columnar());
@@ -51,13 +51,12 @@ final class FoldReceiver extends ChunkReceiver {
     @Override
     void add(ByteView chunk) throws Exception {
         bucket.add(chunk);
-        records += decoded.size();
     }
 
     @Override
     void end() throws Exception {
         bucket.end();
-        host.received(records, groups);
+        host.received(rows, groups);
     }
 
     @Override

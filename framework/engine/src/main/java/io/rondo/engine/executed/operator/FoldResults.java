@@ -6,16 +6,16 @@ import io.rondo.engine.data.loop.PairLoop;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.operator.NarrowSteps.Results;
-import io.rondo.engine.planned.stage.Layouts.Layout;
+import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Makes the results of an aggregation of the states that {@link FoldedRows} gives. */
-final class FoldResults implements BatchSink {
+final class FoldResults implements BatchOperator {
     private final Layout layout;
     private final Cursor cursor;
-    private final BatchSink next;
+    private final BatchOperator next;
     private final List<Shape> states = new ArrayList<>();
     private final List<Part> parts = new ArrayList<>();
     private final RowGetter keys;
@@ -27,7 +27,7 @@ final class FoldResults implements BatchSink {
 
     private record Part(RowGetter states, MapLoop finish, Results results) {}
 
-    FoldResults(Columnar columnar, Layout layout, Cursor cursor, BatchSink next) {
+    FoldResults(Columnar columnar, Layout layout, Cursor cursor, BatchOperator next) {
         this.layout = layout;
         this.cursor = cursor;
         this.next = next;

@@ -10,8 +10,8 @@ import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.table.FoldTable;
 import io.rondo.engine.executed.table.GroupTable;
 import io.rondo.engine.executed.table.Schema;
-import io.rondo.engine.planned.stage.Layouts;
-import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.physical.Fold;
+import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.List;
  *       rare, so a table of such keys that has folded well is emptied when it outgrows the cache that the cores share.
  * </ul>
  */
-final class FoldSender implements BatchSink {
+final class FoldSender implements BatchOperator {
     private static final int CACHED_GROUPS = 1 << 16;
     private static final int SHARED_CACHE_GROUPS = 320_000;
     /** A table with this many groups is worth a spill of its own. */
@@ -41,10 +41,10 @@ final class FoldSender implements BatchSink {
     /** This many tables are filled without a search before the next one tries again. */
     private static final int UNSEARCHED_TABLES = 15;
 
-    private final Layouts.Fold fold;
+    private final Fold fold;
     private final GroupTable table;
     /** Merges a batch whose groups have been found. */
-    private final BatchSink merge;
+    private final BatchOperator merge;
 
     private final BatchHost host;
     private final long maxBytes;
@@ -69,7 +69,7 @@ final class FoldSender implements BatchSink {
      * @param shuffle the one that {@code out} gives the records to; null if it does something else with them
      * @param out takes chunks, or keys with partial results
      */
-    FoldSender(Layouts.Fold fold, long maxBytes, BatchHost host, Shuffle shuffle, Emitter<Object, Object> out) {
+    FoldSender(Fold fold, long maxBytes, BatchHost host, Shuffle shuffle, Emitter<Object, Object> out) {
         this.fold = fold;
         this.host = host;
         if (fold.columnar().ranking().isPresent()) {
@@ -108,7 +108,7 @@ final class FoldSender implements BatchSink {
         return inputs;
     }
 
-    private BatchSink partByPart(FoldTable states, List<Argument> arguments) {
+    private BatchOperator partByPart(FoldTable states, List<Argument> arguments) {
         List<Shape> columns = arguments.stream().map(Argument::resultsAsColumn).toList();
         return batch -> {
             for (int part = 0; part < arguments.size(); part++) {
@@ -122,7 +122,7 @@ final class FoldSender implements BatchSink {
     }
 
     /** The ranks take the place of the keys, which have found their groups. */
-    private BatchSink ranking(Columnar.Ranking ranking) {
+    private BatchOperator ranking(Columnar.Ranking ranking) {
         return new NarrowSteps(host.cursor())
                 .keyBy(
                         ranking.rank(),
@@ -179,7 +179,7 @@ final class FoldSender implements BatchSink {
         runs = 0;
     }
 
-    private BatchSink partials() {
+    private BatchOperator partials() {
         List<Shape> states = table.shapes().subList(1, table.shapes().size());
         RowGetter keys = fold.keys().getter();
         FoldedRows.Parts parts = new FoldedRows.Parts(states);
@@ -206,8 +206,10 @@ final class FoldSender implements BatchSink {
         return encodedKey;
     }
 
-    void finish() throws Exception {
+    @Override
+    public void finish() throws Exception {
         flush();
+        host.cursor().leave();
         if (chunks != null) {
             host.sent(shuffle, offered - chunks.chunks(), emitted - chunks.chunks());
         } else if (shuffle != null) {

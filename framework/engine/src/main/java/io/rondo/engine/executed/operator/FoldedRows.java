@@ -18,7 +18,7 @@ final class FoldedRows {
     }
 
     /** Passes on all groups, in the order of their arrival. */
-    void drain(BatchHost host, BatchSink next) throws Exception {
+    void drain(BatchHost host, BatchOperator next) throws Exception {
         for (int from = 0; from < table.rows(); from += Column.BATCH_ROWS) {
             host.progress();
             int count = Math.min(Column.BATCH_ROWS, table.rows() - from);

@@ -6,8 +6,8 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.Schema;
-import io.rondo.engine.planned.stage.Layouts.Layout;
-import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.physical.Layout;
+import io.rondo.engine.planned.physical.Shuffle;
 
 /**
  * Records that wait in a shuffle for a lookup that was made of them. Each batch is a chunk, and they keep their order.
@@ -17,10 +17,13 @@ import io.rondo.engine.planned.stage.Shuffle;
 final class HeldRecords {
     private HeldRecords() {}
 
-    /** @param partition the one that gets all records of this task */
-    static BatchSink sender(
-            Layout layout, Shuffle shuffle, int partition, BatchHost host, Emitter<Object, Object> out) {
-        Chunks chunks = new Chunks(Schema.of(layout), shuffle.compact());
+    static BatchOperator sender(OperatorContext context) {
+        Layout layout = context.input();
+        Shuffle shuffle = context.shuffle();
+        int partition = context.ownPartition(shuffle.partitions());
+        BatchHost host = context.batchHost();
+        Emitter<Object, Object> out = context.objects();
+        Chunks chunks = new Chunks(Schema.of(layout));
         return batch -> {
             Column[] columns = Schema.concat(batch.keys(layout.keys()), batch.values(layout.values()));
             out.emit(partition * shuffle.buckets(), chunks.encode(columns, batch.rows(), 0, batch.count()));
@@ -28,19 +31,18 @@ final class HeldRecords {
         };
     }
 
-    static ChunkReceiver receiver(Layout layout, BatchHost host, BatchSink next) {
+    static ChunkReceiver receiver(Layout layout, BatchHost host, BatchOperator next) {
         Chunks chunks = new Chunks(Schema.of(layout));
         ColumnBuffer decoded = new ColumnBuffer(Schema.of(layout).width(), Column.BATCH_ROWS);
         KeyOrigins origins = new KeyOrigins(layout.keys());
         return new ChunkReceiver(host) {
-            private long records;
 
             @Override
             void add(ByteView chunk) throws Exception {
                 decoded.clear();
                 chunks.decode(chunk, decoded);
-                records += decoded.size();
-                host.received(records, 1);
+
+                host.received(rows, 1);
                 next.accept(origins.batch(decoded.columns(), decoded.size()));
             }
         };

@@ -9,7 +9,7 @@ import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.operator.NarrowSteps.Results;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.JoinTable;
-import io.rondo.engine.planned.stage.Layouts;
+import io.rondo.engine.planned.physical.JoinLayout;
 import io.rondo.engine.planned.usage.CopiedComponents;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
@@ -20,11 +20,11 @@ import java.util.List;
  * Joins batches of the left side with a table. It looks at their keys first, so the other columns are decoded, and
  * records built, only for rows that are kept. Results come in the order of their left rows.
  */
-final class JoinProbe implements BatchSink {
+final class JoinProbe implements BatchOperator {
     private static final int NO_MATCH = -1;
 
     private final Action.Join join;
-    private final Layouts.Join layout;
+    private final JoinLayout layout;
     private final BatchHost host;
     private final Results results;
 
@@ -43,7 +43,7 @@ final class JoinProbe implements BatchSink {
     /** The one of the two for the present batch. */
     private Calls calls;
 
-    private final BatchSink probe;
+    private final BatchOperator probe;
     private final long[] hashes = new long[Column.BATCH_ROWS];
     private final int[] matched = new int[Column.BATCH_ROWS];
     /** For each matched row, the number of its key, and its only row in the table if there is one. */
@@ -56,13 +56,13 @@ final class JoinProbe implements BatchSink {
     private JoinTable table;
     private JoinType type;
 
-    JoinProbe(Action.Join join, Layouts.Join layout, BatchHost host, BatchSink next) {
+    JoinProbe(Action.Join join, JoinLayout layout, BatchHost host, BatchOperator next) {
         this.join = join;
         this.layout = layout;
         this.host = host;
         this.sizer = new BatchSizer(layout.result().orElseThrow().values());
-        this.leftParameter = join.exchanged() ? 1 : 0;
-        this.rightParameter = 1 - leftParameter;
+        this.leftParameter = join.leftInput();
+        this.rightParameter = join.rightInput();
         if (join.type().filters()) {
             results = null;
             passing = null;
@@ -165,16 +165,24 @@ final class JoinProbe implements BatchSink {
         return batch.withRows(unmatched, count);
     }
 
-    private void filter(Batch batch, BatchSink next) throws Exception {
-        Batch kept = type.keepsLeft() ? others(batch, matching(batch)) : matching(batch);
+    /** The rows of a batch that give a result. */
+    private Batch kept(Batch batch, Batch found) {
+        if (!type.keepsLeft()) {
+            return found;
+        }
+        return type.keepsMatches() ? batch : others(batch, found);
+    }
+
+    private void filter(Batch batch, BatchOperator next) throws Exception {
+        Batch kept = kept(batch, matching(batch));
         if (kept.count() > 0) {
             next.accept(kept);
         }
     }
 
-    private void join(Batch batch, BatchSink next) throws Exception {
+    private void join(Batch batch, BatchOperator next) throws Exception {
         Batch found = matching(batch);
-        Batch kept = type.keepsLeft() ? batch : found;
+        Batch kept = kept(batch, found);
         if (kept.count() == 0) {
             return;
         }
@@ -236,7 +244,7 @@ final class JoinProbe implements BatchSink {
         private boolean passes;
         private int count;
 
-        void join(Batch kept, Batch found, boolean copiesPass, BatchSink next) throws Exception {
+        void join(Batch kept, Batch found, boolean copiesPass, BatchOperator next) throws Exception {
             source = kept;
             passes = copiesPass;
             for (int i = 0, match = 0; i < kept.count(); i++) {
@@ -255,7 +263,7 @@ final class JoinProbe implements BatchSink {
             }
         }
 
-        private void add(int leftRow, int rightRow, BatchSink next) throws Exception {
+        private void add(int leftRow, int rightRow, BatchOperator next) throws Exception {
             leftRows[count] = leftRow;
             rightRows[count] = rightRow;
             if (++count >= sizer.rows()) {
@@ -263,7 +271,7 @@ final class JoinProbe implements BatchSink {
             }
         }
 
-        private void flush(BatchSink next) throws Exception {
+        private void flush(BatchOperator next) throws Exception {
             host.progress();
             keys.clear();
             keys.append(source.keys(layout.left().keys()), leftRows, count);

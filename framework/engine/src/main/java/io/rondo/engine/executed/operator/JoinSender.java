@@ -7,13 +7,13 @@ import io.rondo.engine.executed.table.JoinTable;
 import io.rondo.engine.executed.table.KeyFilter;
 import io.rondo.engine.executed.table.KeyHashes;
 import io.rondo.engine.executed.table.Schema;
-import io.rondo.engine.planned.stage.Layouts.Layout;
-import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.physical.Layout;
+import io.rondo.engine.planned.physical.Shuffle;
 import java.io.IOException;
 import java.util.Optional;
 
 /** Sends one side of a join in chunks, with only the columns that the join and later steps need. */
-final class JoinSender implements BatchSink {
+final class JoinSender implements BatchOperator {
     /** Rows are collected until there are this many, or this many bytes, so that a chunk has some hundred. */
     private static final int ROWS = 1 << 16;
 
@@ -29,6 +29,7 @@ final class JoinSender implements BatchSink {
     private final Optional<KeyFilter> filter;
     private final long[] hashes = new long[Column.BATCH_ROWS];
     private final int[] kept = new int[Column.BATCH_ROWS];
+    private Emitter<Object, Object> size = (key, bytes) -> {};
     private long offered;
     private long sent;
     private long waiting;
@@ -100,13 +101,15 @@ final class JoinSender implements BatchSink {
         buffer.clear();
     }
 
-    void finish() throws IOException {
+    @Override
+    public void finish() throws IOException {
         flush();
         host.sent(shuffle, offered - out.chunks(), sent - out.chunks());
+        size.emit(TableWeight.CONTENT.key(), (double) out.tableBytes());
     }
 
-    /** What the rows would take in a {@link JoinTable}, after {@link #finish}. */
-    long tableBytes() {
-        return out.tableBytes();
+    /** At the end, the emitter is told what the rows would take in a {@link JoinTable}. */
+    void reportSizeTo(Emitter<Object, Object> planning) {
+        size = planning;
     }
 }

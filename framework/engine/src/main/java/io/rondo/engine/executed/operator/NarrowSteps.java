@@ -13,7 +13,7 @@ import io.rondo.engine.data.loop.PairLoop;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
-import io.rondo.engine.planned.stage.Layouts.Layout;
+import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.planned.usage.CopiedComponents;
 import java.util.List;
 
@@ -28,7 +28,7 @@ record NarrowSteps(Cursor cursor) {
         }
     }
 
-    BatchSink filter(Function1<Object, Object> test, Shape values, BatchSink next) {
+    BatchOperator filter(Function1<Object, Object> test, Shape values, BatchOperator next) {
         Shape read = Argument.of(test, values).shape();
         RowGetter getter = read.getter();
         FilterLoop loop = FilterLoop.of(test, getter);
@@ -42,7 +42,7 @@ record NarrowSteps(Cursor cursor) {
         };
     }
 
-    BatchSink keyBy(Function1<Object, Object> function, Shape values, Shape keys, BatchSink next) {
+    BatchOperator keyBy(Function1<Object, Object> function, Shape values, Shape keys, BatchOperator next) {
         Argument argument = Argument.of(function, values);
         // Only a setter gives all NaNs the same bits, as keys need them.
         boolean asIs = argument.resultsAsColumn() == keys && keys.type() != Double.class && keys.type() != Float.class;
@@ -54,7 +54,7 @@ record NarrowSteps(Cursor cursor) {
                 batch.withKeys(batch.withValues(computation.of(batch)).values(keys)));
     }
 
-    BatchSink map(Function1<Object, Object> function, Shape values, Shape mapped, BatchSink next) {
+    BatchOperator map(Function1<Object, Object> function, Shape values, Shape mapped, BatchOperator next) {
         Results results = Results.of(mapped);
         Computation computation = computation(function, values, mapped, results);
         return new BatchSizer(mapped)
@@ -68,11 +68,11 @@ record NarrowSteps(Cursor cursor) {
 
     /** The components that the function only copies pass it by. */
     private Computation computation(Function1<Object, Object> function, Shape values, Shape shape, Results results) {
-        BatchSink whole = apply(function, values, results);
+        BatchOperator whole = apply(function, values, results);
         PassingColumns passing = PassingColumns.of(
                         function, List.of(values), shape, CopiedComponents.NONE, results.columns)
                 .orElse(null);
-        BatchSink rest = passing == null
+        BatchOperator rest = passing == null
                 ? null
                 : apply(function, passing.read(0, values), new Results(results.columns, passing.setter()));
         return batch -> {
@@ -82,7 +82,7 @@ record NarrowSteps(Cursor cursor) {
         };
     }
 
-    private BatchSink apply(Function1<Object, Object> function, Shape values, Results results) {
+    private BatchOperator apply(Function1<Object, Object> function, Shape values, Results results) {
         RowGetter getter = values.getter();
         MapLoop loop = MapLoop.of(function, getter, results.setter);
         return batch -> {
@@ -91,7 +91,7 @@ record NarrowSteps(Cursor cursor) {
         };
     }
 
-    BatchSink mapWithKey(Function2<Object, Object, Object> function, Layout in, Shape mapped, BatchSink next) {
+    BatchOperator mapWithKey(Function2<Object, Object, Object> function, Layout in, Shape mapped, BatchOperator next) {
         RowGetter keys = in.keys().getter();
         RowGetter values = in.values().getter();
         Results results = Results.of(mapped);
@@ -105,7 +105,7 @@ record NarrowSteps(Cursor cursor) {
     }
 
     /** Gives single records to a mapper. */
-    BatchSink through(Mapper<Object, Object, Object, Object> mapper, Layout in, Emitter<Object, Object> out) {
+    BatchOperator through(Mapper<Object, Object, Object, Object> mapper, Layout in, Emitter<Object, Object> out) {
         RowGetter keys = in.keys().getter();
         RowGetter values = in.values().getter();
         MapperLoop loop = MapperLoop.of(mapper, keys, values, out);
@@ -117,7 +117,7 @@ record NarrowSteps(Cursor cursor) {
     }
 
     /** Gives single records to an emitter. */
-    BatchSink into(Layout in, Emitter<Object, Object> out) {
+    BatchOperator into(Layout in, Emitter<Object, Object> out) {
         return through((key, value, emitter) -> emitter.emit(key, value), in, out);
     }
 }

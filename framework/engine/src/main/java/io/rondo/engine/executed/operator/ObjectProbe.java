@@ -1,25 +1,22 @@
 package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Emitter;
-import io.rondo.api.Function2;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.executed.table.JoinTable;
-import io.rondo.engine.planned.stage.Layouts;
+import io.rondo.engine.planned.physical.JoinLayout;
+import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.recorded.graph.Action;
-import io.rondo.engine.recorded.graph.JoinType;
 
 /**
  * Probes a table for a join whose results no batch can hold. Each goes on before the function is called again. A mutable
  * value is encoded, so each call gets one that no earlier call has changed.
  */
-final class ObjectProbe implements BatchSink {
-    private final JoinType type;
-    private final Function2<Object, Object, Object> function;
-    private final Layouts.Layout layout;
+final class ObjectProbe extends Matches implements BatchOperator {
+    private final Layout layout;
     private final JoinTable table;
     private final BatchHost host;
-    private final Emitter<Object, Object> out;
+
     private final RowGetter keys;
     private final RowGetter probe;
     private final RowGetter build;
@@ -27,13 +24,20 @@ final class ObjectProbe implements BatchSink {
     private final int[] matchedRows = new int[Column.BATCH_ROWS];
     private final int[] matchedKeys = new int[Column.BATCH_ROWS];
 
-    ObjectProbe(Action.Join join, Layouts.Join layouts, JoinTable table, BatchHost host, Emitter<Object, Object> out) {
-        this.type = join.type();
-        this.function = join.function();
+    private int row;
+
+    // The places in the table of the row's remaining matches.
+    private int place;
+    private int end;
+    private final boolean hasValues;
+
+    ObjectProbe(Action.Join join, JoinLayout layouts, JoinTable table, BatchHost host, Emitter<Object, Object> out) {
+        super(join, out);
         this.layout = layouts.left();
         this.table = table;
+        this.hasValues = !join.type().filters();
         this.host = host;
-        this.out = out;
+
         this.keys = layout.keys().getter();
         this.probe = layout.values().getter();
         this.build = layouts.right().values().getter();
@@ -47,14 +51,16 @@ final class ObjectProbe implements BatchSink {
         keys.bind(wanted);
         probe.bind(batch.values(layout.values()));
         for (int i = 0, match = 0; i < batch.count(); i++) {
-            int row = batch.rows()[i];
+            row = batch.rows()[i];
             batch.enter(host.cursor()).row = row;
+            boolean hasMatch = match < matches && matchedRows[match] == row;
+            if (hasMatch && hasValues) {
+                place = table.start(matchedKeys[match]);
+                end = table.start(matchedKeys[match] + 1);
+            }
+            match += hasMatch ? 1 : 0;
             try {
-                if (match < matches && matchedRows[match] == row) {
-                    emitMatches(row, matchedKeys[match++]);
-                } else if (type.keepsLeft()) {
-                    out.emit(keys.get(row), type.filters() ? probe.get(row) : function.apply(probe.get(row), null));
-                }
+                emit(hasMatch);
             } catch (Exception | Error e) {
                 host.failedAt(keys.get(row));
                 throw e;
@@ -62,14 +68,24 @@ final class ObjectProbe implements BatchSink {
         }
     }
 
-    private void emitMatches(int row, int key) throws Exception {
-        if (type == JoinType.SEMI) {
-            out.emit(keys.get(row), probe.get(row));
-        } else if (!type.filters()) {
-            for (int place = table.start(key); place < table.start(key + 1); place++) {
-                host.progress();
-                out.emit(keys.get(row), function.apply(probe.get(row), build.get(table.row(place))));
-            }
-        }
+    @Override
+    Object key() {
+        return keys.get(row);
+    }
+
+    @Override
+    Object left() {
+        return probe.get(row);
+    }
+
+    @Override
+    boolean hasNext() {
+        return place < end;
+    }
+
+    @Override
+    Object next() {
+        host.progress();
+        return build.get(table.row(place++));
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The steps of a task as they work on batches of columns. {@link io.rondo.engine.executed.operator.BatchPipeline}
- * connects them with each other, and with the steps that take single records.
+ * The operators that a task runs. Start with {@link io.rondo.engine.executed.operator.Operator}, their life cycle, and
+ * {@link io.rondo.engine.executed.operator.Operators}, which makes them from a physical plan.
  */
 package io.rondo.engine.executed.operator;

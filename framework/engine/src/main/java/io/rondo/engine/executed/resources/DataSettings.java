@@ -1,7 +1,7 @@
 package io.rondo.engine.executed.resources;
 
+import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.stage.JobLevel;
-import io.rondo.engine.planned.stage.JobSizes;
 import java.nio.file.Path;
 
 /**
@@ -55,7 +55,7 @@ public record DataSettings(
      * With the job's sizes for all that decides in which order values are folded, so that any worker writes the same
      * bytes.
      */
-    public DataSettings fixedBy(JobSizes sizes) {
+    public DataSettings fixedBy(Buffers sizes) {
         return new DataSettings(
                 memoryBytes,
                 scratch,

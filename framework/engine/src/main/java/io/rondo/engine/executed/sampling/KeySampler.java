@@ -6,15 +6,17 @@ import io.rondo.engine.data.shuffle.KeyRanges;
 import io.rondo.engine.data.shuffle.KeySample;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.executed.io.SplitReader;
-import io.rondo.engine.executed.task.Pipeline;
+import io.rondo.engine.executed.operator.SourceOperator;
+import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.RecordLimits;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.MissingClass;
 import io.rondo.engine.planned.job.RangeSampler;
+import io.rondo.engine.planned.physical.Stage;
+import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.stage.JobSizes;
-import io.rondo.engine.planned.stage.Stage;
-import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.planned.usage.PlanEffects;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
@@ -64,8 +66,7 @@ public final class KeySampler {
                     && gather.format().totalOrder()) {
                 int partitions = sizes.partitions(step, gather.format());
                 if (partitions > 1 && followsInputs(plan, step) && isRepeatable(plan, effects, step)) {
-                    // With any ranges at all, the map stages send their records straight to this shuffle.
-                    StageGraph graph = StageGraph.of(plan, sizes.with(step, List.of(new byte[0])));
+                    StageGraph graph = PhysicalPlanner.forSample(plan, sizes, step);
                     int records = (int) Math.min(MAX_RECORDS, (long) RECORDS_PER_RANGE * partitions);
                     List<KeyRanges.Sample> sample =
                             new KeySampler(sources).sample(graph, plan.leadingTo(step), records);
@@ -95,27 +96,27 @@ public final class KeySampler {
         List<MapTask> tasks = new ArrayList<>();
         for (Stage stage : graph.stages()) {
             for (int task = 0; stage.kind() == Stage.Kind.MAP && task < stage.tasks(); task++) {
-                if (steps.get(graph.head(stage, task).step().id())) {
+                if (steps.get(graph.head(stage, task).step())) {
                     tasks.add(new MapTask(stage, task));
                 }
             }
         }
         List<InputSplit> ordered = JobPlanner.inOrder(graph, splits);
-        SamplingHost host = new SamplingHost(context, new KeySample(MAX_KEYS, Integer.MAX_VALUE, 0));
+        SamplingHost host = new SamplingHost(graph.plan(), context, new KeySample(MAX_KEYS, Integer.MAX_VALUE, 0));
         int chosen = Math.min(MAX_SPLITS, tasks.size());
         for (int i = 0; i < chosen; i++) {
             MapTask task = tasks.get((int) ((long) i * tasks.size() / chosen));
             InputSplit split = ordered.get(graph.split(task.stage, task.index));
-            try (Pipeline pipeline = new Pipeline(graph, task.stage, task.index, host, steps::get)) {
-                pipeline.setup();
+            try (Driver driver = new Driver(graph, task.stage, task.index, host)) {
+                driver.open();
                 read(
                         SplitReader.of(
                                 graph.plan(),
                                 split,
                                 slice -> storages.apply(slice.uri()).open(slice)),
                         records / chosen,
-                        pipeline);
-                pipeline.cleanup(); // a mapper that adds up in memory emits only here
+                        driver.source());
+                driver.finish(); // a mapper that adds up in memory emits only here
             } catch (RondoException e) {
                 throw e;
             } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
@@ -138,13 +139,13 @@ public final class KeySampler {
                 e);
     }
 
-    private void read(SplitReader reader, int most, Pipeline pipeline) throws Exception {
+    private void read(SplitReader reader, int most, SourceOperator first) throws Exception {
         RecordLimit.Use limit = RecordLimits.use(context.settings());
         try (limit;
                 reader) {
             for (int left = most; left > 0 && reader.next(); left--) {
                 context.at(reader.input(), reader.offset());
-                pipeline.accept(reader.key(), reader.value());
+                first.emit(reader.key(), reader.value());
             }
         } catch (ConnectorFailure e) {
             throw RondoException.user("input-unreadable", "Cannot read " + e.getMessage());

@@ -7,19 +7,21 @@ import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.KeySample;
 import io.rondo.engine.data.shuffle.LookupTable;
-import io.rondo.engine.executed.task.StrictEmitter;
-import io.rondo.engine.executed.task.TaskHost;
-import io.rondo.engine.planned.stage.Shuffle;
-import io.rondo.engine.planned.stage.Stage;
+import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.executed.operator.StrictEmitter;
+import io.rondo.engine.executed.operator.TaskHost;
+import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.planned.physical.Stage;
+import io.rondo.engine.recorded.graph.JobPlan;
 import java.nio.file.Path;
 
 /**
  * Collects the keys that steps send for a sample. These steps follow the inputs directly, so they need nothing else.
  */
-record SamplingHost(TaskContext context, KeySample sample) implements TaskHost {
+record SamplingHost(JobPlan plan, TaskContext context, KeySample sample) implements TaskHost {
     @Override
     public Emitter<Object, Object> send(Shuffle shuffle) {
-        Codec<Object> keys = shuffle.format().keys();
+        Codec<Object> keys = shuffle.format(plan).keys();
         return new StrictEmitter<>((key, value) -> sample.add(key, keys));
     }
 
@@ -45,6 +47,16 @@ record SamplingHost(TaskContext context, KeySample sample) implements TaskHost {
 
     @Override
     public Path scratch() {
+        throw notSampled();
+    }
+
+    @Override
+    public BatchHost batchHost() {
+        throw notSampled();
+    }
+
+    @Override
+    public void chose(byte[] choice) {
         throw notSampled();
     }
 

@@ -59,7 +59,7 @@ public final class Chunks {
     private static final int KEPT_STRINGS = 1 << 10;
 
     private final Schema schema;
-    private final boolean mayCompact;
+
     private final ByteOutput single = new ByteOutput(256);
     private ByteOutput out;
 
@@ -79,13 +79,7 @@ public final class Chunks {
     private int touched;
 
     public Chunks(Schema schema) {
-        this(schema, true);
-    }
-
-    /** @param mayCompact false if a worker of an older release may read the chunks */
-    public Chunks(Schema schema, boolean mayCompact) {
         this.schema = schema;
-        this.mayCompact = mayCompact;
     }
 
     /** Encodes the rows that a part of a list names. The view is valid until the next call. */
@@ -105,7 +99,7 @@ public final class Chunks {
 
     void write(int index, Column column, int[] rows, int from, int count, ByteOutput chunk) {
         out = chunk;
-        Compact form = mayCompact ? schema.compact(index) : null;
+        Compact form = schema.compact(index);
         if (column == null) {
             out.writeByte(MISSING);
         } else if (column.compact != null && form != null) {

@@ -40,18 +40,18 @@ public final class Scatter {
     private int[] sorted = {};
 
     /** @param schema begins with the columns of the keys */
-    public static Scatter ofShuffle(Shape keys, Schema schema, int buckets, boolean mayCompact) {
-        return new Scatter(keys, schema, buckets, KeyHashes.SHARED, mayCompact);
+    public static Scatter ofShuffle(Shape keys, Schema schema, int buckets) {
+        return new Scatter(keys, schema, buckets, KeyHashes.SHARED);
     }
 
     /** Cuts a bucket again that is too large. Equal keys stay together under one seed. */
     public static Scatter ofCut(Shape keys, Schema schema, int buckets, long seed) {
-        return new Scatter(keys, schema, buckets, KeyHashes.thorough(seed), true);
+        return new Scatter(keys, schema, buckets, KeyHashes.thorough(seed));
     }
 
-    private Scatter(Shape keys, Schema schema, int buckets, KeyHashes function, boolean mayCompact) {
+    private Scatter(Shape keys, Schema schema, int buckets, KeyHashes function) {
         this.keys = keys;
-        this.chunks = new Chunks(schema, mayCompact);
+        this.chunks = new Chunks(schema);
         this.buckets = buckets;
         this.function = function;
         this.arrayBytes = schema.arrayBytes();

@@ -5,7 +5,7 @@ import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Delimited;
 import io.rondo.engine.data.loop.Shape;
-import io.rondo.engine.planned.stage.Layouts.Layout;
+import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.recorded.aggregate.Accumulator;
 import io.rondo.plan.bytes.ByteOutput;
 import java.math.BigDecimal;

@@ -19,6 +19,8 @@ import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.planned.io.PathConnector;
 import io.rondo.engine.planned.job.Increments.Purpose;
+import io.rondo.engine.planned.physical.Stage;
+import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.planned.position.PositionPiece;
 import io.rondo.engine.planned.stage.JobLevel;
@@ -27,8 +29,7 @@ import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.planned.stage.ObjectSteps;
-import io.rondo.engine.planned.stage.Stage;
-import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.planned.usage.ClockReads;
 import io.rondo.engine.planned.usage.CopiedConstants;
 import io.rondo.engine.planned.usage.PlanEffects;
@@ -273,7 +274,7 @@ public final class JobPlanner {
         JobSizes sizes = sizes(plan, byInput, objectSteps, request);
         ObjectStep.noteLargeInputs(plan, sizes, request.splitBytes());
         if (paths.local() && ReducerCount.bytes(splits) >= bytes(SettingKey.BATCH_THRESHOLD, request)) {
-            FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps, true), request.reducers());
+            FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps), request.reducers());
             ofTasks = fewer.splits(byInput);
             sizes = fewer.partitions(sizes(plan, ofTasks, objectSteps, request));
         }
@@ -298,7 +299,7 @@ public final class JobPlanner {
             JobPlan plan, PlanEffects effects, List<List<InputSplit>> splits, JobSizes sizes, JobRequest request) {
         JobStorages.Use files = JobStorages.use(storages);
         try (files) {
-            return StageGraph.of(
+            return PhysicalPlanner.plan(
                     plan,
                     sampler.withRanges(plan, sizes, new RangeSampler.Sources(request, storages, splits), effects));
         } catch (NoCodecException e) {

@@ -1,7 +1,7 @@
 package io.rondo.engine.planned.job;
 
+import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.stage.JobSizes;
-import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
@@ -73,13 +73,11 @@ public final class SizeEstimates {
         return new JobSizes(
                 splits.stream().map(List::size).toList(),
                 steps,
-                broadcastLimit,
-                (int) (foldBuffer == 0 ? DEFAULT_FOLD_BUFFER : Math.min(MAX_FOLD_BUFFER, foldBuffer)),
-                MERGE_WIDTH,
-                true,
-                true,
-                objectSteps,
-                true);
+                new Buffers(
+                        broadcastLimit,
+                        (int) (foldBuffer == 0 ? DEFAULT_FOLD_BUFFER : Math.min(MAX_FOLD_BUFFER, foldBuffer)),
+                        MERGE_WIDTH),
+                objectSteps);
     }
 
     /** The fold buffer of tasks that run in this process. */
@@ -114,6 +112,6 @@ public final class SizeEstimates {
             return new Estimate(first.bytes * LEFT_BY_FOLD, first.share);
         }
         Estimate all = new Estimate(inputs.stream().mapToDouble(Estimate::bytes).sum(), first.share);
-        return Layouts.formOf(step.action()) instanceof Form.Filter ? all.times(LEFT_BY_FILTER) : all;
+        return step.form() instanceof Form.Filter ? all.times(LEFT_BY_FILTER) : all;
     }
 }

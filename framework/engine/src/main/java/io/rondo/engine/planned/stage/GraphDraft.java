@@ -1,10 +1,11 @@
 package io.rondo.engine.planned.stage;
 
-import io.rondo.engine.data.codec.Codec;
-import io.rondo.engine.data.codec.Codecs;
-import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
@@ -12,25 +13,32 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
-/** The operators, shuffles and stages of a plan while it is being cut. Each method adds to them. */
+/** The nodes, shuffles and stages of a plan while it is being cut. Each method adds to them. */
 final class GraphDraft {
-    private final List<Operator> operators = new ArrayList<>();
+    private final List<LogicalNode> nodes = new ArrayList<>();
     private final List<StageDraft> stages = new ArrayList<>();
     /** The stages that send each shuffle. */
     private final List<Set<StageDraft>> senders = new ArrayList<>();
 
     private final Map<List<Object>, Shuffle> shared = new HashMap<>();
-    private final boolean compactChunks;
+    private final JobPlan plan;
 
-    GraphDraft(boolean compactChunks) {
-        this.compactChunks = compactChunks;
+    /** The shuffles that hold the records of lookups, by the steps that make the lookups. */
+    final Map<Integer, Shuffle> lookups = new TreeMap<>();
+
+    GraphDraft(JobPlan plan) {
+        this.plan = plan;
     }
 
-    List<Operator> operators() {
-        return operators;
+    ShuffleFormat format(Shuffle shuffle) {
+        return shuffle.format(plan);
+    }
+
+    List<LogicalNode> nodes() {
+        return nodes;
     }
 
     List<StageDraft> stages() {
@@ -42,69 +50,68 @@ final class GraphDraft {
     }
 
     /** Begins a stage. */
-    PlacedOperator begin(Step step, Operation head, Stage.Kind kind, int tasks) {
-        StageDraft stage = new StageDraft(kind, operators.size(), tasks);
+    PlacedNode begin(Step step, Operation head, Stage.Kind kind, int tasks) {
+        StageDraft stage = new StageDraft(kind, nodes.size(), tasks);
         stages.add(stage);
         return place(step, head, Set.of(stage));
     }
 
-    /** Adds an operator to the stages of its inputs. */
-    PlacedOperator add(Step step, Operation operation, PlacedOperator... inputs) {
+    /** Adds a node to the stages of its inputs. */
+    PlacedNode add(Step step, Operation operation, PlacedNode... inputs) {
         Set<StageDraft> all = new LinkedHashSet<>();
-        for (PlacedOperator input : inputs) {
-            operators.get(input.operator()).consumers().add(operators.size());
+        for (PlacedNode input : inputs) {
+            nodes.get(input.node()).consumers().add(nodes.size());
             all.addAll(input.stages());
         }
         return place(step, operation, all);
     }
 
-    private PlacedOperator place(Step step, Operation operation, Set<StageDraft> where) {
-        operators.add(new Operator(operators.size(), step, operation, new ArrayList<>()));
+    private PlacedNode place(Step step, Operation operation, Set<StageDraft> where) {
+        nodes.add(new LogicalNode(nodes.size(), step, operation, new ArrayList<>()));
         for (StageDraft stage : where) {
             stage.steps.add(step.verb());
         }
-        return new PlacedOperator(operators.size() - 1, where, null);
+        return new PlacedNode(nodes.size() - 1, where, null);
     }
 
-    /** Sends records to a shuffle without key ranges, or returns an equal one that they are sent to already. */
-    Shuffle send(Step step, PlacedOperator records, ShuffleFormat format, int partitions) {
-        for (int consumer : operators.get(records.operator()).consumers()) {
-            if (operators.get(consumer).operation() instanceof Operation.Send sent
+    /** Sends a step's input to a shuffle without key ranges, or returns an equal shuffle that it is sent to already. */
+    Shuffle send(Step step, int input, PlacedNode records, int partitions) {
+        ShuffleFormat format = step.action().formatOf(input);
+        for (int consumer : nodes.get(records.node()).consumers()) {
+            if (nodes.get(consumer).operation() instanceof Operation.Send sent
                     && sent.shuffle().partitions() == partitions
-                    && sent.shuffle().format().hashesLike(format)
-                    && sent.shuffle().format().fold().equals(format.fold())) {
+                    && format(sent.shuffle()).hashesLike(format)
+                    && format(sent.shuffle()).fold().equals(format.fold())) {
                 return sent.shuffle();
             }
         }
-        return send(step, records, format, partitions, List.of(), Operator.NONE);
+        return send(step, records, next(step, input, Shuffle.Content.RECORDS, partitions));
     }
 
-    Shuffle send(
-            Step step,
-            PlacedOperator records,
-            ShuffleFormat format,
-            int partitions,
-            List<byte[]> boundaries,
-            int planner) {
+    Shuffle sendInRanges(Step step, PlacedNode records, int partitions, List<byte[]> boundaries, int planner) {
         return send(
                 step,
                 records,
-                new Shuffle(senders.size(), step.id(), format, partitions, boundaries, planner, 0, false));
+                next(step, 0, Shuffle.Content.RECORDS, partitions).withRanges(boundaries, planner));
     }
 
     /** Sends records to a shuffle that does not sort them. */
-    Shuffle sendInChunks(Step step, PlacedOperator records, int partitions) {
-        return send(step, records, Shuffle.inChunks(senders.size(), step.id(), partitions, compactChunks));
+    Shuffle sendInChunks(Step step, int input, PlacedNode records, int partitions) {
+        return send(step, records, next(step, input, Shuffle.Content.CHUNKS, partitions));
     }
 
     /** The same for records that no other side filters. Joins that need the same columns of them share one shuffle. */
-    Shuffle sendInChunksOnce(Step step, PlacedOperator records, int partitions, Shape values) {
+    Shuffle sendInChunksOnce(Step step, int input, PlacedNode records, int partitions, Shape values) {
         return shared.computeIfAbsent(
-                List.of(records.operator(), partitions, values.components()),
-                first -> sendInChunks(step, records, partitions));
+                List.of(records.node(), partitions, values.components()),
+                first -> sendInChunks(step, input, records, partitions));
     }
 
-    private Shuffle send(Step step, PlacedOperator records, Shuffle shuffle) {
+    private Shuffle next(Step step, int input, Shuffle.Content content, int partitions) {
+        return Shuffle.of(senders.size(), step.id(), input, content, partitions);
+    }
+
+    private Shuffle send(Step step, PlacedNode records, Shuffle shuffle) {
         senders.add(add(step, new Operation.Send(shuffle), records).stages());
         for (StageDraft stage : records.stages()) {
             stage.sends.put(shuffle.id(), shuffle);
@@ -113,33 +120,32 @@ final class GraphDraft {
     }
 
     /** Begins a stage that passes on the records of a shuffle. */
-    PlacedOperator receive(Step step, Shuffle shuffle) {
+    PlacedNode receive(Step step, Shuffle shuffle) {
         return receive(step, passing(shuffle), Stage.Kind.REDUCE);
     }
 
-    PlacedOperator receive(Step step, Operation.Receive receive, Stage.Kind kind) {
-        PlacedOperator head = begin(step, receive, kind, receive.shuffle().partitions());
+    PlacedNode receive(Step step, Operation.Receive receive, Stage.Kind kind) {
+        PlacedNode head = begin(step, receive, kind, receive.shuffle().partitions());
         read(head, receive.shuffle());
         return head.sortedAs(
                 receive.code() == Action.Code.KEEPS_KEYS && !receive.shuffle().inChunks() ? receive.shuffle() : null);
     }
 
     private static Operation.Receive passing(Shuffle shuffle) {
-        return new Operation.Receive(shuffle, Optional.empty(), Action.Code.KEEPS_KEYS);
+        return new Operation.Receive(shuffle, false, Action.Code.KEEPS_KEYS);
     }
 
-    /** Lets each task of an operator's stage take its partition of a shuffle. */
-    void read(PlacedOperator reader, Shuffle shuffle) {
+    /** Lets each task of a node's stage take its partition of a shuffle. */
+    void read(PlacedNode reader, Shuffle shuffle) {
         for (StageDraft stage : reader.stages()) {
             stage.reads.addAll(senders(shuffle));
         }
     }
 
-    /** Adds a planning stage, and returns its first operator. Statistics are records of bytes and a number. */
-    PlacedOperator plan(Step step, PlacedOperator statistics, Operation choose) {
-        ShuffleFormat format =
-                ShuffleFormat.hashed(Codecs.key(DataType.of(byte[].class)), Codecs.value(DataType.of(Double.class)), 0);
-        PlacedOperator head = receive(step, passing(send(step, statistics, format, 1)), Stage.Kind.PLAN);
+    /** Adds a planning stage, and returns its first node. */
+    PlacedNode plan(Step step, PlacedNode statistics, Operation choose) {
+        Shuffle sent = send(step, statistics, next(step, 0, Shuffle.Content.STATISTICS, 1));
+        PlacedNode head = receive(step, passing(sent), Stage.Kind.PLAN);
         add(step, choose, head);
         return head;
     }
@@ -148,9 +154,12 @@ final class GraphDraft {
      * Holds records in a shuffle for a stage of their own, which may wait for their present stages. Computing them a
      * second time would count them twice.
      */
-    PlacedOperator hold(Step step, PlacedOperator records, Codec<Object> pairs, int partitions) {
-        ShuffleFormat format = ShuffleFormat.numbered(pairs, 1, partitions);
-        Shuffle held = send(step, add(step, new Operation.Pack(partitions), records), format, partitions);
-        return add(step, new Operation.Unpack(), receive(step, held));
+    PlacedNode hold(Step step, PlacedNode records, int partitions) {
+        Shuffle.heldPairs(plan, step); // refuses records that cannot travel
+        Shuffle held = send(
+                step,
+                add(step, new Operation.Fixed(OperatorKind.HOLD, partitions), records),
+                next(step, 0, Shuffle.Content.HELD, partitions));
+        return add(step, new Operation.Fixed(OperatorKind.RELEASE, 0), receive(step, held));
     }
 }

@@ -51,7 +51,7 @@ public final class JobLevel {
     }
 
     /** Returns the exact level of a job that states none. */
-    public static int ofUnstated(JobSizes sizes) {
-        return sizes.fewerSorts() ? LAST_UNSTATED : OLDEST;
+    public static int ofUnstated(EarlierSizes sizes) {
+        return sizes.sinceLevel5() ? LAST_UNSTATED : OLDEST;
     }
 }

@@ -1,5 +1,7 @@
 package io.rondo.engine.planned.stage;
 
+import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.stage.Operation.BucketJoin.Filter;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
@@ -53,13 +55,13 @@ final class JoinCutter {
         this.partitions = sizes.steps().get(step.id()).partitions();
     }
 
-    PlacedOperator place(Action.Join join, PlacedOperator left, PlacedOperator right) {
+    PlacedNode place(Action.Join join, PlacedNode left, PlacedNode right) {
         // Only the right side of a left join can be broadcast, since no task would know which records have no match.
         boolean swap = join.type() != JoinType.LEFT && !join.type().filters() && estimate(0) < estimate(1);
         if (swap) {
             return choose(join.swapped(), right, left);
         }
-        boolean leftFilters = sizes.mayFilter(estimate(0))
+        boolean leftFilters = sizes.buffers().mayFilter(estimate(0))
                 && estimate(1) / CLEARLY_LARGER > estimate(0)
                 && !(lookups.isEmpty() && canMergeInto(left, right, join.left()))
                 && isUnsorted(join)
@@ -71,7 +73,7 @@ final class JoinCutter {
         return sizes.steps().get(step.inputs().get(side)).bytes();
     }
 
-    private PlacedOperator choose(Action.Join join, PlacedOperator left, PlacedOperator right) {
+    private PlacedNode choose(Action.Join join, PlacedNode left, PlacedNode right) {
         if (ObjectStep.isAlone(step.id(), sizes.objectSteps())) {
             return merge(join, shuffled(join, left), right); // in a new stage, which has one task
         }
@@ -80,10 +82,10 @@ final class JoinCutter {
         if (asksNone && canMergeInto(left, right, join.left())) {
             return merge(join, left, right);
         }
-        if (sizes.broadcastLimit() > 0
+        if (sizes.buffers().broadcastLimit() > 0
                 && !join.type().keepsRight()
                 && StageDraft.mayWait(left.stages(), right.stages())
-                && (asksNone || (sizes.batches() && StageDraft.mayWait(left.stages(), lookups)))) {
+                && (asksNone || StageDraft.mayWait(left.stages(), lookups))) {
             return adaptive(join, left, right);
         }
         if (asksNone && !join.type().filters() && canMergeInto(right, left, join.right())) {
@@ -92,38 +94,43 @@ final class JoinCutter {
         if (!isUnsorted(join)) {
             return merge(join, shuffled(join, left), right);
         }
-        Shuffle table = graph.sendInChunks(step, right, partitions);
-        Shuffle probing = sizes.fewerSorts()
-                ? graph.sendInChunksOnce(
-                        step, left, partitions, layouts.join(step, join).left().values())
-                : graph.sendInChunks(step, left, partitions);
+        Shuffle table = graph.sendInChunks(step, join.rightInput(), right, partitions);
+        Shuffle probing = graph.sendInChunksOnce(
+                step,
+                join.leftInput(),
+                left,
+                partitions,
+                layouts.join(step, join).left().values());
         return byBuckets(join, table, probing, Optional.empty());
     }
 
     private boolean isUnsorted(Action.Join join) {
-        return sizes.batches() && layouts.joinsUnsorted(step, join);
+        return layouts.joinsUnsorted(step, join);
     }
 
-    private PlacedOperator byBuckets(Action.Join join, Shuffle right, PlacedOperator left, Optional<Filter> filter) {
-        return byBuckets(join, right, graph.sendInChunks(step, left, partitions), filter);
+    private PlacedNode byBuckets(Action.Join join, Shuffle right, PlacedNode left, Optional<Filter> filter) {
+        return byBuckets(join, right, graph.sendInChunks(step, join.leftInput(), left, partitions), filter);
     }
 
-    private PlacedOperator byBuckets(Action.Join join, Shuffle right, Shuffle left, Optional<Filter> filter) {
-        PlacedOperator received = graph.receive(step, left);
+    private PlacedNode byBuckets(Action.Join join, Shuffle right, Shuffle left, Optional<Filter> filter) {
+        PlacedNode received = graph.receive(step, left);
         graph.read(received, right);
         return graph.add(step, new Operation.BucketJoin(join, right, filter), received);
     }
 
-    private PlacedOperator filteredByLeft(Action.Join join, PlacedOperator left, PlacedOperator right) {
-        Shuffle small = graph.sendInChunks(step, left, partitions);
-        Filter filter = new Filter(small, measure(small, left, right).operator());
-        return byBuckets(join, graph.sendInChunks(step, right, partitions), small, Optional.of(filter));
+    private PlacedNode filteredByLeft(Action.Join join, PlacedNode left, PlacedNode right) {
+        Shuffle small = graph.sendInChunks(step, join.leftInput(), left, partitions);
+        Filter filter = new Filter(small, measure(small, left, right).node());
+        return byBuckets(
+                join, graph.sendInChunks(step, join.rightInput(), right, partitions), small, Optional.of(filter));
     }
 
     /** Adds the planning stage that measures a side which is sent already. The other side waits for both. */
-    private PlacedOperator measure(Shuffle sent, PlacedOperator side, PlacedOperator other) {
-        PlacedOperator planner =
-                graph.plan(step, graph.add(step, new Operation.Measure(sent), side), new Operation.ChooseJoin());
+    private PlacedNode measure(Shuffle sent, PlacedNode side, PlacedNode other) {
+        PlacedNode planner = graph.plan(
+                step,
+                graph.add(step, new Operation.Measure(sent), side),
+                new Operation.Fixed(OperatorKind.CHOOSE_JOIN, 0));
         other.await(planner.stages());
         other.await(side.stages());
         return planner;
@@ -133,44 +140,44 @@ final class JoinCutter {
      * Whether the join can run in the stage of a side that is sorted already. That stage must have more than half of
      * the tasks that the join would get; otherwise a new shuffle is faster.
      */
-    private boolean canMergeInto(PlacedOperator sorted, PlacedOperator other, ShuffleFormat format) {
+    private boolean canMergeInto(PlacedNode sorted, PlacedNode other, ShuffleFormat format) {
         Shuffle shuffle = sorted.sortedBy();
         return shuffle != null
-                && shuffle.format().hashesLike(format)
+                && graph.format(shuffle).hashesLike(format)
                 && 2 * shuffle.partitions() > partitions
                 && StageDraft.mayWait(sorted.stages(), other.stages());
     }
 
-    private PlacedOperator shuffled(Action.Join join, PlacedOperator left) {
-        return graph.receive(step, graph.send(step, left, join.left(), partitions));
+    private PlacedNode shuffled(Action.Join join, PlacedNode left) {
+        return graph.receive(step, graph.send(step, join.leftInput(), left, partitions));
     }
 
-    private PlacedOperator merge(Action.Join join, PlacedOperator sorted, PlacedOperator right) {
+    private PlacedNode merge(Action.Join join, PlacedNode sorted, PlacedNode right) {
         Shuffle shuffle =
-                graph.send(step, right, join.right(), sorted.sortedBy().partitions());
+                graph.send(step, join.rightInput(), right, sorted.sortedBy().partitions());
         graph.read(sorted, shuffle);
         return graph.add(step, new Operation.MergeJoin(join, shuffle), sorted).sortedAs(sorted.sortedBy());
     }
 
     /** Adds both a broadcast join and one that shuffles the left side, and the planning stage that chooses one of them. */
-    private PlacedOperator adaptive(Action.Join join, PlacedOperator left, PlacedOperator right) {
+    private PlacedNode adaptive(Action.Join join, PlacedNode left, PlacedNode right) {
         // Both ways take the same shuffle of the right side.
         Shuffle table = isUnsorted(join)
-                ? graph.sendInChunks(step, right, partitions)
-                : graph.send(step, right, join.right(), partitions);
-        PlacedOperator planner = measure(table, right, left);
-        PlacedOperator hashed = graph.add(step, new Operation.HashJoin(join, table), when(planner, true, left));
-        PlacedOperator sent = when(planner, false, left);
+                ? graph.sendInChunks(step, join.rightInput(), right, partitions)
+                : graph.send(step, join.rightInput(), right, partitions);
+        PlacedNode planner = measure(table, right, left);
+        PlacedNode hashed = graph.add(step, new Operation.HashJoin(join, table), when(planner, true, left));
+        PlacedNode sent = when(planner, false, left);
         Optional<Filter> filter =
-                join.type().keepsLeft() ? Optional.empty() : Optional.of(new Filter(table, planner.operator()));
-        PlacedOperator merged =
+                join.type().keepsLeft() ? Optional.empty() : Optional.of(new Filter(table, planner.node()));
+        PlacedNode merged =
                 table.inChunks() ? byBuckets(join, table, sent, filter) : merge(join, shuffled(join, sent), right);
         merged.await(planner.stages());
-        merged.stages().forEach(stage -> stage.planner = planner.operator());
+        merged.stages().forEach(stage -> stage.planner = planner.node());
         return graph.add(step, new Operation.Union(), hashed, merged);
     }
 
-    private PlacedOperator when(PlacedOperator planner, boolean broadcast, PlacedOperator records) {
-        return graph.add(step, new Operation.When(planner.operator(), broadcast), records);
+    private PlacedNode when(PlacedNode planner, boolean broadcast, PlacedNode records) {
+        return graph.add(step, new Operation.When(planner.node(), broadcast), records);
     }
 }

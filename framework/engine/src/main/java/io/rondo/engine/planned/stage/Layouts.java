@@ -1,14 +1,11 @@
 package io.rondo.engine.planned.stage;
 
-import io.rondo.api.Combiner;
 import io.rondo.engine.data.bytecode.PlainRecords;
-import io.rondo.engine.data.codec.Codec;
-import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.planned.physical.Fold;
+import io.rondo.engine.planned.physical.JoinLayout;
+import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.planned.usage.NeededComponents;
-import io.rondo.engine.recorded.aggregate.Accumulator;
-import io.rondo.engine.recorded.aggregate.Aggregation;
-import io.rondo.engine.recorded.aggregate.Columnar;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -21,13 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
  * In which columns the records of a plan's steps lie. A batch holds its objects while further rows are made, so a step
  * passes batches on only if their types are known and immutable. Tables take all other records too, as encodings or as
- * copies. All answers follow from the plan's classes, and are the same in each task.
+ * copies. All answers follow from the plan's classes.
  *
  * <p>A function may return the same mutable object for every record, so steps with such types take single records. A
  * record is taken apart only if its constructor and accessors have no code of their own, since it is rebuilt for each
@@ -35,42 +31,9 @@ import java.util.stream.IntStream;
  * up to the first step that does more than read it, which gets an object of its own.
  */
 public final class Layouts {
-    /** The columns of a step's records. */
-    public record Layout(Shape keys, Shape values) {
-        boolean isImmutable() {
-            return keys.isImmutable() && values.isImmutable();
-        }
-    }
-
-    /**
-     * A fold in a table.
-     *
-     * @param values what the parts' functions are given
-     */
-    public record Fold(Shape keys, Shape values, Columnar columnar) {
-        /** The table gets copies, since a mapper may emit one object again and again, and a combiner return one. */
-        public static Fold ofMutable(Shape keys, Codec<Object> codec, Combiner<Object> merge) {
-            UnaryOperator<Object> own = value -> value instanceof Accumulator ? value : Copies.of(value, codec);
-            Combiner<Object> owning = (left, right) -> {
-                Object merged = merge.combine(left, right);
-                return merged == left || merged == right ? merged : own.apply(merged);
-            };
-            Shape states = Shape.ofMutable(codec, UnaryOperator.identity());
-            return new Fold(keys, Shape.ofMutable(codec, own), Columnar.ofValues(owning, states));
-        }
-    }
-
-    /**
-     * A join with a table of its right side.
-     *
-     * @param result empty if the left records must be collected, and the results are passed on one by one
-     */
-    public record Join(Layout left, Layout right, Optional<Layout> result) {}
-
     private final JobPlan plan;
     private final NeededComponents needed;
 
-    private final boolean fewerSorts;
     /** The steps whose records reach an output or a user's mapper without another shuffle. */
     private final BitSet reaching;
     /** Those of them whose order can be seen there. */
@@ -87,9 +50,7 @@ public final class Layouts {
     /** The shuffles of folds, by the ids of the steps that start them. */
     private final Map<Integer, Step> shuffles = new HashMap<>();
 
-    /** @param fewerSorts see {@link JobSizes#fewerSorts} */
-    public Layouts(JobPlan plan, List<ObjectStep> objectSteps, boolean fewerSorts) {
-        this.fewerSorts = fewerSorts;
+    public Layouts(JobPlan plan, List<ObjectStep> objectSteps) {
         this.plan = plan;
         objectSteps.forEach(found -> takingObjects.set(found.step()));
         plan.steps().stream()
@@ -103,13 +64,10 @@ public final class Layouts {
                 .filter(step -> step.action() instanceof Action.Gather)
                 .forEach(gather -> shuffles.put(gather.inputs().get(0), gather));
         this.reaching = leadingTo(step -> step.action() instanceof Action.Write || runsUsersCode(step));
-        this.seen = !fewerSorts
-                ? reaching
-                : leadingTo(step -> step.action() instanceof Action.Write write
-                        ? !plan.outputs().get(write.output()).takesRowsInAnyOrder()
-                        : runsUsersCode(step)
-                                || (step.action() instanceof Action.Each
-                                        && ObjectStep.isAlone(step.id(), objectSteps)));
+        this.seen = leadingTo(step -> step.action() instanceof Action.Write write
+                ? !plan.outputs().get(write.output()).takesRowsInAnyOrder()
+                : runsUsersCode(step)
+                        || (step.action() instanceof Action.Each && ObjectStep.isAlone(step.id(), objectSteps)));
     }
 
     private boolean leavesFreshBeans(Step step) {
@@ -123,11 +81,11 @@ public final class Layouts {
         } else if (freshBeans.isEmpty()) {
             return false;
         }
-        Form form = formOf(step.action());
+        Form form = step.form();
         return (form instanceof Form.Filter || form instanceof Form.KeyBy || step.action() instanceof Action.Union)
                 && IntStream.range(0, step.inputs().size())
                         .allMatch(input -> takesFreshBeans(step, input)
-                                && input(step, input).types().valueClass()
+                                && plan.input(step, input).types().valueClass()
                                         == step.types().valueClass());
     }
 
@@ -189,12 +147,13 @@ public final class Layouts {
 
     /** The records that a step takes from one of its inputs. */
     public Optional<Layout> before(Step step, int input) {
-        return layout(input(step, input).types(), takesFreshBeans(step, input), needed.ofSide(step.id(), input))
+        return layout(plan.input(step, input).types(), takesFreshBeans(step, input), needed.ofSide(step.id(), input))
                 .filter(layout -> layout.isImmutable() && !takingObjects.get(step.id()));
     }
 
-    private Step input(Step step, int index) {
-        return plan.steps().get(step.inputs().get(index));
+    /** Whether batches can hold both what a step takes and what it leaves. */
+    boolean fitsLoop(Step step) {
+        return before(step, 0).isPresent() && after(step).isPresent();
     }
 
     private static Optional<Layout> layout(StepTypes types, boolean beans, BitSet components) {
@@ -211,79 +170,50 @@ public final class Layouts {
      * or of {@code distinct}, or a shuffle with a fold.
      */
     public Optional<Fold> fold(Step step) {
-        return before(step, 0).flatMap(in -> fold(step, in)).filter(fold -> fold.keys.isHashable());
+        return before(step, 0)
+                .flatMap(in -> Fold.of(step, in, isStart(step) && mayHash(shuffles.get(step.id()))))
+                .filter(fold -> fold.keys().isHashable());
     }
 
-    /** The fold of single records of any types into a sorted shuffle. */
-    public Fold foldOfAny(Step step, ShuffleFormat format) {
-        Combiner<Object> merge = format.fold().orElseThrow();
+    /** The columns in which a table gets single records of any types, which it folds for a sorted shuffle. */
+    Layout foldOfAny(Step step, ShuffleFormat format) {
         Shape keys = hashableKeys(step, 0)
                 .filter(shape -> shape.type() != String.class)
                 .orElseGet(() -> Shape.packed(format.keys()));
-        return values(step, 0)
-                .map(values -> new Fold(keys, values, Columnar.ofValues(merge, values)))
-                .orElseGet(() -> Fold.ofMutable(keys, format.values(), merge));
+        return new Layout(keys, values(step, 0).orElseGet(() -> Fold.copies(format.values())));
     }
 
     private Optional<Shape> hashableKeys(Step step, int input) {
-        return StepTypes.known(input(step, input).types().keys())
+        return StepTypes.known(plan.input(step, input).types().keys())
                 .map(type -> Shape.of(type.type()))
                 .filter(Shape::isHashable);
     }
 
     private Optional<Shape> values(Step step, int input) {
-        return StepTypes.known(input(step, input).types().values())
+        return StepTypes.known(plan.input(step, input).types().values())
                 .map(type -> Shape.of(type.type()).with(needed.ofSide(step.id(), input)))
                 .filter(shape -> shape.isImmutable() && !takingObjects.get(step.id()));
     }
 
-    private Optional<Fold> fold(Step step, Layout in) {
-        Action action = step.action();
-        if (action instanceof Action.Gather gather) {
-            return gather.format()
-                    .fold()
-                    .map(merge -> new Fold(in.keys, in.values, Columnar.ofValues(merge, Shape.of(in.values.type()))));
-        } else if (formOf(action) instanceof Form.Start start) {
-            Aggregation aggregation = start.aggregation();
-            boolean inChunks = fewerSorts && mayHash(shuffles.get(step.id()));
-            return (inChunks ? aggregation.inChunks() : aggregation.columnar())
-                    .map(columnar -> new Fold(in.keys, in.values, columnar));
-        } else if (formOf(action) instanceof Form.ValueAsKey) {
-            return Optional.of(distinct(in.values));
-        } else if (formOf(action) instanceof Form.PairAsKey) {
-            return Optional.of(distinct(Shape.ofPair(in.keys, in.values)));
-        }
-        return Optional.empty();
-    }
-
-    private static Fold distinct(Shape keys) {
-        return new Fold(keys, Shape.NOTHING, new Columnar(List.of(), none -> 0L, Optional.empty()));
-    }
-
-    /** The form of a step's mapper; opaque if it has none. */
-    public static Form formOf(Action action) {
-        return action instanceof Action.Each each ? each.form() : Form.OPAQUE;
-    }
-
-    /** The fold of a shuffle, which may have begun in the step before it. */
-    public Optional<Fold> foldInto(Step gather) {
-        return isStart(input(gather, 0)) ? fold(input(gather, 0)) : fold(gather);
+    /** The step that begins the fold of a shuffle: the shuffle itself, or the step before it. */
+    Step startOfFold(Step gather) {
+        return isStart(plan.input(gather, 0)) ? plan.input(gather, 0) : gather;
     }
 
     /** Whether the step before a shuffle has folded its records already. */
     boolean isFolded(Step gather) {
-        return isStart(input(gather, 0)) && fold(input(gather, 0)).isPresent();
+        return isStart(plan.input(gather, 0)) && fold(plan.input(gather, 0)).isPresent();
     }
 
     /** Whether a step prepares records for the fold of the shuffle after it. */
     public static boolean isStart(Step step) {
-        Form form = formOf(step.action());
+        Form form = step.form();
         return form instanceof Form.Start || form instanceof Form.ValueAsKey || form instanceof Form.PairAsKey;
     }
 
     /** Whether a step makes the results of the fold of the shuffle before it. */
     static boolean isEnd(Step step) {
-        Form form = formOf(step.action());
+        Form form = step.form();
         return form instanceof Form.Finish || form instanceof Form.KeyAsValue || form instanceof Form.KeyAsPair;
     }
 
@@ -305,25 +235,22 @@ public final class Layouts {
     }
 
     boolean foldFitsChunks(Step step, Action.Gather gather) {
-        return onlyFolds(gather)
-                && foldInto(step)
-                        .filter(fold -> fewerSorts || !fold.columnar.hasMutableStates())
-                        .isPresent();
+        return onlyFolds(gather) && fold(startOfFold(step)).isPresent();
     }
 
     /** @param join the step's action, or the same with its sides exchanged */
-    public Join join(Step step, Action.Join join) {
-        int left = join.exchanged() ? 1 : 0;
-        int right = 1 - left;
-        if (before(step, left).filter(in -> in.keys.isHashable()).isPresent()
+    public JoinLayout join(Step step, Action.Join join) {
+        int left = join.leftInput();
+        int right = join.rightInput();
+        if (before(step, left).filter(in -> in.keys().isHashable()).isPresent()
                 && before(step, right).isPresent()
                 && after(step).isPresent()) {
-            return new Join(
+            return new JoinLayout(
                     before(step, left).orElseThrow(), before(step, right).orElseThrow(), after(step));
         }
         Shape keys = hashableKeys(step, left)
                 .orElseGet(() -> Shape.encoded(join.left().keys()));
-        return new Join(
+        return new JoinLayout(
                 new Layout(
                         keys,
                         values(step, left)
@@ -336,7 +263,7 @@ public final class Layouts {
     }
 
     boolean joinFitsChunks(Step step, Action.Join join) {
-        return !join.type().keepsRight() && join(step, join).result.isPresent();
+        return !join.type().keepsRight() && join(step, join).result().isPresent();
     }
 
     /** Whether a join needs its sides sorted neither to run nor for a later step. */

@@ -85,7 +85,7 @@ public final class ObjectSteps {
 
     private static boolean givesObjects(Step step) {
         return !step.functions().isEmpty()
-                && !(Layouts.formOf(step.action()) instanceof Form.Filter)
+                && !(step.form() instanceof Form.Filter)
                 && !(step.action() instanceof Action.Gather gather
                         && gather.reducer().isEmpty());
     }
@@ -131,7 +131,7 @@ public final class ObjectSteps {
 
     /** The results of an aggregate are made in the tasks of its shuffle, which gets one partition. */
     private void intoOneTask(Step step, String cause) {
-        boolean finishes = Layouts.formOf(step.action()) instanceof Form.Finish;
+        boolean finishes = step.form() instanceof Form.Finish;
         found.put(step.id(), new ObjectStep(step.id(), !finishes, cause));
         Step shuffle = plan.steps().get(step.inputs().get(0));
         if (finishes
@@ -142,7 +142,7 @@ public final class ObjectSteps {
     }
 
     private void keepPlaces(Step asking) {
-        if (!(Layouts.formOf(asking.action()) instanceof Form.Rejects)
+        if (!(asking.form() instanceof Form.Rejects)
                 && !(asking.action() instanceof Action.Each each
                         && each.code() == Action.Code.USER
                         && effects.of(asking).asksForInput())) {

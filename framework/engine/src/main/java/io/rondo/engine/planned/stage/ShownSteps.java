@@ -20,7 +20,7 @@ public final class ShownSteps {
         BitSet needed = plan.needed();
         for (int id = needed.length() - 1; id >= 0; id = needed.previousSetBit(id - 1)) {
             Step step = plan.steps().get(id);
-            if (Layouts.formOf(step.action()) instanceof Form.First) {
+            if (step.form() instanceof Form.First) {
                 takers.put(id, new BitSet());
                 takers.get(id).set(id);
             } else if (takers.containsKey(id) && (neededWhole.get(id) || !mayStop(plan, step))) {

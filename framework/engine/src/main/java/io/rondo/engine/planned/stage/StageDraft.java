@@ -1,5 +1,8 @@
 package io.rondo.engine.planned.stage;
 
+import io.rondo.engine.planned.physical.PlanNode;
+import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.planned.physical.Stage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -10,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntUnaryOperator;
 
 /** A stage while the plan is being cut; see {@link Stage} for the fields. Its sets keep the order of insertion. */
 final class StageDraft {
@@ -23,7 +27,7 @@ final class StageDraft {
 
     final Set<Integer> outputs = new TreeSet<>();
     int tasks;
-    int planner = Operator.NONE;
+    int planner = PlanNode.NONE;
 
     StageDraft(Stage.Kind kind, int head, int tasks) {
         this.kind = kind;
@@ -55,8 +59,10 @@ final class StageDraft {
 
     /**
      * Orders the stages. Map stages that differ only in their input become one, so a union of many inputs is one stage.
+     *
+     * @param physical gives the id in the physical plan of a node that begins a stage
      */
-    static List<Stage> finish(List<StageDraft> drafts) {
+    static List<Stage> finish(List<StageDraft> drafts, IntUnaryOperator physical) {
         List<StageDraft> kept = new ArrayList<>();
         Map<StageDraft, Integer> indexes = new HashMap<>();
         for (StageDraft draft : sorted(drafts)) {
@@ -73,7 +79,7 @@ final class StageDraft {
         }
         List<Stage> stages = new ArrayList<>();
         for (StageDraft draft : kept) {
-            stages.add(draft.stage(indexes));
+            stages.add(draft.stage(indexes, physical));
         }
         return stages;
     }
@@ -92,18 +98,20 @@ final class StageDraft {
         tasks += other.tasks;
     }
 
-    private Stage stage(Map<StageDraft, Integer> indexes) {
+    private Stage stage(Map<StageDraft, Integer> indexes, IntUnaryOperator physical) {
         return new Stage(
                 indexes.get(this),
                 kind,
-                List.copyOf(heads),
+                heads.stream().map(physical::applyAsInt).toList(),
                 String.join(", ", steps),
                 tasks,
                 indexes(reads, indexes),
                 indexes(awaits, indexes),
-                List.copyOf(sends.values()),
+                sends.values().stream()
+                        .map(sent -> sent.withRanges(sent.boundaries(), physical.applyAsInt(sent.planner())))
+                        .toList(),
                 List.copyOf(outputs),
-                planner);
+                physical.applyAsInt(planner));
     }
 
     private static List<Integer> indexes(Set<StageDraft> stages, Map<StageDraft, Integer> all) {

@@ -43,10 +43,6 @@ public record Columnar(
             Comparator<Object> order,
             Comparator<Object> ties) {}
 
-    public boolean hasMutableStates() {
-        return parts.stream().anyMatch(part -> part.state.type() == Object.class);
-    }
-
     /** Merges whole values, which lie in columns of the given shape. */
     public static Columnar ofValues(Combiner<Object> merge, Shape states) {
         Function1<Object, Object> present = value -> Objects.requireNonNull(value, "a value to be folded is null");

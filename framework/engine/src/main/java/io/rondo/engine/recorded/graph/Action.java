@@ -14,6 +14,14 @@ public sealed interface Action {
         return this instanceof Gather || this instanceof Join || this instanceof Broadcast;
     }
 
+    /** How the records of one of its inputs travel, if it {@linkplain #movesRecords moves} them. */
+    default ShuffleFormat formatOf(int input) {
+        if (this instanceof Join join) {
+            return input == join.leftInput() ? join.left() : join.right();
+        }
+        return this instanceof Gather gather ? gather.format() : ((Broadcast) this).format();
+    }
+
     /** Whether it runs for its own sake, as a write, a check and a show do. */
     default boolean isEnd() {
         return this instanceof Write
@@ -70,6 +78,15 @@ public sealed interface Action {
         /** The same join with its sides exchanged. */
         public Join swapped() {
             return new Join(type.swapped(), right, left, rightType, leftType, result, !exchanged);
+        }
+
+        /** The position of its left side among the step's inputs. */
+        public int leftInput() {
+            return exchanged ? 1 : 0;
+        }
+
+        public int rightInput() {
+            return 1 - leftInput();
         }
 
         /** Whether null keys meet: in a cogroup, whose keys make groups, and if the keys are Void, which all do. */

@@ -58,6 +58,9 @@ public sealed interface Form {
     /** Takes none of its input's records, and leaves what that step gives to the tap. */
     record Rejects(RejectTap tap) implements Form {}
 
+    /** Numbers and counts the rejects of all tasks. */
+    record TallyRejects() implements Form {}
+
     /** Gives the values to a command, which sees their order, and may exist only where tasks run. */
     record Pipe() implements Form {}
 

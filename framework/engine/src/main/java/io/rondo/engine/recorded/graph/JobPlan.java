@@ -34,6 +34,11 @@ public record JobPlan(
         outputs = List.copyOf(outputs);
     }
 
+    /** @param index a position in {@link Step#inputs} */
+    public Step input(Step step, int index) {
+        return steps.get(step.inputs().get(index));
+    }
+
     /** A digest of all parts of the plan that must be equal on the client and in tasks. */
     public String fingerprint() {
         return Fingerprint.of(this);

@@ -1,8 +1,10 @@
 package io.rondo.engine.recorded.graph;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.codec.NoCodecException;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Pair;
 import java.util.Optional;
@@ -38,6 +40,16 @@ public record StepTypes(Supplier<DataType> keys, Supplier<DataType> values, bool
             return found.isOpen() ? Optional.empty() : Optional.of(found);
         } catch (IllegalPlan unknown) {
             return Optional.empty();
+        }
+    }
+
+    /** False only if keys and values are known to be immutable. */
+    public boolean mayChange() {
+        try {
+            return known(keys).map(Copies::needed).orElse(true)
+                    || known(values).map(Copies::needed).orElse(true);
+        } catch (NoCodecException unknown) {
+            return true;
         }
     }
 

@@ -17,8 +17,8 @@ import io.rondo.engine.data.codec.FunctionCodec;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.table.Schema;
-import io.rondo.engine.planned.stage.Layouts.Fold;
-import io.rondo.engine.planned.stage.Layouts.Layout;
+import io.rondo.engine.planned.physical.Fold;
+import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.recorded.aggregate.Aggregation;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import io.rondo.engine.recorded.aggregate.Statistics;
@@ -49,7 +49,7 @@ class FoldSenderTest {
         FoldSender sender =
                 new FoldSender(fold, maxBytes, host, null, (key, value) -> sent.add(new Row(text(key), value)));
         Collector collector = new Collector(new Layout(fold.keys(), fold.values()), host, sender);
-        mapper.accept(collector.emitter());
+        mapper.accept(collector.input());
         collector.flush();
         sender.finish();
         return sent;

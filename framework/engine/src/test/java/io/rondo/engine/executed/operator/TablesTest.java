@@ -19,9 +19,10 @@ import io.rondo.engine.executed.table.JoinTable;
 import io.rondo.engine.executed.table.KeyFilter;
 import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.engine.executed.table.Schema;
-import io.rondo.engine.planned.stage.Layouts;
-import io.rondo.engine.planned.stage.Layouts.Layout;
-import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.physical.Fold;
+import io.rondo.engine.planned.physical.JoinLayout;
+import io.rondo.engine.planned.physical.Layout;
+import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import io.rondo.engine.recorded.aggregate.Top;
 import io.rondo.engine.recorded.graph.Action;
@@ -49,7 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Folds and joins give what maps and nested loops give, however little memory their tables have. */
 class TablesTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
-    private static final Shuffle SHUFFLE = new Shuffle(0, 0, null, 1, List.of(), -1, 2, true);
+    private static final Shuffle SHUFFLE = new Shuffle(0, 0, 0, Shuffle.Content.CHUNKS, 1, List.of(), -1, 2);
     private static final long ROOMY = 1 << 30;
 
     record Compound(String text, Integer number) {}
@@ -95,14 +96,14 @@ class TablesTest {
         return rows;
     }
 
-    private void feed(List<Row> rows, Layout layout, BatchSink sink) {
+    private void feed(List<Row> rows, Layout layout, BatchOperator sink) {
         Collector collector = new Collector(layout, host, sink);
-        Emitter<Object, Object> out = collector.emitter();
+        Emitter<Object, Object> out = collector.input();
         rows.forEach(row -> out.emit(row.key, row.value));
         collector.flush();
     }
 
-    private BatchSink into(List<Row> rows, Layout layout) {
+    private BatchOperator into(List<Row> rows, Layout layout) {
         return new NarrowSteps(host.cursor()).into(layout, (key, value) -> rows.add(new Row(key, value)));
     }
 
@@ -114,7 +115,7 @@ class TablesTest {
     void fewLargeResultsWaitForTheNextStep() {
         Layout layout = KEYS.get(0).withValues(Long.class);
         List<Integer> waiting = new ArrayList<>();
-        BatchSink large = new NarrowSteps(host.cursor())
+        BatchOperator large = new NarrowSteps(host.cursor())
                 .map(
                         n -> "x".repeat(1 << 20),
                         layout.values(),
@@ -145,7 +146,7 @@ class TablesTest {
         List<Integer> waiting = new ArrayList<>();
         JoinProbe probe = new JoinProbe(
                 new Action.Join(JoinType.INNER, null, null, null, null, function, false),
-                new Layouts.Join(left, right, Optional.of(KEYS.get(0).withValues(Copy.class))),
+                new JoinLayout(left, right, Optional.of(KEYS.get(0).withValues(Copy.class))),
                 host,
                 batch -> waiting.add(batch.count()));
         probe.use(new JoinTable(right.keys(), right.values(), table, false, ParallelWork.ALONE), JoinType.INNER);
@@ -178,8 +179,8 @@ class TablesTest {
     @Test
     void aFewStatesThatGrowByLargePiecesMakeTheReceiverSpill() throws Exception {
         Layout layout = KEYS.get(0).withValues(String.class);
-        Layouts.Fold fold = new Layouts.Fold(
-                layout.keys(), layout.values(), Columnar.ofValues((a, b) -> (String) a + b, layout.values()));
+        Fold fold =
+                new Fold(layout.keys(), layout.values(), Columnar.ofValues((a, b) -> (String) a + b, layout.values()));
         Sent sent = new Sent();
         for (int task = 0; task < 20; task++) {
             String value = task == 0 ? "" : "v".repeat(20_000);
@@ -234,7 +235,7 @@ class TablesTest {
                 expected.replaceAll(
                         (key, all) -> all.stream().sorted(order).limit(count).toList());
                 Layout layout = keys.withValues(Long.class);
-                Layouts.Fold fold = new Layouts.Fold(
+                Fold fold = new Fold(
                         layout.keys(),
                         layout.values(),
                         Top.of(count, of, type, codec, value -> value)
@@ -268,20 +269,20 @@ class TablesTest {
         Columnar.Part sum =
                 new Columnar.Part(v -> v, v -> v, (a, b) -> (Long) a + (Long) b, Shape.of(Long.class), v -> v, type);
         Layout layout = keys.withValues(Long.class);
-        Layouts.Fold fold = new Layouts.Fold(
-                layout.keys(), layout.values(), new Columnar(List.of(sum), all -> all[0], Optional.empty()));
+        Fold fold =
+                new Fold(layout.keys(), layout.values(), new Columnar(List.of(sum), all -> all[0], Optional.empty()));
         return folded(fold, rows, maxBytes, 0);
     }
 
     /** @param rankWidth the columns that come before the values */
-    private List<Row> folded(Layouts.Fold fold, List<Row> rows, long maxBytes, int rankWidth) throws Exception {
+    private List<Row> folded(Fold fold, List<Row> rows, long maxBytes, int rankWidth) throws Exception {
         Layout layout = new Layout(fold.keys(), fold.values());
         Sent sent = new Sent();
         FoldSender sender = new FoldSender(fold, maxBytes, host, SHUFFLE, sent);
         feed(rows, layout, sender);
         sender.finish();
         List<Row> results = new ArrayList<>();
-        BatchSink values = into(results, layout);
+        BatchOperator values = into(results, layout);
         sent.giveTo(new FoldReceiver(fold, maxBytes, host, batch -> values.accept(batch.withValuesFrom(rankWidth))));
         return results;
     }
@@ -331,7 +332,7 @@ class TablesTest {
         sent(left, layout, type.keepsLeft() ? Optional.empty() : Optional.of(keysOf(right, layout)))
                 .giveTo(new BucketJoin(
                         join,
-                        new Layouts.Join(layout, layout, Optional.of(layout)),
+                        new JoinLayout(layout, layout, Optional.of(layout)),
                         maxBytes,
                         host,
                         rightSide,

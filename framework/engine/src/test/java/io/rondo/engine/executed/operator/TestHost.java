@@ -2,7 +2,7 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.Shape;
-import io.rondo.engine.planned.stage.Shuffle;
+import io.rondo.engine.planned.physical.Shuffle;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 

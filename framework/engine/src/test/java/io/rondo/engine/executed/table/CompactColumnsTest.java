@@ -84,7 +84,7 @@ class CompactColumnsTest {
         for (int round = 0; round < 50; round++) {
             List<Object> expected = new ArrayList<>();
             ColumnBuffer table = ColumnBuffer.ofSize(1, 4 * ROWS);
-            Chunks chunks = new Chunks(schema, round % 5 != 0);
+            Chunks chunks = new Chunks(schema);
             while (expected.size() < table.size()) {
                 Object[] values = new Object[ROWS];
                 Column[] columns = {batch(form, random, values)};

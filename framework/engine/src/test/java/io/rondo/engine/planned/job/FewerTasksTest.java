@@ -13,10 +13,10 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.Layouts;
-import io.rondo.engine.planned.stage.Stage;
-import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -53,7 +53,7 @@ class FewerTasksTest {
         List<FileSlice> slices = LongStream.range(0, splits)
                 .mapToObj(start -> new FileSlice("file:/in", "", start, 1, splits, List.of()))
                 .toList();
-        List<InputSplit> tasks = new FewerTasks(plan, new Layouts(plan, List.of(), true), new ReducerCount(0, 2))
+        List<InputSplit> tasks = new FewerTasks(plan, new Layouts(plan, List.of()), new ReducerCount(0, 2))
                 .splits(List.of(slices.stream()
                         .map(slice -> new InputSplit(0, List.of(slice)))
                         .toList()))
@@ -108,8 +108,8 @@ class FewerTasksTest {
         FileSlice file = new FileSlice("file:/in", "", 0, megabytes << 20, megabytes << 20, List.of());
         JobSizes sizes =
                 SizeEstimates.of(plan, List.of(List.of(new InputSplit(0, List.of(file)))), reducers, 0, 0, List.of());
-        List<Stage> stages = StageGraph.of(
-                        plan, new FewerTasks(plan, new Layouts(plan, List.of(), true), reducers).partitions(sizes))
+        List<Stage> stages = PhysicalPlanner.plan(
+                        plan, new FewerTasks(plan, new Layouts(plan, List.of()), reducers).partitions(sizes))
                 .stages();
         return stages.get(stages.size() - 1).tasks();
     }

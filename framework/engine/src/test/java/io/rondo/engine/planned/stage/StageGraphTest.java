@@ -10,6 +10,8 @@ import io.rondo.api.KeyValue;
 import io.rondo.api.Lookup;
 import io.rondo.api.Plan;
 import io.rondo.api.Text;
+import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -37,18 +39,19 @@ class StageGraphTest {
                     : sizes.get(step.inputs().get(0)).bytes();
             sizes.add(new JobSizes.StepSize(bytes, 3, List.of()));
         }
-        return StageGraph.of(
+        return PhysicalPlanner.plan(
                 plan,
-                new JobSizes(
-                        Collections.nCopies(plan.inputs().size(), 2),
-                        sizes,
-                        100,
-                        1 << 20,
-                        16,
-                        false,
-                        false,
-                        List.of(),
-                        true));
+                new EarlierSizes(
+                                Collections.nCopies(plan.inputs().size(), 2),
+                                sizes,
+                                100,
+                                1 << 20,
+                                16,
+                                false,
+                                false,
+                                List.of(),
+                                true)
+                        .migrated());
     }
 
     /** Each stage with those that it reads and those that it awaits. */
@@ -69,7 +72,9 @@ class StageGraphTest {
 
         assertEquals(
                 List.of(),
-                graph.operators().stream().filter(graph.modes()::worksOnBatches).toList());
+                graph.physical().nodes().stream()
+                        .filter(node -> node.operator().takes() == OperatorKind.Takes.COLUMNS)
+                        .toList());
     }
 
     @Test
@@ -101,12 +106,14 @@ class StageGraphTest {
                         rows -> rows.byKey().top(2, value -> value),
                         rows -> rows.top(2, value -> value),
                         Dataset::distinct)
-                .map(step -> cut(plan -> step.apply(read(plan, 1)))
-                        .stages()
+                .map(step -> cut(plan -> step.apply(read(plan, 1))))
+                .forEach(graph -> assertTrue(graph.stages()
                         .get(0)
                         .sends()
-                        .get(0))
-                .forEach(shuffle -> assertTrue(shuffle.format().fold().isPresent()));
+                        .get(0)
+                        .format(graph.plan())
+                        .fold()
+                        .isPresent()));
     }
 
     @Test
@@ -161,16 +168,12 @@ class StageGraphTest {
     }
 
     @Test
-    void aChainOfUnionsIsOneOperator() {
+    void aChainOfUnionsNeedsNoOperator() {
         StageGraph graph = cut(plan -> Stream.generate(() -> read(plan, 1))
                 .limit(2_000)
                 .reduce(Dataset::union)
                 .orElseThrow());
         assertEquals(4_000, graph.stages().get(0).tasks());
-        assertEquals(
-                1,
-                graph.operators().stream()
-                        .filter(operator -> operator.operation() instanceof Operation.Union)
-                        .count());
+        assertEquals(2 * 2_000 + 1, graph.physical().nodes().size()); // a scan and a mapper each, and the write
     }
 }

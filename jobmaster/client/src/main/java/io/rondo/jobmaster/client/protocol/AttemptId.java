@@ -3,7 +3,7 @@ package io.rondo.jobmaster.client.protocol;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Excerpt;
 import io.rondo.base.wire.Unsigned;
-import io.rondo.engine.planned.stage.TaskNames;
+import io.rondo.engine.planned.physical.TaskNames;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.function.Predicate;

@@ -2,8 +2,9 @@ package io.rondo.jobmaster.client.protocol;
 
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.ReplacedInput;
+import io.rondo.engine.planned.physical.PhysicalPlan;
 import io.rondo.engine.planned.position.PositionPiece;
-import io.rondo.engine.planned.stage.JobSizes;
+import io.rondo.engine.planned.stage.EarlierSizes;
 import io.rondo.engine.recorded.InputSplit;
 import java.util.List;
 
@@ -11,17 +12,28 @@ import java.util.List;
  * The large part of a submission.
  *
  * @param splits one for each map task, in the order of the stages
+ * @param sizes null unless the client was too old to store a plan
  * @param positions what the job's first task writes, in order
  * @param replacedInputs what the first task of each stage checks
+ * @param plan null in the job of a client up to 0.4.0
  */
 public record JobFile(
-        List<InputSplit> splits, JobSizes sizes, List<PositionPiece> positions, List<ReplacedInput> replacedInputs) {
+        List<InputSplit> splits,
+        EarlierSizes sizes,
+        List<PositionPiece> positions,
+        List<ReplacedInput> replacedInputs,
+        PhysicalPlan plan) {
     /** That of a job without incremental or replaced inputs. */
-    public JobFile(List<InputSplit> splits, JobSizes sizes) {
-        this(splits, sizes, List.of(), List.of());
+    public JobFile(List<InputSplit> splits, PhysicalPlan plan) {
+        this(splits, null, List.of(), List.of(), plan);
     }
 
     public static JobFile of(PlannedJob job) {
-        return new JobFile(job.splits(), job.graph().sizes(), job.positions(), job.replacedInputs());
+        return new JobFile(
+                job.splits(),
+                null,
+                job.positions(),
+                job.replacedInputs(),
+                job.graph().physical());
     }
 }

@@ -187,6 +187,28 @@ public record JobSubmission(
                 used);
     }
 
+    /** The same job with other stages, which read the same splits. */
+    JobSubmission planned(String stamped, List<StageSpec> specs) {
+        int others = specs.stream()
+                .filter(stage -> stage.kind() != StageKind.MAP)
+                .mapToInt(StageSpec::tasks)
+                .sum();
+        return new JobSubmission(
+                submission,
+                name,
+                user,
+                code,
+                stamped,
+                jobFile,
+                mapTasks,
+                others,
+                outputs,
+                settings,
+                specs,
+                submitterSerial,
+                features);
+    }
+
     /** The name by which sinks know the job of this submission, as {@link io.rondo.api.io.Attempt#job}. */
     public String uniqueName(String job) {
         return job + "-" + submission;

@@ -2,17 +2,17 @@ package io.rondo.jobmaster.client.protocol;
 
 import io.rondo.base.text.Excerpt;
 import io.rondo.engine.planned.io.Passwords;
-import io.rondo.engine.planned.stage.Operation;
-import io.rondo.engine.planned.stage.Operator;
-import io.rondo.engine.planned.stage.Reasons;
-import io.rondo.engine.planned.stage.Shuffle;
-import io.rondo.engine.planned.stage.Stage;
-import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.physical.PlanNode;
+import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.planned.physical.Stage;
+import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Call;
 import io.rondo.engine.recorded.graph.InputPlan;
+import io.rondo.engine.recorded.graph.Step;
 import io.rondo.jobmaster.client.protocol.StageDescription.Feed;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,33 +35,32 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
     }
 
     StageDescription describe(Stage stage) {
-        List<Operator> operators = operators(stage);
+        List<PlanNode> operators = graph.physical().nodesOf(stage);
         return new StageDescription(steps(operators), 0, feeds(stage, operators));
     }
 
-    /** In the order of their ids, so each comes after its inputs. */
-    private List<Operator> operators(Stage stage) {
-        BitSet reached = new BitSet();
-        stage.heads().forEach(reached::set);
-        for (int id = reached.nextSetBit(0); id >= 0; id = reached.nextSetBit(id + 1)) {
-            graph.operators().get(id).consumers().forEach(reached::set);
-        }
-        return reached.stream().mapToObj(graph.operators()::get).toList();
-    }
-
-    private List<StepDescription> steps(List<Operator> operators) {
+    private List<StepDescription> steps(List<PlanNode> operators) {
         Map<Call, Work> lines = new LinkedHashMap<>();
-        for (Operator operator : operators) {
+        for (PlanNode operator : operators) {
+            for (int input : graph.step(operator).inputs()) { // a union is only edges in the physical plan
+                Step before = graph.plan().steps().get(input);
+                if (before.action() instanceof Action.Union
+                        && operator.step() != operators.get(0).step()) {
+                    shownCalls(before).forEach(call -> lines.putIfAbsent(call, new Work()));
+                }
+            }
             Work work = new Work();
-            for (Call call : shownCalls(operator)) {
+            for (Call call : shownCalls(graph.step(operator))) {
                 work = lines.computeIfAbsent(call, first -> new Work());
                 if (!call.subject().isEmpty()) {
                     work.names.add(call.subject());
                 }
             }
-            work.names.addAll(places(operator.operation()));
-            new Reasons(graph).of(operator).ifPresent(work.runs::add);
-            String note = note(operator.operation());
+            work.names.addAll(places(operator));
+            if (!operator.reason().isEmpty()) {
+                work.runs.add(operator.reason());
+            }
+            String note = note(operator.operator());
             if (work.note.isEmpty() || (work.note.equals(TO_SHUFFLE) && !note.isEmpty())) {
                 work.note = note;
             }
@@ -72,39 +71,37 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
     }
 
     /** The number of reducers shows in the number of tasks. */
-    private static List<Call> shownCalls(Operator operator) {
-        List<Call> calls = operator.step().calls();
+    private static List<Call> shownCalls(Step step) {
+        List<Call> calls = step.calls();
         return calls.size() < 2
                 ? calls
                 : calls.stream().filter(call -> !call.verb().equals("reducers")).toList();
     }
 
-    private List<String> places(Operation operation) {
-        if (operation instanceof Operation.Read read) {
+    private List<String> places(PlanNode node) {
+        Action action = graph.step(node).action();
+        if (action instanceof Action.Read read) {
             InputPlan<?, ?> input = graph.plan().inputs().get(read.input());
             return input.files().isPresent()
                     ? input.paths()
                     : List.of(String.valueOf(input.origin().name()));
         }
-        return operation instanceof Operation.Write write
+        return action instanceof Action.Write write && node.operator() == OperatorKind.WRITE
                 ? List.of(
                         graph.plan().outputs().get(write.output()).destination().name())
                 : List.of();
     }
 
-    private static String note(Operation operation) {
-        if (operation instanceof Operation.HashJoin) {
-            return "broadcast";
-        } else if (operation instanceof Operation.MergeJoin) {
-            return "sort-merge";
-        } else if (operation instanceof Operation.BucketJoin) {
-            return "hash";
-        } else if (operation instanceof Operation.ChooseJoin) {
-            return "choose strategy";
-        } else if (operation instanceof Operation.ChooseRanges) {
-            return "choose key ranges";
-        }
-        return operation instanceof Operation.Send ? TO_SHUFFLE : "";
+    private static String note(OperatorKind operator) {
+        return switch (operator) {
+            case BROADCAST_JOIN, BROADCAST_JOIN_TO_OBJECTS -> "broadcast";
+            case MERGE_JOIN -> "sort-merge";
+            case BUCKET_JOIN -> "hash";
+            case CHOOSE_JOIN -> "choose strategy";
+            case CHOOSE_RANGES -> "choose key ranges";
+            case SEND -> TO_SHUFFLE;
+            default -> "";
+        };
     }
 
     private static StepDescription step(Call call, Work work) {
@@ -128,21 +125,19 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
                 : Excerpt.shortened(name, MAX_NAME / 2) + Excerpt.end(name, MAX_NAME / 2);
     }
 
-    private List<Feed> feeds(Stage stage, List<Operator> operators) {
+    private List<Feed> feeds(Stage stage, List<PlanNode> operators) {
         Map<Integer, Integer> taken = new HashMap<>(); // the "unless" of each shuffle, by its id
-        for (Operator operator : operators) {
-            if (operator.operation() instanceof Operation.HashJoin join) {
-                taken.putIfAbsent(join.right().id(), mergingStage(operator));
-            } else if (operator.operation() instanceof Operation.MergeJoin join) {
-                taken.put(join.right().id(), Feed.ALWAYS);
-            } else if (operator.operation() instanceof Operation.BucketJoin join) {
-                taken.put(join.right().id(), Feed.ALWAYS);
-            } else if (operator.operation() instanceof Operation.Receive receive) {
-                taken.put(receive.shuffle().id(), Feed.ALWAYS);
+        for (PlanNode operator : operators) {
+            switch (operator.operator()) {
+                case BROADCAST_JOIN, BROADCAST_JOIN_TO_OBJECTS ->
+                    taken.putIfAbsent(operator.shuffle(), mergingStage(operator));
+                case MERGE_JOIN, BUCKET_JOIN, RECEIVE, RECEIVE_BYTES, REDUCE ->
+                    taken.put(operator.shuffle(), Feed.ALWAYS);
+                default -> {}
             }
-            operator.step()
+            graph.step(operator)
                     .lookups()
-                    .forEach(table -> taken.put(graph.lookups().get(table).id(), Feed.ALWAYS));
+                    .forEach(table -> taken.put(graph.physical().lookups().get(table), Feed.ALWAYS));
         }
         List<Feed> feeds = new ArrayList<>();
         for (int index : Stream.concat(stage.reads().stream(), stage.awaits().stream())
@@ -161,11 +156,10 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
     }
 
     /** The number of the stage that runs a join unless its planning stage chooses the broadcast. */
-    private int mergingStage(Operator hashJoin) {
+    private int mergingStage(PlanNode hashJoin) {
         return graph.stages().stream()
-                .filter(stage -> stage.planner() != Operator.NONE
-                        && graph.operators().get(stage.planner()).step().id()
-                                == hashJoin.step().id())
+                .filter(stage ->
+                        stage.planner() == hashJoin.branch().orElseThrow().planner())
                 .mapToInt(numbers::of)
                 .findFirst()
                 .orElse(Feed.ALWAYS);

@@ -1,6 +1,6 @@
 package io.rondo.jobmaster.client.protocol;
 
-import io.rondo.engine.planned.stage.TaskNames;
+import io.rondo.engine.planned.physical.TaskNames;
 
 /**
  * What the tasks of a stage do. A stage's number encodes its kind and its place among the job's stages of that kind, so

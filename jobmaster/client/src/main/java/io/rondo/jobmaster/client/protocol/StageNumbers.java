@@ -1,7 +1,7 @@
 package io.rondo.jobmaster.client.protocol;
 
-import io.rondo.engine.planned.stage.Stage;
-import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.physical.Stage;
+import io.rondo.engine.planned.physical.StageGraph;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +43,15 @@ public final class StageNumbers {
                         stage.hasManifests(),
                         Optional.of(describer.describe(stage))))
                 .toList();
+    }
+
+    /** The first stage is never skipped, and its first task writes the positions of a job that has any. */
+    public List<StageSpec> specs(boolean hasPositions) {
+        List<StageSpec> specs = new ArrayList<>(specs());
+        if (hasPositions) {
+            specs.set(0, specs.get(0).writing());
+        }
+        return specs;
     }
 
     private List<Integer> numbers(List<Integer> indexes) {

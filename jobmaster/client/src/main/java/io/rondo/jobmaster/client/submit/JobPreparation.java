@@ -25,7 +25,6 @@ import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
-import io.rondo.jobmaster.client.protocol.StageSpec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,18 +109,9 @@ public final class JobPreparation {
                         Math.toIntExact(job.reducers()),
                         job.outputs().stream().map(JobPreparation::target).toList(),
                         job.settings(),
-                        stages(job))
+                        new StageNumbers(job.graph()).specs(!job.positions().isEmpty()))
                 .using(JobFeatures.of(job))
                 .fitted();
-    }
-
-    /** The first stage is never skipped, and its first task writes the positions. */
-    private static List<StageSpec> stages(PlannedJob job) {
-        List<StageSpec> stages = new ArrayList<>(new StageNumbers(job.graph()).specs());
-        if (!job.positions().isEmpty()) {
-            stages.set(0, stages.get(0).writing());
-        }
-        return stages;
     }
 
     private static OutputTarget target(PlannedOutput output) {

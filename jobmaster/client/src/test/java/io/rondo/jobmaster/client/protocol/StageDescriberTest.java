@@ -13,8 +13,9 @@ import io.rondo.api.Program;
 import io.rondo.api.Reducer;
 import io.rondo.api.Text;
 import io.rondo.base.wire.Wire;
+import io.rondo.engine.planned.stage.EarlierSizes;
 import io.rondo.engine.planned.stage.JobSizes;
-import io.rondo.engine.planned.stage.StageGraph;
+import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.StageDescription.Feed;
@@ -37,17 +38,18 @@ class StageDescriberTest {
 
     private static List<StageSpec> stages(Consumer<Plan> program) {
         JobPlan plan = Plans.defineWithLines((steps, args) -> program.accept(steps), List.of(), Map.of());
-        JobSizes sizes = new JobSizes(
-                Collections.nCopies(plan.inputs().size(), 1),
-                Collections.nCopies(plan.steps().size(), new JobSizes.StepSize(1, 1, List.of())),
-                100,
-                1 << 20,
-                16,
-                false,
-                false,
-                List.of(),
-                true);
-        return new StageNumbers(StageGraph.of(plan, sizes)).specs();
+        JobSizes sizes = new EarlierSizes(
+                        Collections.nCopies(plan.inputs().size(), 1),
+                        Collections.nCopies(plan.steps().size(), new JobSizes.StepSize(1, 1, List.of())),
+                        100,
+                        1 << 20,
+                        16,
+                        false,
+                        false,
+                        List.of(),
+                        true)
+                .migrated();
+        return new StageNumbers(PhysicalPlanner.plan(plan, sizes)).specs();
     }
 
     private List<String> texts(List<StageSpec> stages) {

@@ -5,6 +5,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.server.core.JobCommit.Outcome;
@@ -59,6 +60,24 @@ record Job(
                 Map.of(),
                 0,
                 0);
+    }
+
+    /** The job with the stages that its {@link Replanning} has chosen. No other task has run yet. */
+    Job replanned(JobSubmission planned) {
+        JobStages cut = JobStages.of(planned.stages()).with(Replanning.STAGE, tasks(Replanning.STAGE));
+        return new Job(
+                id,
+                number,
+                planned,
+                submitted,
+                current,
+                commitment,
+                cut,
+                outputTasks,
+                workerFailures,
+                takenFrom,
+                version,
+                mapsVersion);
     }
 
     Job at(CurrentState next) {

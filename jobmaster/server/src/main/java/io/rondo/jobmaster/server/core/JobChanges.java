@@ -3,6 +3,7 @@ package io.rondo.jobmaster.server.core;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
+import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.server.core.JobCommit.Outcome;
@@ -168,6 +169,9 @@ final class JobChanges {
                 id,
                 "cannot make this choice");
         Job next = succeeded(job, id, planned.time());
+        if (id.stage() == Replanning.STAGE) {
+            next = next.replanned(Replanning.apply(job.submission(), choice));
+        }
         return next.with(next.stages().withChoice(id.stage(), choice));
     }
 

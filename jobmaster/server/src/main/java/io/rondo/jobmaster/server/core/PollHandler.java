@@ -8,6 +8,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
+import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
@@ -55,7 +56,9 @@ final class PollHandler {
     }
 
     void splitsKnown(Job job, List<List<String>> hosts) {
-        localMaps.put(job.id(), MapLocality.byStage(job.submission().stages(), hosts));
+        if (!Replanning.isUsedBy(job.submission())) { // its file has the splits in the order of other stages
+            localMaps.put(job.id(), MapLocality.byStage(job.submission().stages(), hosts));
+        }
     }
 
     void forget(String job) {

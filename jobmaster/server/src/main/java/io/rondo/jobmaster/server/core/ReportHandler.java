@@ -8,6 +8,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.FailedFetch;
+import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.server.core.JobGraph.Stage;
@@ -103,8 +104,7 @@ final class ReportHandler {
                 cancelOthers(task, id);
             }
         } else if (report instanceof Report.Planned planned) {
-            records.add(new JobRecord.Planned(id, planned.choice(), now));
-            cancelOthers(task, id);
+            planned(job, task, planned);
         } else if (report instanceof Report.OutputDone done) {
             OutputStep step = OutputStep.after(Job.actionOf(id.task()));
             Optional<String> receipt =
@@ -113,6 +113,21 @@ final class ReportHandler {
         } else if (report instanceof Report.Failed failed) {
             failed(job, task, failed);
         }
+    }
+
+    private void planned(Job job, Task task, Report.Planned planned) {
+        AttemptId id = planned.attempt();
+        try {
+            if (id.stage() == Replanning.STAGE) {
+                SubmissionRules.checkReplanned(job.submission(), planned.choice());
+            }
+        } catch (RondoException refused) {
+            end(id, AttemptEnd.FAILED, "no job can have the stages that it has planned");
+            abort(job, ofProgram(refused.code(), refused.getMessage(), id));
+            return;
+        }
+        records.add(new JobRecord.Planned(id, planned.choice(), now));
+        cancelOthers(task, id);
     }
 
     /** A counter that names a file or holds a warning is an example, of which a job needs few. Each task may have another. */

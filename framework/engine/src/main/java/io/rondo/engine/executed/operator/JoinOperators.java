@@ -1,0 +1,92 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.engine.executed.table.JoinTable;
+import io.rondo.engine.executed.table.KeyFilter;
+import io.rondo.engine.planned.physical.JoinLayout;
+import io.rondo.engine.planned.physical.JoinStrategy;
+import io.rondo.engine.planned.physical.PlanNode;
+import io.rondo.engine.recorded.CounterNames;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.JoinType;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes the operators of a join. They differ in how they find matches, and leave the rest to {@link JoinType}. */
+final class JoinOperators {
+    private JoinOperators() {}
+
+    private static Action.Join join(OperatorContext context) {
+        Action.Join join = context.action(Action.Join.class);
+        return context.node().exchanged() ? join.swapped() : join;
+    }
+
+    private static JoinLayout layout(OperatorContext context) {
+        return new JoinLayout(
+                context.input(), context.table(), context.node().output().map(columns -> columns.bind(context.plan())));
+    }
+
+    static Operator partition(OperatorContext context, boolean onlyKeys) throws Exception {
+        List<ObjectOperator> consumers = context.objectConsumers();
+        JoinSender sender = new JoinSender(
+                context.input(),
+                onlyKeys,
+                keyFilter(context),
+                context.batchHost(),
+                context.shuffle(),
+                consumers.get(0).input());
+        if (consumers.size() > 1) {
+            sender.reportSizeTo(consumers.get(1).input());
+        }
+        return sender;
+    }
+
+    /** The keys of the join's other side, if they filter this one. */
+    private static Optional<KeyFilter> keyFilter(OperatorContext context) throws Exception {
+        PlanNode.FilterKeys filter = context.node().keyFilter().orElse(null);
+        if (filter == null || context.task().strategy(filter.planner()) == JoinStrategy.SORT_MERGE) {
+            return Optional.empty();
+        }
+        context.host().count(CounterNames.KEY_FILTERS, 1);
+        BatchHost host = context.batchHost();
+        return Optional.of(host.shared(context.node().id(), KeyFilter.class, threads -> {
+            KeyFilter.Builder keys = new KeyFilter.Builder(context.table().keys());
+            host.readAll(
+                    context.task().graph().physical().shuffle(filter.shuffle()), (bucket, chunk) -> keys.add(chunk));
+            return keys.build();
+        }));
+    }
+
+    static Operator bucketJoin(OperatorContext context) throws Exception {
+        return new BucketJoin(
+                join(context),
+                layout(context),
+                ChunkReceiver.tableBytes(context),
+                context.batchHost(),
+                context.host().partition(context.shuffle()),
+                context.batches());
+    }
+
+    static Operator broadcastJoin(OperatorContext context) throws Exception {
+        JoinProbe probe = new JoinProbe(join(context), layout(context), context.batchHost(), context.batches());
+        probe.use(sharedTable(context), join(context).type());
+        return probe;
+    }
+
+    static Operator broadcastJoinToObjects(OperatorContext context) throws Exception {
+        return new ObjectProbe(
+                join(context), layout(context), sharedTable(context), context.batchHost(), context.objects());
+    }
+
+    private static JoinTable sharedTable(OperatorContext context) throws Exception {
+        return context.batchHost()
+                .shared(
+                        context.node().id(),
+                        JoinTable.class,
+                        threads -> BuildSide.load(context, join(context).type(), threads));
+    }
+
+    static Operator mergeJoin(OperatorContext context) throws Exception {
+        return new MergeJoin(
+                join(context), context.host().partition(context.shuffle()), context.host(), context.objects());
+    }
+}

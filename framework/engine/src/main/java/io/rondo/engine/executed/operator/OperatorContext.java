@@ -1,0 +1,198 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.TaskContext;
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.planned.physical.Buffers;
+import io.rondo.engine.planned.physical.JoinStrategy;
+import io.rondo.engine.planned.physical.Layout;
+import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.physical.PlanNode;
+import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.planned.physical.Stage;
+import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** What an operator is made from: its node, bound to the attempt's program, and the operators that take its rows. */
+public final class OperatorContext {
+    private final Task task;
+    private final PlanNode node;
+    private final List<OperatorContext> consumers;
+    private Operator operator;
+    private long rowsInBatches;
+
+    /**
+     * What the operators of one attempt share.
+     *
+     * @param checks each throws a failure that user code may have caught
+     * @param shown the steps that have all the rows that they show
+     */
+    public record Task(
+            StageGraph graph, Stage stage, int index, TaskHost host, List<Runnable> checks, Set<Integer> shown) {
+        /** What a planning stage has chosen, by its first node. */
+        public JoinStrategy strategy(int planner) {
+            return JoinStrategy.decode(host.choice(graph.stageOf(planner)));
+        }
+    }
+
+    private OperatorContext(Task task, PlanNode node, List<OperatorContext> consumers) {
+        this.task = task;
+        this.node = node;
+        this.consumers = consumers;
+    }
+
+    /** Makes the operator of a node, whose consumers have been made. */
+    public static OperatorContext create(Task task, PlanNode node, List<OperatorContext> consumers) throws Exception {
+        OperatorContext context = new OperatorContext(task, node, consumers);
+        context.operator = Operators.create(context);
+        return context;
+    }
+
+    public Operator operator() {
+        return operator;
+    }
+
+    /** The rows that the operator has taken. On its way to and from a shuffle, a chunk counts as one row. */
+    public long rows() {
+        return rowsInBatches + (operator instanceof ObjectOperator objects ? objects.rows : 0);
+    }
+
+    public PlanNode node() {
+        return node;
+    }
+
+    Task task() {
+        return task;
+    }
+
+    TaskHost host() {
+        return task.host();
+    }
+
+    BatchHost batchHost() {
+        return task.host().batchHost();
+    }
+
+    Cursor cursor() {
+        return batchHost().cursor();
+    }
+
+    NarrowSteps loops() {
+        return new NarrowSteps(cursor());
+    }
+
+    JobPlan plan() {
+        return task.graph().plan();
+    }
+
+    Buffers buffers() {
+        return task.graph().physical().buffers();
+    }
+
+    Step step() {
+        return task.graph().step(node);
+    }
+
+    <A extends Action> A action(Class<A> type) {
+        return type.cast(step().action());
+    }
+
+    <F extends Form> F form(Class<F> type) {
+        return type.cast(step().form());
+    }
+
+    Shuffle shuffle() {
+        return task.graph().physical().shuffle(node.shuffle());
+    }
+
+    Layout input() {
+        return node.input().orElseThrow().bind(plan());
+    }
+
+    Layout output() {
+        return node.output().orElseThrow().bind(plan());
+    }
+
+    Layout table() {
+        return node.table().orElseThrow().bind(plan());
+    }
+
+    /** The partition that gets all records of this task, if the stage's tasks keep their order among so many. */
+    int ownPartition(int partitions) {
+        return (int) ((long) task.index() * partitions / task.stage().tasks());
+    }
+
+    /** Whether the node's rows are only shown, and no more are wanted. */
+    boolean hasShownEnough() {
+        return !node.shownBy().isEmpty() && task.shown().containsAll(node.shownBy());
+    }
+
+    /** Says that the node's step has all the rows that it shows. */
+    void hasItsRows() {
+        task.shown().add(node.step());
+    }
+
+    /** Gives batches to the consumers that take columns. */
+    BatchOperator batches() {
+        List<BatchOperator> all = new ArrayList<>();
+        for (OperatorContext consumer : consumers) {
+            if (consumer.operator instanceof BatchOperator batches) {
+                all.add(consumer.counting(batches));
+            }
+        }
+        return BatchOperator.toAll(all);
+    }
+
+    /** Counts batches as this node's, and passes them on. */
+    BatchOperator counting(BatchOperator next) {
+        return batch -> {
+            rowsInBatches += batch.count();
+            next.accept(batch);
+        };
+    }
+
+    /** The consumers that take single records. */
+    List<ObjectOperator> objectConsumers() {
+        List<ObjectOperator> all = new ArrayList<>();
+        for (OperatorContext consumer : consumers) {
+            if (consumer.operator instanceof ObjectOperator objects
+                    && consumer.node.operator().takes() != OperatorKind.Takes.NOTHING) {
+                all.add(objects);
+            }
+        }
+        return all;
+    }
+
+    /** Gives records to the consumers that take single records. */
+    Emitter<Object, Object> objects() {
+        return Emitters.toAll(
+                objectConsumers().stream().map(ObjectOperator::input).toList());
+    }
+
+    /** The same for a mapper or reducer. The user's may catch exceptions, and emit from other threads. */
+    Emitter<Object, Object> objectsOf(Action.Code code) {
+        Emitter<Object, Object> out = objects();
+        if (code != Action.Code.USER || objectConsumers().stream().allMatch(ObjectOperator::isStrict)) {
+            return out;
+        }
+        TaskContext progress = host().context();
+        StrictEmitter<Object, Object> guard = new StrictEmitter<>((key, value) -> {
+            progress.progress();
+            out.emit(key, value);
+        });
+        task.checks().add(guard::check);
+        return guard;
+    }
+
+    /** Gives the rows of batches to the consumers that take single records. */
+    BatchOperator asObjects(Layout layout) {
+        List<ObjectOperator> all = objectConsumers();
+        return all.size() == 1 ? all.get(0).inputOf(layout, loops()) : loops().into(layout, objects());
+    }
+}

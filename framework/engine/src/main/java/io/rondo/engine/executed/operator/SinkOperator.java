@@ -1,0 +1,54 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.engine.data.batch.BatchWriter;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.planned.physical.Layout;
+import io.rondo.engine.recorded.graph.Action;
+import java.io.IOException;
+import java.util.Arrays;
+
+/** Ends a branch of a task: gives its records to the host, for a shuffle or an output. */
+final class SinkOperator extends ObjectOperator {
+    private final Emitter<Object, Object> out;
+
+    SinkOperator(Emitter<Object, Object> out) {
+        this.out = out;
+    }
+
+    @Override
+    public void emit(Object key, Object value) {
+        rows++;
+        out.emit(key, value);
+    }
+
+    @Override
+    boolean isStrict() {
+        return true;
+    }
+
+    /** Writes batches as columns, and gives those that the output cannot take to the node's consumer as records. */
+    static BatchOperator writingColumns(OperatorContext context) {
+        Layout in = context.input();
+        BatchOperator singly = context.asObjects(in);
+        BatchWriter writer = context.host()
+                .batches(context.action(Action.Write.class).output())
+                .orElse(null);
+        if (writer == null) {
+            return singly;
+        }
+        return batch -> {
+            Column[] columns = batch.values(in.values());
+            if (in.values().nullsAmong(columns) != null) {
+                singly.accept(batch); // the format says what becomes of a record that is null
+                return;
+            }
+            try {
+                writer.write(Arrays.copyOf(columns, columns.length - 1), batch.rows(), batch.count());
+            } catch (IOException | RuntimeException e) {
+                batch.enter(context.cursor()).row = Math.max(batch.rows()[0], writer.refusedRow());
+                throw e;
+            }
+        };
+    }
+}

@@ -1,0 +1,79 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Reducer;
+import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.recorded.graph.Action;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The first operator of a task. The engine gives it a split or a partition, as records, batches or groups. */
+public final class SourceOperator extends ObjectOperator {
+    private final OperatorContext context;
+    private final Emitter<Object, Object> out;
+    private final Optional<BatchSource> batches;
+    private final boolean limited;
+
+    /** Null if groups are passed on as their records. */
+    private final Reducer<Object, Object, Object, Object> reducer;
+
+    SourceOperator(OperatorContext context, Optional<Supplier<Reducer<Object, Object, Object, Object>>> reducer) {
+        this.context = context;
+        this.reducer = reducer.isPresent() ? reducer.get().get() : null;
+        this.out = reducer.isPresent()
+                ? context.objectsOf(context.action(Action.Gather.class).code())
+                : context.objects();
+        this.batches = context.node().output().isPresent() ? Optional.of(batchesFor(context)) : Optional.empty();
+        this.limited = !context.node().shownBy().isEmpty();
+    }
+
+    private static BatchSource batchesFor(OperatorContext context) {
+        Shape rows = context.output().values();
+        Shape components =
+                rows.isRecord() ? rows : Shape.ofComponents(rows.type()).orElseThrow();
+        return new BatchSource(components, rows, context.cursor(), context.counting(context.batches()));
+    }
+
+    @Override
+    public void open() throws Exception {
+        if (reducer != null) {
+            reducer.setup(context.host().context());
+        }
+    }
+
+    /** Takes the batches of a split whose reader has them. Empty if the task takes single records only. */
+    public Optional<BatchSource> batches() {
+        return batches;
+    }
+
+    /** Whether the rest of the task's split need not be read, since its records would only be shown. */
+    public boolean hasEnough() {
+        return limited && context.hasShownEnough();
+    }
+
+    /** Takes a record of a split, or of a shuffle that has no reducer. */
+    @Override
+    public void emit(Object key, Object value) {
+        rows++;
+        out.emit(key, value);
+    }
+
+    /** Takes a group of a shuffle. For a reducer, the group counts as one row. */
+    public void reduce(Object key, Iterable<Object> values) throws Exception {
+        if (reducer != null) {
+            rows++;
+            reducer.reduce(key, values, out);
+        } else {
+            for (Object value : values) {
+                emit(key, value);
+            }
+        }
+    }
+
+    @Override
+    public void finish() throws Exception {
+        if (reducer != null) {
+            reducer.cleanup(out);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.TaskContext;
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.batch.BatchWriter;
+import io.rondo.engine.data.shuffle.Groups;
+import io.rondo.engine.data.shuffle.LookupTable;
+import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.planned.physical.Stage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/** What an engine gives the operators of one attempt. All methods are called on the task's thread. */
+public interface TaskHost {
+    TaskContext context();
+
+    /**
+     * Takes the task's records for a shuffle. Asked at most once for each. The emitter encodes a record before it
+     * returns, refuses other threads, and keeps its first failure.
+     */
+    Emitter<Object, Object> send(Shuffle shuffle) throws Exception;
+
+    /** The same for an output, in which the task leaves a file even if it emits nothing. */
+    Emitter<Object, Object> write(int output) throws Exception;
+
+    /**
+     * Takes batches for an output whose emitter has been asked for, into the same file. Empty if the output takes only
+     * single records.
+     */
+    default Optional<BatchWriter> batches(int output) {
+        return Optional.empty();
+    }
+
+    /** The task's partition of a shuffle, as {@link Shuffle#encoded} groups it. The host closes it. */
+    Groups<ByteView, ByteView> partition(Shuffle shuffle) throws Exception;
+
+    /** The table of a lookup. */
+    LookupTable table(Shuffle shuffle) throws Exception;
+
+    BatchHost batchHost();
+
+    /** Takes the choice of a planning task. */
+    void chose(byte[] choice);
+
+    /** What a planning stage has chosen that the task's stage awaits. */
+    byte[] choice(Stage planning);
+
+    /** The local copies of the files that were given with {@code --files}, by name. */
+    default Map<String, Path> files() {
+        return Map.of();
+    }
+
+    /** An existing directory for temporary files. */
+    Path scratch() throws IOException;
+
+    /** Adds to one of the engine's counters. */
+    default void count(String counter, long amount) {}
+
+    /** Names the key at which a step has failed, for the message. The task's input may be some records further. */
+    default void failedAt(Object key) {}
+}

@@ -1,0 +1,130 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Delimited;
+import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
+import java.io.Closeable;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+
+/**
+ * The encoded values of one key, which can be iterated over any number of times. Full blocks go to a temporary file, so
+ * a key may have more values than fit into memory. For one thread.
+ */
+final class ValueBuffer implements Iterable<Object>, Closeable {
+    private static final int BLOCK = 1 << 20;
+
+    private final Delimited<Object> values;
+    private final Path scratch;
+    private final ByteOutput tail = new ByteOutput(256);
+    /** The lengths of the blocks in the file. */
+    private final List<Integer> blocks = new ArrayList<>();
+    /** Null until a block is full. */
+    private FileChannel file;
+
+    ValueBuffer(Codec<Object> codec, Path scratch) {
+        this.values = new Delimited<>(codec);
+        this.scratch = scratch;
+    }
+
+    void add(Object value) throws IOException {
+        spillIfFull();
+        values.write(value, tail);
+    }
+
+    void addEncoded(byte[] bytes, int offset, int length) throws IOException {
+        spillIfFull();
+        Delimited.writeEncoded(bytes, offset, length, tail);
+    }
+
+    private void spillIfFull() throws IOException {
+        if (tail.position < BLOCK) {
+            return;
+        }
+        if (file == null) {
+            file = FileChannel.open(
+                    Files.createTempFile(scratch, "join-", ""),
+                    StandardOpenOption.READ,
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.DELETE_ON_CLOSE);
+        }
+        for (ByteBuffer block = ByteBuffer.wrap(tail.bytes, 0, tail.position); block.hasRemaining(); ) {
+            file.write(block);
+        }
+        blocks.add(tail.position);
+        tail.position = 0;
+    }
+
+    void clear() throws IOException {
+        tail.position = 0;
+        if (!blocks.isEmpty()) {
+            blocks.clear();
+            file.truncate(0);
+        }
+    }
+
+    @Override
+    public Iterator<Object> iterator() {
+        return new Values();
+    }
+
+    /** Reads the file's blocks and then the tail, which is empty only if the buffer is. */
+    private final class Values implements Iterator<Object> {
+        private final ByteInput in = new ByteInput();
+        private int nextBlock;
+        private long position;
+
+        @Override
+        public boolean hasNext() {
+            return in.remaining() > 0 || nextBlock <= blocks.size() && tail.position > 0;
+        }
+
+        @Override
+        public Object next() {
+            if (!hasNext()) {
+                throw new NoSuchElementException("the key has no further value");
+            }
+            if (in.remaining() == 0) {
+                if (nextBlock < blocks.size()) {
+                    read(ByteBuffer.allocate(blocks.get(nextBlock)));
+                } else {
+                    in.reset(tail.bytes, 0, tail.position);
+                }
+                nextBlock++;
+            }
+            return values.read(in);
+        }
+
+        private void read(ByteBuffer block) {
+            try {
+                while (block.hasRemaining()) {
+                    if (file.read(block, position + block.position()) < 0) {
+                        throw new EOFException("it ends too early");
+                    }
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException("a join's temporary file cannot be read: " + e.getMessage(), e);
+            }
+            position += block.capacity();
+            in.reset(block.array(), 0, block.capacity());
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (file != null) {
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.rondo.engine.planned.physical;
+
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.shuffle.KeyRanges;
+import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.ShuffleFormat;
+import io.rondo.engine.recorded.graph.Step;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/**
+ * Records that some stages send and others receive, sorted by key within each partition.
+ *
+ * <p>Where no step sees their order, the program's records travel in chunks of columns instead. Each chunk is then one
+ * record of the shuffle, whose key is the number of its bucket. A partition is a range of buckets, so its task gets them
+ * one after the other, and needs a table only for one at a time.
+ *
+ * @param id its place among the job's shuffles
+ * @param step the step that it was made for
+ * @param input the position among that step's inputs from which the records come
+ * @param boundaries the key ranges of a total order, if the client has found them
+ * @param planner the first node of the planning stage that finds them, or {@link PlanNode#NONE}
+ * @param buckets of each partition; 0 if the records do not travel in chunks
+ */
+public record Shuffle(
+        int id,
+        int step,
+        int input,
+        Content content,
+        int partitions,
+        List<byte[]> boundaries,
+        int planner,
+        int buckets) {
+    /** What the records of a shuffle are. */
+    public enum Content {
+        /** The program's records, in the format of the step. */
+        RECORDS,
+        CHUNKS,
+        /** The program's records as pairs, under the number of the partition in which they wait for a later stage. */
+        HELD,
+        /** Bytes and a number, for a planning task. */
+        STATISTICS
+    }
+
+    private static final Codec<ByteView> BYTES = Codecs.key(ByteView.class);
+    private static final Codec<Object> NUMBERS = Codecs.key(DataType.of(Integer.class));
+
+    /** With more buckets in all, a sender's chunks get short. */
+    private static final int ALL_BUCKETS = 128;
+
+    private static final int MIN_BUCKETS = 8;
+
+    /** A shuffle without key ranges. */
+    public static Shuffle of(int id, int step, int input, Content content, int partitions) {
+        int buckets = content == Content.CHUNKS ? Math.max(MIN_BUCKETS, ALL_BUCKETS / partitions) : 0;
+        return new Shuffle(id, step, input, content, partitions, List.of(), PlanNode.NONE, buckets);
+    }
+
+    public Shuffle withRanges(List<byte[]> known, int chosenBy) {
+        return new Shuffle(id, step, input, content, partitions, known, chosenBy, buckets);
+    }
+
+    public boolean inChunks() {
+        return content == Content.CHUNKS;
+    }
+
+    /** Its codecs and functions in one definition of the program. */
+    public ShuffleFormat format(JobPlan plan) {
+        Step owner = plan.steps().get(step);
+        return switch (content) {
+            case RECORDS -> owner.action().formatOf(input);
+            case CHUNKS -> ShuffleFormat.numbered(Codecs.key(DataType.of(ByteView.class)), buckets, partitions);
+            case HELD -> ShuffleFormat.numbered(heldPairs(plan, owner), 1, partitions);
+            case STATISTICS ->
+                ShuffleFormat.hashed(Codecs.key(DataType.of(byte[].class)), Codecs.value(DataType.of(Double.class)), 0);
+        };
+    }
+
+    /** Encodes the records that wait for a step. Throws if their types are unknown, or cannot travel. */
+    public static Codec<Object> heldPairs(JobPlan plan, Step step) {
+        return step.action().movesRecords()
+                ? step.action().formatOf(0).pairs()
+                : plan.input(step, 0).types().pairs();
+    }
+
+    /** The number of a bucket, from the encoded key of its chunks. */
+    public static int bucketOf(ByteView key) {
+        return (Integer) NUMBERS.decode(key.copy());
+    }
+
+    /**
+     * How a task partitions its records.
+     *
+     * @param choices gives the choice of a planning stage, by its first node
+     */
+    public ShuffleShape<Object, Object> sending(JobPlan plan, IntFunction<byte[]> choices) {
+        ShuffleFormat format = format(plan);
+        return shape(
+                format,
+                format.keys(),
+                planner == PlanNode.NONE ? boundaries : KeyRanges.decode(choices.apply(planner)));
+    }
+
+    /** How a task decodes and groups a partition. */
+    public ShuffleShape<Object, Object> receiving(JobPlan plan) {
+        ShuffleFormat format = format(plan);
+        return shape(format, format.receivedKeys().orElse(format.keys()), List.of());
+    }
+
+    /**
+     * How a task groups a partition without decoding it. For shuffles without a fold, whose whole key makes a group.
+     */
+    public ShuffleShape<ByteView, ByteView> encoded() {
+        return new ShuffleShape<>(BYTES, BYTES, Optional.empty(), Optional.empty(), List.of(), partitions);
+    }
+
+    private ShuffleShape<Object, Object> shape(ShuffleFormat format, Codec<Object> keys, List<byte[]> ranges) {
+        return new ShuffleShape<>(keys, format.values(), format.fold(), format.partitioner(), ranges, partitions);
+    }
+}

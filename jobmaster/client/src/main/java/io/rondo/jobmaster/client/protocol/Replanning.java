@@ -1,0 +1,60 @@
+package io.rondo.jobmaster.client.protocol;
+
+import io.rondo.base.wire.Wire;
+import io.rondo.engine.planned.stage.JobLevel;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * How the job of a client before 0.4.0 gets the stages of this version, which may differ from those that it was
+ * submitted with. The master loads no user's class, so it puts a planning stage first. That stage's task runs the planner,
+ * and its {@link Choice} has the stages that replace the submitted ones.
+ *
+ * @param stages as the planner has cut them
+ */
+public record Replanning(List<StageSpec> stages) {
+    /** The number of that planning stage. No client gives it to a stage, since a job has a map stage too. */
+    public static final int STAGE = StageKind.PLAN.stage(StageSpec.MAX_STAGES - 1);
+
+    private static final StageSpec FIRST = new StageSpec(STAGE, "plan", 1, List.of(), List.of(), false);
+
+    /**
+     * Returns an earlier client's submission as a master journals it. It states this version's level, since earlier
+     * workers would cut and encode it in their own way.
+     *
+     * @param finalised whether all masters know that a choice can replace stages. Otherwise the stages stay
+     */
+    public static JobSubmission adopt(JobSubmission job, boolean finalised) {
+        List<StageSpec> stages = job.stages();
+        if (finalised && !job.settings().containsKey(JobSubmission.HADOOP_JOB)) { // whose two stages never change
+            stages = afterFirst(stages.stream()
+                    .filter(stage -> stage.kind() == StageKind.MAP)
+                    .map(map -> new StageSpec(
+                            map.number(), map.steps(), map.tasks(), List.of(), List.of(STAGE), map.writes()))
+                    .toList());
+        }
+        return job.planned(JobLevel.stamp(job.fingerprint()), stages);
+    }
+
+    /** Whether a job gets, or has got, its stages from a worker. */
+    public static boolean isUsedBy(JobSubmission job) {
+        return job.stages().get(0).number() == STAGE;
+    }
+
+    /** The stages without their descriptions, for which a choice has no room. */
+    public Choice asChoice() {
+        List<StageSpec> bare = stages.stream().map(stage -> stage.withSteps(0)).toList();
+        return new Choice(Wire.of(Replanning.class).encode(new Replanning(bare)), List.of());
+    }
+
+    /** The submission with the stages of its first task's choice. Throws a WireException if the choice has none. */
+    public static JobSubmission apply(JobSubmission job, Choice choice) {
+        return job.planned(
+                job.fingerprint(),
+                afterFirst(Wire.of(Replanning.class).decode(choice.content()).stages()));
+    }
+
+    private static List<StageSpec> afterFirst(List<StageSpec> others) {
+        return Stream.concat(Stream.of(FIRST), others.stream()).toList();
+    }
+}
