@@ -25,11 +25,12 @@ final class EarlierJobs {
     /** Throws USER {@code wrong-version} unless the master and all other workers agree with the plan. */
     static JobFile migrate(JobSubmission job, JobFile file, JobPlan plan) {
         if (file.sizes() == null || (!file.sizes().sinceLevel5() && job.level() <= JobLevel.LAST_UNSTATED)) {
-            throw refusal("an earlier master has accepted it. Upgrade the masters");
+            throw refusal("an earlier master has accepted it. Submit it again once all masters are upgraded.");
         }
         StageGraph graph = PhysicalPlanner.plan(plan, file.sizes().migrated());
         if (!Replanning.isUsedBy(job) && !structure(specs(graph, file)).equals(structure(job.stages()))) {
-            throw refusal("has other stages than this version gives it. Finalise the upgrade with bin/ring upgrade");
+            throw refusal(
+                    "has other stages than this version gives it. Upgrade the client, or submit it again once the upgrade is finalised.");
         }
         List<List<InputSplit>> byInput = new ArrayList<>();
         plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
@@ -56,8 +57,6 @@ final class EarlierJobs {
 
     private static RondoException refusal(String causeAndRemedy) {
         return RondoException.user(
-                ErrorCode.WRONG_VERSION,
-                "The job comes from an earlier client, and " + causeAndRemedy
-                        + ", or upgrade the client. Then submit it again.");
+                ErrorCode.WRONG_VERSION, "The job comes from an earlier client, and " + causeAndRemedy);
     }
 }

@@ -64,7 +64,7 @@ final class StoreEffects {
         AtomicInteger level = new AtomicInteger();
         try (InputStream file = new BufferedInputStream(
                 new StoreStream(store.open(job.submission().jobFile())), PIECE)) {
-            Wire.of(JobFile.class).decodeInPieces(file, PIECE, MAX_SPLIT_BYTES, piece -> {
+            Wire.of(JobFile.Head.class).decodeInPieces(file, PIECE, MAX_SPLIT_BYTES, piece -> {
                 if (piece.sizes() != null) {
                     level.set(JobLevel.ofUnstated(piece.sizes()));
                 }

@@ -103,7 +103,7 @@ public final class Wire<T> {
     /**
      * The same for a message that is too large to be in memory as bytes.
      *
-     * @param maxElement an element of more bytes is refused before it is read
+     * @param maxElement an element of more bytes is refused before it is read, unless its field is unknown
      * @param pieces returns whether to go on
      */
     public void decodeInPieces(InputStream bytes, int size, int maxElement, Predicate<T> pieces) {
@@ -111,8 +111,14 @@ public final class Wire<T> {
             CodedInputStream fields = CodedInputStream.newInstance(bytes);
             ByteArrayOutputStream piece = new ByteArrayOutputStream();
             CodedOutputStream copy = CodedOutputStream.newInstance(piece);
+            int known = type.getRecordComponents().length;
             while (!fields.isAtEnd()) {
-                copyField(fields, copy, maxElement);
+                int tag = fields.readTag();
+                if (WireFormat.getTagFieldNumber(tag) > known) {
+                    fields.skipField(tag);
+                } else {
+                    copyField(tag, fields, copy, maxElement);
+                }
                 copy.flush();
                 if (piece.size() >= size || fields.isAtEnd()) {
                     if (!pieces.test(decode(piece.toByteArray()))) {
@@ -126,8 +132,8 @@ public final class Wire<T> {
         }
     }
 
-    private static void copyField(CodedInputStream from, CodedOutputStream to, int most) throws IOException {
-        int tag = from.readTag();
+    private static void copyField(int tag, CodedInputStream from, CodedOutputStream to, int most) throws IOException {
+
         to.writeUInt32NoTag(tag);
         switch (WireFormat.getTagWireType(tag)) {
             case WireFormat.WIRETYPE_VARINT -> to.writeUInt64NoTag(from.readRawVarint64());

@@ -289,4 +289,14 @@ class WireTest {
         assertThrows(
                 WireException.class, () -> wire.decodeInPieces(new ByteArrayInputStream(bytes), 1, 100, piece -> true));
     }
+
+    @Test
+    void aLargeFieldThatTheReaderDoesNotKnowIsSkipped() {
+        record Head(List<Point> points) {}
+        List<Point> points = List.of(new Point(1, 2));
+        byte[] bytes = Wire.of(Lists.class).encode(new Lists(points, List.of("b".repeat(101))));
+        List<Head> pieces = new ArrayList<>();
+        Wire.of(Head.class).decodeInPieces(new ByteArrayInputStream(bytes), 1_000, 100, pieces::add);
+        assertEquals(List.of(new Head(points)), pieces);
+    }
 }

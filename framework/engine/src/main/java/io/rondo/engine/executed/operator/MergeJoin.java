@@ -11,6 +11,7 @@ import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.function.UnaryOperator;
 
@@ -77,7 +78,7 @@ final class MergeJoin extends ObjectOperator {
         }
         matches.key = key;
         matches.value = value;
-        matches.rest = rightValues.iterator();
+        matches.rest = found && !type.filters() ? rightValues.iterator() : Collections.emptyIterator();
         matches.emit(found);
     }
 

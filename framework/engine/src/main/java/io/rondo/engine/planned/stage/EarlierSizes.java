@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
  * What clients up to 0.4.0 store in place of a physical plan. A worker makes the plan from it, with the only planner
  * that there is. See {@link JobSizes} and {@link Buffers} for the components.
  *
- * @param analysed false before 0.3.0, whose clients have not looked for steps that must take objects
+ * @param batches false in the jobs of 0.2.0 and the small jobs of 0.3.0, whose functions count on single objects
  * @param sinceLevel4 whether the client was of 0.3.0 or later
  * @param sinceLevel5 whether the client was of 0.4.0, whose stages and shuffles are those of this version
  */
@@ -18,12 +18,12 @@ public record EarlierSizes(
         long broadcastLimit,
         int foldBuffer,
         int mergeWidth,
-        boolean analysed,
+        boolean batches,
         boolean sinceLevel4,
         List<ObjectStep> objectSteps,
         boolean sinceLevel5) {
     public JobSizes migrated() {
-        List<ObjectStep> takingObjects = analysed
+        List<ObjectStep> takingObjects = batches
                 ? objectSteps
                 : IntStream.range(0, steps.size())
                         .mapToObj(step -> new ObjectStep(step, false, "its client has not examined its functions"))

@@ -70,6 +70,12 @@ final class NodeDraft {
 
     /** @param physical gives the id in the physical plan of a logical node that begins a stage */
     PlanNode finish(IntUnaryOperator physical) {
+        for (NodeDraft consumer : consumers) {
+            if (consumer.id <= id) {
+                throw new IllegalStateException(
+                        consumer.operator + " was added after " + operator + ", which feeds it");
+            }
+        }
         return new PlanNode(
                 id,
                 operator,

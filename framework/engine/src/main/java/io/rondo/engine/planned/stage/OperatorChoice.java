@@ -185,15 +185,16 @@ final class OperatorChoice {
         } else if (Layouts.isEnd(step) && wiring.producer(node).operator == OperatorKind.FINAL_FOLD) {
             endFold(node, wiring.producer(node));
         } else if (loop(step).isEmpty() || !layouts.fitsLoop(step)) {
-            wiring.feed(node, mapper(node, code));
+            wiring.feed(node, mapper(node, code, reasons.ofObjects(step, onObjects(step))));
         } else if (hasRecords(layouts.before(step, 0))
                 || hasRecords(layouts.after(step))
                 || !wiring.getsObjects(node)) {
             wiring.feed(node, looping(node));
         } else {
             // Values without components gain too little from a loop to be collected for it.
-            NodeDraft mapper = mapper(node, code);
-            wiring.feed(node, wiring.getsColumns(node) ? looping(node) : mapper, mapper);
+            boolean alsoLoops = wiring.getsColumns(node);
+            NodeDraft mapper = mapper(node, code, alsoLoops ? "" : reasons.ofObjects(step, OperatorKind.MAPPER));
+            wiring.feed(node, alsoLoops ? looping(node) : mapper, mapper);
         }
     }
 
@@ -209,10 +210,10 @@ final class OperatorChoice {
                 .because(reasons.ofLoop(step));
     }
 
-    private NodeDraft mapper(LogicalNode node, Action.Code code) {
+    private NodeDraft mapper(LogicalNode node, Action.Code code, String reason) {
         Step step = node.step();
         NodeDraft mapper = limited(wiring.add(node, onObjects(step)));
-        wiring.leavesObjects(node, mapper.because(reasons.ofObjects(step, mapper.operator)), code);
+        wiring.leavesObjects(node, mapper.because(reason), code);
         return mapper.shownBy.isEmpty()
                 ? mapper
                 : limited(wiring.add(node, OperatorKind.LIMIT)).into(mapper);

@@ -174,8 +174,13 @@ final class Wiring {
     private void connect(Outlet outlet) {
         List<NodeDraft> owners = new ArrayList<>();
         for (Edge edge : outlet.edges()) {
-            (edge.target.operator.takes() == OperatorKind.Takes.OWN_OBJECTS ? owners : outlet.producer().consumers)
-                    .add(edge.target);
+            OperatorKind.Takes takes = edge.target.operator.takes();
+            if (takes == OperatorKind.Takes.OWN_OBJECTS) {
+                owners.add(edge.target);
+            } else if (takes != OperatorKind.Takes.NOTHING
+                    || !outlet.producer().consumers.contains(edge.target)) {
+                outlet.producer().consumers.add(edge.target);
+            }
         }
         Step step = outlet.source().step();
         for (int i = 0; i < owners.size(); i++) {

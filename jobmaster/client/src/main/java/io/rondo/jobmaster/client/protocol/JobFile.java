@@ -23,6 +23,9 @@ public record JobFile(
         List<PositionPiece> positions,
         List<ReplacedInput> replacedInputs,
         PhysicalPlan plan) {
+    /** The first fields of the file, which are all that the master reads. */
+    public record Head(List<InputSplit> splits, EarlierSizes sizes) {}
+
     /** That of a job without incremental or replaced inputs. */
     public JobFile(List<InputSplit> splits, PhysicalPlan plan) {
         this(splits, null, List.of(), List.of(), plan);

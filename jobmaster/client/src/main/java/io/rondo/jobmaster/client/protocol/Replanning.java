@@ -41,17 +41,25 @@ public record Replanning(List<StageSpec> stages) {
         return job.stages().get(0).number() == STAGE;
     }
 
-    /** The stages without their descriptions, for which a choice has no room. */
+    /** The stages, with their descriptions if a choice has room for those. */
     public Choice asChoice() {
-        List<StageSpec> bare = stages.stream().map(stage -> stage.withSteps(0)).toList();
-        return new Choice(Wire.of(Replanning.class).encode(new Replanning(bare)), List.of());
+        Wire<Replanning> wire = Wire.of(Replanning.class);
+        byte[] content = wire.encode(this);
+        if (content.length > Choice.MAX_BYTES) {
+            content = wire.encode(new Replanning(
+                    stages.stream().map(stage -> stage.withSteps(0)).toList()));
+        }
+        return new Choice(content, List.of());
     }
 
     /** The submission with the stages of its first task's choice. Throws a WireException if the choice has none. */
     public static JobSubmission apply(JobSubmission job, Choice choice) {
         return job.planned(
-                job.fingerprint(),
-                afterFirst(Wire.of(Replanning.class).decode(choice.content()).stages()));
+                        job.fingerprint(),
+                        afterFirst(Wire.of(Replanning.class)
+                                .decode(choice.content())
+                                .stages()))
+                .fitted();
     }
 
     private static List<StageSpec> afterFirst(List<StageSpec> others) {

@@ -13,6 +13,7 @@ import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.jobmaster.client.protocol.StageDescription.Feed;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -40,12 +41,12 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
     }
 
     private List<StepDescription> steps(List<PlanNode> operators) {
+        BitSet running = withUnions(operators);
         Map<Call, Work> lines = new LinkedHashMap<>();
         for (PlanNode operator : operators) {
-            for (int input : graph.step(operator).inputs()) { // a union is only edges in the physical plan
+            for (int input : graph.step(operator).inputs()) {
                 Step before = graph.plan().steps().get(input);
-                if (before.action() instanceof Action.Union
-                        && operator.step() != operators.get(0).step()) {
+                if (before.action() instanceof Action.Union && running.get(input)) {
                     shownCalls(before).forEach(call -> lines.putIfAbsent(call, new Work()));
                 }
             }
@@ -68,6 +69,24 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
         return lines.entrySet().stream()
                 .map(line -> step(line.getKey(), line.getValue()))
                 .toList();
+    }
+
+    /** The steps whose records a stage's operators leave, and the unions of those, which have no operator. */
+    private BitSet withUnions(List<PlanNode> operators) {
+        BitSet steps = new BitSet();
+        for (PlanNode operator : operators) {
+            for (int consumer : operator.consumers()) {
+                if (graph.physical().nodes().get(consumer).step() != operator.step()) {
+                    steps.set(operator.step());
+                }
+            }
+        }
+        for (Step step : graph.plan().steps()) {
+            if (step.action() instanceof Action.Union && step.inputs().stream().anyMatch(steps::get)) {
+                steps.set(step.id());
+            }
+        }
+        return steps;
     }
 
     /** The number of reducers shows in the number of tasks. */

@@ -144,6 +144,16 @@ class StageDescriberTest {
     }
 
     @Test
+    void aUnionIsShownOnlyInTheStageOfItsInputs() {
+        List<String> stages = texts(stages(plan -> read(plan, "a")
+                .join(read(plan, "b").union(read(plan, "c")), String::concat)
+                .write(Text.table("out"))));
+        assertEquals(
+                List.of(true, false, false, false),
+                stages.stream().map(stage -> stage.contains("union")).toList());
+    }
+
+    @Test
     void aLookupFeedsTheStageThatAsksIt() {
         List<StageSpec> stages = stages(plan -> {
             Lookup<String, String> names = read(plan, "names").lookup();

@@ -56,7 +56,8 @@ final class PollHandler {
     }
 
     void splitsKnown(Job job, List<List<String>> hosts) {
-        if (!Replanning.isUsedBy(job.submission())) { // its file has the splits in the order of other stages
+        // New stages may take several inputs in another order than that of the job file.
+        if (!Replanning.isUsedBy(job.submission())) {
             localMaps.put(job.id(), MapLocality.byStage(job.submission().stages(), hosts));
         }
     }
