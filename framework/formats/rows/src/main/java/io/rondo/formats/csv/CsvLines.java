@@ -15,7 +15,10 @@ import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
 
 /** Writes the lines of one file. A field is written as it is, and then put in quotes if it needs them. */
 final class CsvLines implements RowEncoding.RowByRow {
@@ -36,6 +39,9 @@ final class CsvLines implements RowEncoding.RowByRow {
     private final byte[][] nullTexts;
     /** By field. */
     private final boolean[] decimalComma;
+
+    /** By field; null for one that is not written in a pattern. */
+    private final List<Function<Object, String>> printers = new ArrayList<>();
 
     private final boolean forSpreadsheets;
     /** Whether the dialect is one in which even a number may need quotes. */
@@ -69,7 +75,8 @@ final class CsvLines implements RowEncoding.RowByRow {
         NumberStyle numbers = ",".equals(options.text(CsvOption.DECIMAL)) ? NumberStyle.COMMA : NumberStyle.POINT;
         decimalComma = new boolean[types.length];
         for (int i = 0; i < types.length; i++) {
-            decimalComma[i] = types[i].numberStyle(numbers) == NumberStyle.COMMA;
+            printers.add(options.isOn(CsvOption.PATTERNS) ? types[i].printer().orElse(null) : null);
+            decimalComma[i] = printers.get(i) == null && types[i].numberStyle(numbers) == NumberStyle.COMMA;
         }
         forSpreadsheets = options.isOn(CsvOption.SPREADSHEETS);
         quotesNumbers = nullText.length > 0
@@ -135,6 +142,8 @@ final class CsvLines implements RowEncoding.RowByRow {
             Column column = components[i];
             if (column.isNull(row)) {
                 lines.write(nullText, 0, nullText.length);
+            } else if (printers.get(i) != null) {
+                writeInPattern(column.numbers == null ? column.objects[row] : Column.box(column.numbers[row], types[i].javaClass()), i);
             } else if (column.numbers == null) {
                 writeObject(column.objects[row], i);
             } else {
@@ -169,9 +178,23 @@ final class CsvLines implements RowEncoding.RowByRow {
         }
     }
 
+    private void writeInPattern(Object value, int field) {
+        String text;
+        try {
+            text = printers.get(field).apply(value);
+        } catch (BadValue e) {
+            throw refusal(field, e.problem());
+        }
+        writeObject(text, field, value instanceof Number);
+    }
+
     private void writeObject(Object value, int field) {
+        writeObject(value, field, value instanceof Number);
+    }
+
+    private void writeObject(Object value, int field, boolean isNumber) {
         int start = lines.position;
-        boolean formula = forSpreadsheets && !(value instanceof Number) && isFormula(ScalarType.format(value));
+        boolean formula = forSpreadsheets && !isNumber && isFormula(ScalarType.format(value));
         if (formula) {
             lines.writeByte('\'');
         }
@@ -182,7 +205,7 @@ final class CsvLines implements RowEncoding.RowByRow {
         if (formula) {
             quote(start, field);
         } else {
-            endValue(start, field, value instanceof Number);
+            endValue(start, field, isNumber);
         }
     }
 

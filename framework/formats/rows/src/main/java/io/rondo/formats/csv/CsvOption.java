@@ -24,7 +24,8 @@ enum CsvOption {
     FOOTER,
     WIDTHS,
     LONG_DELIMITER,
-    SPREADSHEETS;
+    SPREADSHEETS,
+    PATTERNS;
 
     /** The value of {@link #QUOTE} for a file without quotes. */
     static final String NONE = "none";
@@ -43,7 +44,7 @@ enum CsvOption {
         }
         throw new IllegalArgumentException("CSV has no option called " + word + ". Choose among: "
                 + Arrays.stream(values())
-                        .filter(option -> option != SPREADSHEETS && option != LONG_DELIMITER)
+                        .filter(option -> option != SPREADSHEETS && option != PATTERNS && option != LONG_DELIMITER)
                         .map(CsvOption::word)
                         .collect(Collectors.joining(", "))
                 + ".");

@@ -165,6 +165,14 @@ public record CsvOptions(
         return with(CsvOption.SPREADSHEETS, "true");
     }
 
+    /**
+     * Writes each number, date and time in the {@linkplain io.rondo.formats.row.Column#pattern pattern} of its component,
+     * if that has one. A float or a double is rounded half up, and a decimal that would have to be rounded fails the job.
+     */
+    public CsvOptions withPatterns() {
+        return with(CsvOption.PATTERNS, "true");
+    }
+
     CsvOptions with(CsvOption option, String value) {
         return new CsvOptions(delimiter, header, multiline, nullText, othersWith(option, value));
     }

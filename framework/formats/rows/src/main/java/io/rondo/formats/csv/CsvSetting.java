@@ -48,6 +48,8 @@ final class CsvSetting {
             CsvOption option = CsvOption.called(parts[0]);
             if (option == CsvOption.SPREADSHEETS) {
                 throw new IllegalArgumentException("It concerns inputs only. Give an output forSpreadsheets().");
+            } else if (option == CsvOption.PATTERNS) {
+                throw new IllegalArgumentException("It concerns inputs only. Give an output withPatterns().");
             } else if (option != CsvOption.NULL) {
                 String value = parts.length == 1 ? "true" : CHARACTERS.getOrDefault(parts[1], parts[1]);
                 boolean isLong = option == CsvOption.DELIMITER && CsvOption.isLongDelimiter(value);
@@ -131,7 +133,7 @@ final class CsvSetting {
             case SKIP_EMPTY_ROWS -> options.isOn(option) ? "withoutEmptyRows()" : null;
             case TRIM -> "withTrimming(" + value + ")";
             case DECIMAL -> "withDecimalMark('" + value + "')";
-            case HEADER, MULTILINE, SPREADSHEETS -> null;
+            case HEADER, MULTILINE, SPREADSHEETS, PATTERNS -> null;
         };
     }
 

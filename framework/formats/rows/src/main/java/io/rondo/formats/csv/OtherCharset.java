@@ -3,7 +3,10 @@ package io.rondo.formats.csv;
 import io.rondo.plan.bytes.Utf8;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.mozilla.universalchardet.Constants;
 import org.mozilla.universalchardet.UniversalDetector;
 
@@ -26,10 +29,30 @@ record OtherCharset(Optional<String> name) {
     /** In Windows-1252: the euro, the ellipsis, quotes, dashes and the space. */
     private static final String SIGNS = "\u0080\u0085\u0091\u0092\u0093\u0094\u0095\u0096\u0097\u00a0\u00ab\u00bb";
 
+    /** In a text that has a character for each byte. */
+    private static final Pattern WORD = Pattern.compile("[A-Za-z\\x80-\\xFF]+");
+
     static Optional<OtherCharset> ofSample(byte[] bytes) {
         return Utf8.isValid(bytes, 0, bytes.length)
                 ? Optional.empty()
-                : of(bytes, 0, bytes.length, LETTERS_IN_SAMPLE, false);
+                : of(bytes, 0, bytes.length, LETTERS_IN_SAMPLE, false)
+                        .or(() -> lacksLatinLetters(bytes) ? Optional.of(new OtherCharset(Optional.empty())) : Optional.empty());
+    }
+
+    /** Western words have their accents among letters of ASCII. This settles words that are too few or too short for the detector. */
+    private static boolean lacksLatinLetters(byte[] sample) {
+        int latin = 0;
+        int others = 0;
+        for (Matcher words = WORD.matcher(new String(sample, StandardCharsets.ISO_8859_1)); words.find(); ) {
+            if (Utf8.isValid(sample, words.start(), words.end())) {
+                continue;
+            } else if (words.group().chars().anyMatch(each -> each < 0x80)) {
+                latin++;
+            } else if (letters(sample, words.start(), words.end()) > 1 && words.group().chars().anyMatch(Character::isLetter)) {
+                others++;
+            }
+        }
+        return others > 1 && others > 2 * latin;
     }
 
     static Optional<OtherCharset> ofField(byte[] bytes, int start, int end) {

@@ -45,6 +45,9 @@ final class RowParser {
     private Fault fault;
     private int afterQuote;
 
+    /** Whether the last quoted field went on after a backslash and a quote. */
+    private boolean openAfterBackslash;
+
     /** @param unbounded whether a row may have any number of lines */
     RowParser(CsvText text, CsvSyntax syntax, boolean unbounded) {
         this.text = text;
@@ -115,9 +118,11 @@ final class RowParser {
     private int endOfQuoted(byte[] bytes, int from) {
         int quote = syntax.quote();
         int at = from;
+        openAfterBackslash = false;
         for (; bytes[at] != quote || bytes[at + 1] == quote; at++) {
             if (bytes[at] == quote
                     || (bytes[at] == '\\' && syntax.escapes() && (bytes[at + 1] == quote || bytes[at + 1] == '\\'))) {
+                openAfterBackslash |= bytes[at + 1] == quote && bytes[syntax.escapes() ? at : at - 1] == '\\';
                 at++;
             } else if (bytes[at] == '\n' && !goesOn(at)) {
                 return UNFINISHED;
@@ -185,7 +190,7 @@ final class RowParser {
 
     /** Words the fault. */
     BadValue problem() {
-        String asText = "If quotes are text in this file, use " + NO_QUOTES;
+        String asText = (openAfterBackslash ? "The quote stays open after a backslash. " + backslashAdvice() + ". " : "") + "If quotes are text in this file, use " + NO_QUOTES;
         if (syntax.quote() == CsvSyntax.NONE && fault != Fault.TOO_MANY_FIELDS) {
             return new BadValue(
                     fault == Fault.OPEN_AT_END_OF_FILE
@@ -201,9 +206,13 @@ final class RowParser {
                     case TOO_MANY_FIELDS -> "it has more than " + MAX_FIELDS + " fields. Check the file's line ends";
                     case TEXT_AFTER_QUOTE -> wrongQuotes() + asText;
                     case BACKSLASH_BEFORE_QUOTE ->
-                        wrongQuotes() + "If a backslash escapes quotes, as Spark writes them, use "
-                                + CsvOption.advice("withBackslashEscapes()", "backslash-escapes");
+                        wrongQuotes() + backslashAdvice();
                 });
+    }
+
+    private String backslashAdvice() {
+        return (syntax.escapes() ? "If backslashes are text in this file, leave out " : "If a backslash escapes quotes, as Spark writes them, use ")
+                + CsvOption.advice("withBackslashEscapes()", "backslash-escapes");
     }
 
     private String wrongQuotes() {

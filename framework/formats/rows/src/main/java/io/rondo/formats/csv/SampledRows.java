@@ -223,9 +223,10 @@ final class SampledRows {
 
     private String problemOf(Row row) {
         if (row.fault() != null) {
-            return "has wrong quotes. See whether -D rondo.csv="
-                    + (row.fault() == RowParser.Fault.BACKSLASH_BEFORE_QUOTE ? "backslash-escapes" : "quote=none")
-                    + " fits";
+            boolean backslash = row.fault() == RowParser.Fault.BACKSLASH_BEFORE_QUOTE
+                    || head.line(row.start()).contains("\\" + (char) dialect.syntax().quote());
+            String escapes = dialect.syntax().escapes() ? "backslash-escapes=false" : "backslash-escapes";
+            return "has wrong quotes. See whether -D rondo.csv=" + (backslash ? escapes : "quote=none") + " fits";
         }
         String problem = "does not have " + table.header().width() + " fields, but " + row.width();
         return row.width() < width

@@ -1,5 +1,6 @@
 package io.rondo.formats.preview;
 
+import io.rondo.formats.row.AmountGuess;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.Column;
 import io.rondo.formats.row.NumberStyle;
@@ -90,6 +91,7 @@ final class TypeGuess {
     private boolean anyFraction;
 
     private final NumberDoubts numberDoubts;
+    private final AmountGuess amounts = new AmountGuess();
     private final Set<String> flags = new HashSet<>();
 
     /** @param commaIsUsual whether the file is of a kind that has decimal commas */
@@ -100,12 +102,15 @@ final class TypeGuess {
     /** Takes a cell of CSV or the like, which may be null. */
     void add(String text, NumberStyle style) {
         add(text, style, false);
+        if (text != null) {
+            amounts.add(text);
+        }
     }
 
     /** Takes a number or a boolean of a format that has such types. It is no version, however it is spelled. */
     void addTyped(Object value) {
         typed = true;
-        add(value.toString(), NumberStyle.POINT);
+        add(value.toString(), NumberStyle.POINT, false);
     }
 
     /** Takes a string of a format that has numbers and booleans of its own. */
@@ -161,6 +166,12 @@ final class TypeGuess {
      * @param doubts is told, in a clause, if the texts have two meanings. They then stay text.
      */
     Shape.Scalar result(boolean whole, Consumer<String> doubts) {
+        if (left.isEmpty() && !amounts.patterns().isEmpty()) {
+            if (amounts.isCertain()) {
+                return new Shape.Scalar(BigDecimal.class, amounts.patterns().get(0), 0, 0);
+            }
+            doubts.accept("its numbers can be read in two ways. If they are amounts, declare it as BigDecimal with " + amounts.annotations());
+        }
         if (left.isEmpty() || !anyValue) {
             return new Shape.Scalar(String.class);
         }

@@ -1,5 +1,7 @@
 package io.rondo.formats.row;
 
+import java.util.List;
+
 /** A value or a column does not fit the record. The message is a clause; the caller adds the file and the place. */
 public final class BadValue extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
@@ -29,7 +31,14 @@ public final class BadValue extends IllegalArgumentException {
         String problem = quoted(text) + " cannot be read as " + wanted;
         return refusal instanceof UnfitText unfit && unfit.getMessage() != null
                 ? new BadValue("", problem + ". " + unfit.getMessage(), null, unfit.ambiguous)
-                : new BadValue(problem);
+                : new BadValue(problem + (Number.class.isAssignableFrom(wanted.javaClass()) ? amountAdvice(text, wanted) : ""));
+    }
+
+    private static String amountAdvice(String text, ScalarType wanted) {
+        var amount = new AmountGuess();
+        amount.add(text);
+        List<String> patterns = amount.patterns();
+        return patterns.isEmpty() || patterns.contains(wanted.pattern()) ? "" : ". If it is an amount, declare it with " + amount.annotations();
     }
 
     /** A problem for which {@link #isAmbiguous} holds. */

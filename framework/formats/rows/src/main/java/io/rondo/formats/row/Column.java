@@ -20,13 +20,15 @@ public @interface Column {
     boolean optional() default false;
 
     /**
-     * The form in which inputs have the values as text. Of outputs, only CSV uses it, and only for the decimal mark.
+     * The form in which inputs have the values as text. Of outputs, only CSV uses it: for the decimal mark,
+     * or in full with {@code CsvOptions.withPatterns()}.
      *
      * <p>For a date or time, it has the letters of {@link java.time.format.DateTimeFormatter}, as in {@code d/M/yyyy
      * H:mm}. Names are English, {@code yy} is a year from 2000, and ISO 8601 is still read.
      *
-     * <p>For a number, it is {@code #,##0.00} or {@code #.##0,00}, and gives the decimal mark, not the number of digits.
-     * Text around it, as in {@code $#,##0.00}, is dropped from the values.
+     * <p>For a number, it is {@code #,##0.00} or {@code #.##0,00}, and gives a reader the decimal mark, not the number of digits.
+     * Text around it, as in {@code $#,##0.00}, is dropped from the values. The form of negative numbers may follow a
+     * semicolon, as in {@code #,##0.00;(#,##0.00)}.
      */
     String pattern() default "";
 

@@ -10,7 +10,9 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -23,17 +25,13 @@ import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalQueries;
 import java.util.Locale;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes the parsers for {@link Column#pattern} and {@link Column#unit}. One that does not suit its component throws an
+ * Makes the parsers and printers for {@link Column#pattern} and {@link Column#unit}. One that does not suit its component throws an
  * IllegalArgumentException, whose message follows the component's name.
  */
 final class DeclaredForms {
-    private static final String AFFIX = "[^#0-9.,%;]*";
-    private static final Pattern NUMBER_PATTERN = Pattern.compile("(?<prefix>" + AFFIX + ")(?:#+(?<separator>[.,"
-            + NumberTexts.SPACERS + "])##)?0(?:(?<mark>[.,])[0#]+)?(?<suffix>" + AFFIX + ")");
     private static final Pattern NUMBER = Pattern.compile("[+-]?[\\d.,]++(?:[eE][+-]?\\d{1,2})?");
     private static final Pattern CODE = Pattern.compile("\\+.*|-?0[\\dxX].*|\\d+E\\d+");
     private static final ZonedDateTime SAMPLE = ZonedDateTime.of(2024, 11, 23, 15, 45, 56, 0, ZoneOffset.UTC);
@@ -41,20 +39,36 @@ final class DeclaredForms {
     private DeclaredForms() {}
 
     static TextParser withPattern(Class<?> type, String pattern, TextParser usual) {
-        return Number.class.isAssignableFrom(type) ? numbers(pattern, usual) : times(type, pattern);
+        return Number.class.isAssignableFrom(type) ? new NumberPattern(pattern).parser(usual) : times(type, pattern);
     }
 
-    private static TextParser numbers(String pattern, TextParser usual) {
-        Matcher parts = NUMBER_PATTERN.matcher(pattern);
-        if (!parts.matches()
-                || (parts.group("mark") != null && parts.group("mark").equals(parts.group("separator")))) {
-            throw new IllegalArgumentException("has the pattern " + pattern + ", which is none for numbers. Write it as"
-                    + " #,##0.00 or #.##0,00, with any text such as a currency before or after it.");
+    /** Writes values in a pattern that {@link #withPattern} has accepted. A timestamp is in UTC unless the pattern has a zone. */
+    static Function<Object, String> printer(Class<?> type, String pattern) {
+        if (Number.class.isAssignableFrom(type)) {
+            var numbers = new NumberPattern(pattern);
+            return value -> numbers.format((Number) value);
         }
-        NumberStyle declared = style(pattern, null);
-        String prefix = TextParsers.stripped(parts.group("prefix"));
-        String suffix = TextParsers.stripped(parts.group("suffix"));
-        return (text, style) -> usual.parse(without(prefix, text, suffix), declared != null ? declared : style);
+        DateTimeFormatter given = DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH);
+        boolean hasZone = given.parse(given.format(SAMPLE)).query(TemporalQueries.zone()) != null;
+        DateTimeFormatter format = hasZone ? given : given.withZone(ZoneOffset.UTC);
+        return value -> {
+            try {
+                return format.format(zoned((TemporalAccessor) value));
+            } catch (DateTimeException e) {
+                throw new BadValue(value + " lacks a part of the pattern " + pattern, e);
+            }
+        };
+    }
+
+    private static TemporalAccessor zoned(TemporalAccessor value) {
+        if (value instanceof LocalDate date) {
+            return date.atStartOfDay(ZoneOffset.UTC);
+        } else if (value instanceof LocalDateTime time) {
+            return time.atZone(ZoneOffset.UTC);
+        } else if (value instanceof OffsetDateTime time) {
+            return time.toZonedDateTime();
+        }
+        return value instanceof Instant time ? time.atZone(ZoneOffset.UTC) : value;
     }
 
     /** For {@link Column#strict}. */
@@ -86,28 +100,6 @@ final class DeclaredForms {
                                 .compareTo(written)
                         == 0
                 || BigDecimal.valueOf(value).compareTo(written) == 0;
-    }
-
-    /** The decimal mark that a pattern of numbers gives, as a style. */
-    static NumberStyle style(String pattern, NumberStyle otherwise) {
-        Matcher parts = NUMBER_PATTERN.matcher(pattern);
-        if (!parts.matches()) {
-            return otherwise;
-        }
-        String mark = parts.group("mark");
-        String separator = parts.group("separator");
-        if (",".equals(mark) || ".".equals(separator)) {
-            return NumberStyle.COMMA;
-        }
-        return mark != null || ",".equals(separator) ? NumberStyle.POINT : otherwise;
-    }
-
-    /** A minus may stand before the prefix or after it. */
-    private static String without(String prefix, String text, String suffix) {
-        String sign = text.startsWith("-") ? "-" : "";
-        int start = sign.length() + (text.startsWith(prefix, sign.length()) ? prefix.length() : 0);
-        int end = text.length() - (text.endsWith(suffix) ? suffix.length() : 0);
-        return sign + TextParsers.stripped(text.substring(start, Math.max(start, end)));
     }
 
     /** ISO 8601 is read too, since outputs have that form. */

@@ -17,7 +17,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * A type without parts. It converts what files and databases hold into its Java class; what does not fit is a
@@ -163,7 +165,12 @@ public final class ScalarType implements ColumnType {
 
     /** The style of the values as text: that which the {@link #pattern} gives, or else that of their file. */
     public NumberStyle numberStyle(NumberStyle ofFile) {
-        return pattern.isEmpty() ? ofFile : DeclaredForms.style(pattern, ofFile);
+        return pattern.isEmpty() || !Number.class.isAssignableFrom(javaClass) ? ofFile : new NumberPattern(pattern).style(ofFile);
+    }
+
+    /** Writes values other than null in the {@link #pattern}, if there is one. It throws {@link BadValue} for one that does not fit. */
+    public Optional<Function<Object, String>> printer() {
+        return pattern.isEmpty() ? Optional.empty() : Optional.of(DeclaredForms.printer(javaClass, pattern));
     }
 
     @Override
@@ -199,7 +206,11 @@ public final class ScalarType implements ColumnType {
     private boolean meansNull(String text) {
         boolean words =
                 javaClass.isEnum() || javaClass == Character.class || javaClass == ZoneId.class || kind == Kind.BYTES;
-        return nullable() && !isKey && (text.isEmpty() || (!words && NO_VALUE.contains(text.toLowerCase(Locale.ROOT))));
+        return nullable() && !isKey && (text.isEmpty() || (!words && isNoValue(text)));
+    }
+
+    static boolean isNoValue(String text) {
+        return text.isEmpty() || NO_VALUE.contains(text.toLowerCase(Locale.ROOT));
     }
 
     /** The text that {@link #parse} reads, for a value that is not null. */

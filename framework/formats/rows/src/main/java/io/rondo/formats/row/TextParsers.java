@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 /** Reads each scalar type from text. */
 final class TextParsers {
     /** A text such as 1e999999999 would fill the memory as a BigInteger. */
-    private static final int MAX_EXPONENT = 1000;
+    static final int MAX_EXPONENT = 1000;
 
     /** The time to parse a number grows with the square of its length. This allows all that PostgreSQL holds. */
     private static final int MAX_DIGITS = 150_000;
