@@ -110,7 +110,7 @@
     <error-prone-annotations.version>2.52.0</error-prone-annotations.version>
     <error-prone.version>2.42.0</error-prone.version>
     <fastcsv.version>4.1.0</fastcsv.version>
-    <fastexcel.version>0.20.2</fastexcel.version>
+    <aalto.version>1.4.0</aalto.version>
     <postgresql.version>42.7.15</postgresql.version>
     <grpc.version>1.82.4</grpc.version> <!-- later ones need Netty 4.2, and ZooKeeper is built for 4.1 -->
     <guava.version>33.8.0-jre</guava.version>
@@ -517,9 +517,9 @@
         </exclusions>
       </dependency>
       <dependency>
-        <groupId>org.dhatim</groupId>
-        <artifactId>fastexcel-reader</artifactId>
-        <version>${fastexcel.version}</version>
+        <groupId>com.fasterxml</groupId>
+        <artifactId>aalto-xml</artifactId>
+        <version>${aalto.version}</version>
       </dependency>
       <!-- It gets the installation's Hadoop, and no native code for Brotli. -->
       <dependency>

@@ -21,7 +21,7 @@
     <!-- The integrations share the scope provided, and these prefixes of groups tell them apart. -->
     <rondo.groups-of-s3>software.amazon,org.apache.httpcomponents.client5,org.apache.httpcomponents.core5,org.reactivestreams</rondo.groups-of-s3>
     <rondo.groups-of-iceberg>org.apache.iceberg,com.github.ben-manes.caffeine,io.airlift,org.roaringbitmap</rondo.groups-of-iceberg>
-    <rondo.jars-of-excel>rondo-excel,fastexcel-reader,aalto-xml</rondo.jars-of-excel>
+    <rondo.jars-of-excel>rondo-excel,aalto-xml</rondo.jars-of-excel>
     <rondo.jars-of-orc>rondo-orc,orc-core,orc-shims,orc-format,hive-storage-api,threeten-extra</rondo.jars-of-orc>
     <rondo.groups-of-drivers>org.postgresql,org.xerial,org.checkerframework</rondo.groups-of-drivers>
     <rondo.jars-of-mapreduce>rondo-mapreduce,hadoop-mapreduce-client-core,hadoop-mapreduce-client-common,hadoop-yarn-api,hadoop-yarn-client,hadoop-yarn-common,hadoop-streaming,reload4j,hadoop-mapreduce-client-jobclient,guice,jettison</rondo.jars-of-mapreduce>

@@ -119,7 +119,7 @@ class ArchitectureTest {
                     "io.rondo.compression.zstd",
                     "io.rondo.formats.avro",
                     "io.rondo.formats.parquet.."),
-            new Confinement("Jackson", List.of("com.fasterxml.."), "io.rondo.formats.json"),
+            new Confinement("Jackson", List.of("com.fasterxml.jackson.."), "io.rondo.formats.json"),
             new Confinement("Avro", List.of("org.apache.avro.."), "io.rondo.formats.avro"),
             new Confinement("Snappy", List.of("org.xerial.."), "io.rondo.formats.file"),
             new Confinement(
@@ -138,7 +138,7 @@ class ArchitectureTest {
                     List.of("software.amazon..", "org.apache.hc.."),
                     "io.rondo.s3.."),
             new Confinement("Iceberg", List.of("org.apache.iceberg..", "org.roaringbitmap.."), "io.rondo.iceberg.."),
-            new Confinement("fastexcel", List.of("org.dhatim.."), "io.rondo.excel"),
+            new Confinement("Aalto", List.of("com.fasterxml.aalto.."), "io.rondo.excel"),
             new Confinement("ORC", List.of("org.apache.orc.."), "io.rondo.orc"),
             new Confinement("juniversalchardet", List.of("org.mozilla.."), "io.rondo.formats.csv"),
             new Confinement("gRPC", List.of("io.grpc.."), "io.rondo.base.rpc.."),

@@ -65,7 +65,7 @@ final class ShowCommand extends Command {
                         "N",
                         "from how many rows of CSV or JSON the types are guessed; by default up to "
                                 + Preview.USUAL_ROWS_TO_GUESS))
-                .addOption(option("sheet", "NAME", "the sheet of a workbook; the first by default"));
+                .addOption(option("sheet", "NAME", "a workbook's sheet, table or range; the first sheet by default"));
     }
 
     @Override

@@ -1,72 +1,115 @@
 package io.rondo.excel;
 
 import io.rondo.formats.row.BadValue;
-import io.rondo.plan.format.RecordLimit;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.zip.CRC32;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
-/**
- * What the library does not check or tell of a workbook's ZIP archive.
- *
- * @param computed false if a program has written the workbook and left its formulas for Excel to compute
- * @param indented whether texts within a sheet stand in indented XML, whose spaces the library takes for theirs
- */
-record Archive(boolean hasStyles, boolean computed, boolean indented) {
+/** The parts of a workbook's ZIP archive, and the relationships between them. */
+final class Archive implements Closeable {
     /** A larger workbook may unpack to at most {@link #MAX_RATIO} times its length. */
     private static final long ALWAYS_UNPACKED = 256 << 20;
 
     private static final int MAX_RATIO = 200;
-    private static final int SEARCHED_BYTES = 4 << 20;
-    private static final Pattern INDENTED_TEXT = Pattern.compile("[<:]is>\\r?\\n");
-    private static final Pattern TO_BE_COMPUTED = Pattern.compile("fullCalcOnLoad=[\"'](1|true)");
 
-    /** Throws {@link BadValue} for an archive that is too large or damaged. */
-    static Archive checked(Path file) throws IOException {
-        try (ZipFile zip = open(file)) {
-            List<ZipArchiveEntry> entries = Collections.list(zip.getEntries());
-            requireSmall(entries, Files.size(file));
-            boolean hasStyles = false;
-            boolean computed = true;
-            boolean indented = false;
-            for (ZipArchiveEntry entry : entries) {
-                String name = entry.getName().toLowerCase(Locale.ROOT);
-                if (name.endsWith("workbook.bin")) {
-                    throw new BadValue("it is in the format .xlsb. Save it as .xlsx");
-                } else if (name.endsWith(".xml")) {
-                    requireIntact(zip, entry);
-                    indented |= INDENTED_TEXT.matcher(start(zip, entry)).find();
-                }
-                hasStyles |= name.matches(".*styles\\d*\\.xml");
-                if (name.endsWith("workbook.xml")) {
-                    computed = !TO_BE_COMPUTED.matcher(start(zip, entry)).find();
-                }
-            }
-            return new Archive(hasStyles, computed, indented);
-        }
-    }
+    private final ZipFile zip;
+    private final Map<String, ZipArchiveEntry> parts = new TreeMap<>();
 
-    private static String start(ZipFile zip, ZipArchiveEntry entry) throws IOException {
-        try (InputStream in = zip.getInputStream(entry)) {
-            return new String(in.readNBytes(SEARCHED_BYTES), StandardCharsets.UTF_8);
-        }
-    }
+    /** @param kind the last segment of its type, which is the same in strict workbooks */
+    record Relationship(String id, String kind, String part) {}
 
-    private static ZipFile open(Path file) {
+    Archive(Path file) {
         try {
-            return ZipFile.builder().setPath(file).get();
+            zip = ZipFile.builder().setPath(file).get();
         } catch (IOException e) {
             throw new BadValue("it is damaged or cut short. Get it again", e);
         }
+        Collections.list(zip.getEntries()).forEach(entry -> parts.putIfAbsent(normalized(entry.getName()), entry));
+    }
+
+    /** Throws {@link BadValue} for an archive that is too large for the length of its file, or damaged. */
+    void check(long length) throws IOException {
+        requireSmall(List.copyOf(parts.values()), length);
+        if (has("xl/workbook.bin")) {
+            throw new BadValue("it is in the format .xlsb. Save it as .xlsx");
+        }
+        for (ZipArchiveEntry entry : parts.values()) {
+            requireIntact(entry);
+        }
+    }
+
+    /** Names of parts ignore case, and some writers use backslashes. */
+    private static String normalized(String name) {
+        Deque<String> segments = new ArrayDeque<>();
+        for (String segment : name.toLowerCase(Locale.ROOT).split("[/\\\\]", -1)) {
+            if (segment.equals("..")) {
+                segments.pollLast();
+            } else if (!segment.isEmpty() && !segment.equals(".")) {
+                segments.add(segment);
+            }
+        }
+        return String.join("/", segments);
+    }
+
+    boolean has(String part) {
+        return parts.containsKey(part);
+    }
+
+    long size(String part) {
+        return parts.get(part).getSize();
+    }
+
+    XmlPart open(String part) throws IOException {
+        if (!has(part)) {
+            throw new BadValue("it is damaged or no workbook, since it lacks " + part + ". Save it as .xlsx");
+        }
+        return new XmlPart(part, zip.getInputStream(parts.get(part)));
+    }
+
+    /** @param source empty for the archive itself */
+    List<Relationship> relationships(String source) throws IOException {
+        String directory = source.substring(0, source.lastIndexOf('/') + 1);
+        String list = directory + "_rels/" + source.substring(directory.length()) + ".rels";
+        List<Relationship> found = new ArrayList<>();
+        if (has(list)) {
+            try (XmlPart xml = open(list)) {
+                while (xml.next("Relationship", XmlPart.ROOT)) {
+                    String type = xml.attribute("Type");
+                    String target = xml.attribute("Target");
+                    found.add(new Relationship(
+                            xml.attribute("Id"),
+                            type.substring(type.lastIndexOf('/') + 1),
+                            normalized(target.startsWith("/") ? target : directory + target)));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** The parts of a kind that a part refers to, as far as they exist. */
+    List<String> related(String source, String kind) throws IOException {
+        return relationships(source).stream()
+                .filter(relationship -> relationship.kind().equals(kind))
+                .map(Relationship::part)
+                .filter(this::has)
+                .toList();
+    }
+
+    @Override
+    public void close() throws IOException {
+        zip.close();
     }
 
     private static void requireSmall(List<ZipArchiveEntry> entries, long length) {
@@ -78,17 +121,10 @@ record Archive(boolean hasStyles, boolean computed, boolean indented) {
             throw new BadValue("it unpacks to " + (unpacked >> 20) + " MiB, more than " + MAX_RATIO
                     + " times its size. If you trust it, save its sheet as CSV");
         }
-        for (ZipArchiveEntry entry : entries) {
-            if (entry.getName().toLowerCase(Locale.ROOT).contains("sharedstrings")
-                    && entry.getSize() > RecordLimit.current().blockBytes()) {
-                throw new BadValue("its texts take " + (entry.getSize() >> 20)
-                        + " MiB, more than half of the heap. Raise the heap, or save its sheet as CSV");
-            }
-        }
     }
 
     /** Stops at the length that the directory states, on which the limit relies. */
-    private static void requireIntact(ZipFile zip, ZipArchiveEntry entry) throws IOException {
+    private void requireIntact(ZipArchiveEntry entry) throws IOException {
         CRC32 checksum = new CRC32();
         byte[] buffer = new byte[1 << 16];
         long length = 0;

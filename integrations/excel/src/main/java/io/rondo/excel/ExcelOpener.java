@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Opens a copy on the disk, since the library would else hold the whole file in memory. */
+/** Opens a copy on the disk, since the parts of a workbook are read out of order and more than once. */
 public final class ExcelOpener implements Workbook.Opener {
     @Override
     public Workbook open(InputFile file) throws IOException {
@@ -22,7 +22,15 @@ public final class ExcelOpener implements Workbook.Opener {
             try (OutputStream out = Files.newOutputStream(copy)) {
                 FileStreams.range(file, 0, file.length()).transferTo(out);
             }
-            return new ExcelWorkbook(copy, Archive.checked(copy));
+            var archive = new Archive(copy);
+            try {
+                archive.check(file.length());
+                return new ExcelWorkbook(archive);
+            } catch (IOException | RuntimeException e) {
+                try (archive) {
+                    throw e;
+                }
+            }
         } finally {
             if (!copy.toFile().delete()) { // an open file outlives its name, except on Windows
                 copy.toFile().deleteOnExit();

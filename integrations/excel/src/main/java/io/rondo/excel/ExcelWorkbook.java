@@ -1,83 +1,142 @@
 package io.rondo.excel;
 
 import io.rondo.formats.row.BadValue;
+import io.rondo.formats.sheet.CellRange;
 import io.rondo.formats.sheet.Workbook;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.dhatim.fastexcel.reader.Cell;
-import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.dhatim.fastexcel.reader.ReadingOptions;
-import org.dhatim.fastexcel.reader.Sheet;
-import org.dhatim.fastexcel.reader.SheetVisibility;
 
-/** A workbook as fastexcel reads it. */
+/** The sheets of a workbook, and the tables that they declare. */
 final class ExcelWorkbook implements Workbook {
-    private static final int MAX_ROWS = 1 << 20;
-
-    private final ReadableWorkbook workbook;
     private final Archive archive;
+    private final Map<String, Sheet> sheets = new LinkedHashMap<>();
+    private final CellValues values;
 
-    ExcelWorkbook(Path file, Archive archive) throws IOException {
-        workbook = new ReadableWorkbook(file.toFile(), new ReadingOptions(archive.hasStyles(), false));
+    /** Whether the workbook asks Excel to compute its formulas when it is opened. */
+    private boolean recalculates;
+
+    /** Null until it matters. */
+    private Boolean hasResults;
+
+    private record Sheet(String part, boolean hidden) {}
+
+    ExcelWorkbook(Archive archive) throws IOException {
         this.archive = archive;
-    }
-
-    @Override
-    public List<String> sheets() throws IOException {
-        List<String> names = new ArrayList<>();
-        for (Sheet sheet : workbook.getSheets().toList()) {
-            try (Stream<Row> rows = rows(sheet, note -> {})) {
-                rows.findFirst().ifPresent(any -> names.add(sheet.getName()));
+        String main = part("", "officeDocument", "xl/workbook.xml");
+        Map<String, String> parts = new HashMap<>();
+        archive.relationships(main).forEach(relationship -> parts.put(relationship.id(), relationship.part()));
+        boolean from1904 = false;
+        try (XmlPart xml = archive.open(main)) {
+            if (!xml.name().equals("workbook")) {
+                throw new BadValue("it is a document of another kind than a workbook");
+            }
+            while (xml.next(XmlPart.ROOT)) {
+                switch (xml.name()) {
+                    case "workbookPr" -> from1904 |= xml.isOn("date1904");
+                    case "calcPr" -> recalculates = xml.isOn("fullCalcOnLoad");
+                    case "sheet" -> addSheet(xml, parts);
+                    default -> {}
+                }
             }
         }
-        return names;
+        values = new CellValues(
+                archive,
+                part(main, "sharedStrings", "xl/sharedstrings.xml"),
+                part(main, "styles", "xl/styles.xml"),
+                from1904);
+    }
+
+    private String part(String source, String kind, String usual) throws IOException {
+        return archive.related(source, kind).stream().findFirst().orElse(usual);
+    }
+
+    private void addSheet(XmlPart xml, Map<String, String> parts) {
+        String name = xml.attribute("name");
+        String id = xml.attribute("id");
+        if (!id.isEmpty()) { // a module of macros is listed without a part
+            sheets.put(
+                    name,
+                    new Sheet(
+                            parts.getOrDefault(id, "the sheet " + name),
+                            xml.attribute("state").matches("hidden|veryHidden")));
+        }
     }
 
     @Override
-    public boolean isHidden(String name) {
-        return sheet(name).getVisibility() != SheetVisibility.VISIBLE;
-    }
-
-    /** Excel tells no names apart by their case. */
-    private Sheet sheet(String name) {
-        return workbook.getSheets()
-                .filter(sheet -> sheet.getName().equalsIgnoreCase(name))
-                .findFirst()
-                .orElseThrow(() -> new BadValue("it has no sheet " + name + ", but "
-                        + workbook.getSheets().map(Sheet::getName).toList()));
+    public List<String> sheets() {
+        return List.copyOf(sheets.keySet());
     }
 
     @Override
-    public Iterator<Row> rows(String name, Consumer<String> notes) throws IOException {
-        return rows(sheet(name), notes).iterator();
+    public boolean isHidden(String sheet) {
+        return sheets.get(sheet).hidden();
     }
 
-    private Stream<Row> rows(Sheet sheet, Consumer<String> notes) throws IOException {
-        var texts = new CellTexts(archive, notes);
-        return sheet.openStream()
-                .map(row -> {
-                    if (row.getRowNum() > MAX_ROWS) {
-                        throw new BadValue("it has a row " + row.getRowNum() + ", which no sheet can have");
+    @Override
+    public List<Table> tables(String sheet) throws IOException {
+        List<Table> tables = new ArrayList<>();
+        for (String part : archive.related(sheets.get(sheet).part(), "table")) {
+            try (XmlPart xml = archive.open(part)) {
+                tables.add(table(xml));
+            }
+        }
+        tables.sort(Comparator.comparingInt((Table table) -> table.range().firstRow())
+                .thenComparingInt(table -> table.range().firstColumn()));
+        return tables;
+    }
+
+    private static Table table(XmlPart xml) {
+        String name = xml.attribute("displayName");
+        String cells = xml.attribute("ref");
+        boolean hasHeader = xml.number("headerRowCount", 1) > 0;
+        int totals = xml.number("totalsRowCount", 0);
+        List<String> columns = new ArrayList<>();
+        while (xml.next("tableColumn", XmlPart.ROOT)) {
+            columns.add(XmlPart.unescaped(xml.attribute("name")));
+        }
+        return new Table(
+                name, CellRange.parse(cells.contains(":") ? cells : cells + ":" + cells), hasHeader, totals, columns);
+    }
+
+    @Override
+    public boolean hasDataModel() {
+        return archive.has("xl/model/item.data");
+    }
+
+    @Override
+    public Rows rows(String sheet, Consumer<String> notes) throws IOException {
+        return new SheetReader(archive.open(sheets.get(sheet).part()), this, values, notes);
+    }
+
+    boolean recalculates() {
+        return recalculates;
+    }
+
+    /** Whether any formula has a result that no writer would store as a placeholder. */
+    boolean hasResults() throws IOException {
+        if (hasResults == null) {
+            boolean found = false;
+            for (Sheet sheet : sheets.values()) {
+                try (XmlPart xml = archive.open(sheet.part())) {
+                    while (!found && xml.next("c", XmlPart.ROOT)) {
+                        StoredCell cell = StoredCell.read(xml);
+                        found = cell.formula() != null && !cell.lacksValue() && !cell.mayBePlaceholder();
                     }
-                    List<String> cells = new ArrayList<>();
-                    int filled = 0;
-                    for (Cell cell : row) {
-                        String text = cell == null ? "" : texts.of(cell);
-                        cells.add(text);
-                        filled = text.isEmpty() ? filled : cells.size();
-                    }
-                    return new Row(row.getRowNum(), cells.subList(0, filled));
-                })
-                .filter(row -> !row.cells().isEmpty());
+                }
+            }
+            hasResults = found;
+        }
+        return hasResults;
     }
 
     @Override
     public void close() throws IOException {
-        workbook.close();
+        archive.close();
     }
 }

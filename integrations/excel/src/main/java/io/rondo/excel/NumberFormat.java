@@ -1,13 +1,14 @@
 package io.rondo.excel;
 
-import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.sheet.Cell;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.dhatim.fastexcel.reader.Cell;
 
 /**
  * What a cell's format says of its number. Dates, times and codes are stored as numbers, and only the format tells them apart.
@@ -22,6 +23,16 @@ record NumberFormat(Kind kind, String digits) {
     /** That of the year 10000. */
     private static final int DAYS = 2_958_466;
 
+    /** Excel has a 29 February 1900, so the days before it count from a day later. */
+    private static final int FALSE_LEAP_DAY = 60;
+
+    private static final LocalDate EPOCH = LocalDate.of(1899, 12, 30);
+    private static final LocalDate EPOCH_1904 = LocalDate.of(1904, 1, 1);
+    private static final Pattern WHOLE = Pattern.compile("-?\\d{1,300}");
+    private static final int LONG_DIGITS = 18;
+    private static final Pattern BEYOND_NANOS = Pattern.compile("(?<=\\.\\d{9})\\d+|Z$");
+    private static final int HALF_MILLI_NANOS = 500_000;
+
     enum Kind {
         NUMBER,
         CODE,
@@ -31,14 +42,21 @@ record NumberFormat(Kind kind, String digits) {
         DURATION
     }
 
-    /** Both may be null. The formats of East Asia and Thailand have an id alone. */
-    static NumberFormat of(Integer id, String format) {
-        if (format == null) {
-            int number = id == null ? 0 : id;
-            boolean time =
-                    (number >= 27 && number <= 36) || (number >= 50 && number <= 58) || (number >= 71 && number <= 81);
-            return new NumberFormat(time ? Kind.DATE : Kind.NUMBER, "");
-        }
+    /** A format that has an id alone. Those from 27 to 36 and from 50 on are of East Asia and Thailand. */
+    static NumberFormat builtIn(int id) {
+        boolean date =
+                (id >= 14 && id <= 17) || (id >= 27 && id <= 36) || (id >= 50 && id <= 58) || (id >= 71 && id <= 81);
+        Kind kind =
+                switch (id) {
+                    case 18, 19, 20, 21, 45, 47 -> Kind.TIME;
+                    case 22 -> Kind.TIMESTAMP;
+                    case 46 -> Kind.DURATION;
+                    default -> date ? Kind.DATE : Kind.NUMBER;
+                };
+        return new NumberFormat(kind, "");
+    }
+
+    static NumberFormat of(String format) {
         String digits = format.replaceAll("[\\\\\"]|;.*", "");
         String letters =
                 LITERAL.matcher(format).replaceAll("").replaceFirst(";.*", "").toLowerCase(Locale.ROOT);
@@ -55,37 +73,58 @@ record NumberFormat(Kind kind, String digits) {
         return clock ? Kind.TIME : letters.contains("m") ? Kind.DATE : Kind.NUMBER;
     }
 
-    String text(Cell cell, BigDecimal number) {
-        double value = number.doubleValue();
-        if (kind == Kind.DURATION && Math.abs(value) < DAYS) {
-            return Duration.ofMillis(Math.round(value * MILLIS_PER_DAY)).toString();
-        } else if (kind == Kind.NUMBER || value < 0 || (kind != Kind.CODE && value >= DAYS)) {
-            return plain(number);
+    /** The value of a {@link Cell} that stores a number. */
+    Object ofNumber(String stored, boolean from1904) {
+        Number number = number(stored);
+        double days = number.doubleValue();
+        if (kind == Kind.DURATION && Math.abs(days) < DAYS) {
+            return Duration.ofMillis(Math.round(days * MILLIS_PER_DAY));
         } else if (kind == Kind.CODE) {
-            return code(plain(number));
+            String text = new Cell(number).text();
+            return days >= 0 && WHOLE.matcher(text).matches() ? code(text) : number;
+        } else if (kind == Kind.NUMBER || days < 0 || days >= DAYS || (!from1904 && (int) days == FALSE_LEAP_DAY)) {
+            return number;
         }
-        LocalDateTime time = cell.asDate();
-        if ((int) value == 60 && time.getYear() == 1900) {
-            return plain(number); // Excel has a 29 February in that year
-        } else if (value < 1 && (kind != Kind.DATE || value > 0)) {
-            return ScalarType.format(time.toLocalTime());
+        LocalDate epoch = from1904 ? EPOCH_1904 : days < FALSE_LEAP_DAY ? EPOCH.plusDays(1) : EPOCH;
+        LocalDateTime time = epoch.plusDays((int) days)
+                .atStartOfDay()
+                .plus(Duration.ofMillis(Math.round((days % 1) * MILLIS_PER_DAY)));
+        return days < 1 && (kind != Kind.DATE || days > 0) ? time.toLocalTime() : dateOrTimestamp(time);
+    }
+
+    /** The same for ISO 8601, in which Excel writes the rounding errors of its fractions of days. */
+    Object ofIso(String stored) {
+        String text = BEYOND_NANOS.matcher(stored).replaceAll("");
+        if (text.contains("P")) {
+            Duration length = Duration.parse(text);
+            return length.plusNanos(length.isNegative() ? -HALF_MILLI_NANOS : HALF_MILLI_NANOS)
+                    .truncatedTo(ChronoUnit.MILLIS);
+        } else if (!text.contains("-")) {
+            return LocalTime.parse(text.replace("T", ""))
+                    .plusNanos(HALF_MILLI_NANOS)
+                    .truncatedTo(ChronoUnit.MILLIS);
+        } else if (!text.contains("T")) {
+            LocalDate date = LocalDate.parse(text);
+            return kind == Kind.TIMESTAMP ? date.atStartOfDay() : date;
         }
-        return ScalarType.format(
-                kind == Kind.DATE && time.toLocalTime().equals(LocalTime.MIDNIGHT) ? time.toLocalDate() : time);
+        LocalDateTime time =
+                LocalDateTime.parse(text).plusNanos(HALF_MILLI_NANOS).truncatedTo(ChronoUnit.MILLIS);
+        return kind == Kind.TIME && time.getYear() == EPOCH.getYear() ? time.toLocalTime() : dateOrTimestamp(time);
+    }
+
+    private Object dateOrTimestamp(LocalDateTime time) {
+        return kind == Kind.DATE && time.toLocalTime().equals(LocalTime.MIDNIGHT) ? time.toLocalDate() : time;
     }
 
     /** Excel stores 0.1 as 0.10000000000000001, which is the same double. */
-    private static String plain(BigDecimal stored) {
-        BigDecimal number = stored.scale() == 0
-                ? stored
-                : BigDecimal.valueOf(stored.doubleValue()).stripTrailingZeros();
-        return Math.abs(number.scale()) <= 20 ? number.toPlainString() : Double.toString(number.doubleValue());
+    private static Number number(String stored) {
+        if (!WHOLE.matcher(stored).matches()) {
+            return BigDecimal.valueOf(Double.parseDouble(stored)).stripTrailingZeros();
+        }
+        return stored.length() <= LONG_DIGITS ? Long.valueOf(stored) : new BigDecimal(stored);
     }
 
     private String code(String number) {
-        if (!number.matches("\\d+")) {
-            return number;
-        }
         char[] code = digits.toCharArray();
         int left = number.length();
         for (int at = code.length - 1; at >= 0 && left > 0; at--) {

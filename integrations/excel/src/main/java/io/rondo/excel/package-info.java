@@ -1,2 +1,2 @@
-/** Reads Excel's workbooks with fastexcel, for {@link io.rondo.formats.Excel}. */
+/** Streams the XML of Excel's workbooks (ECMA-376, transitional and strict), for {@link io.rondo.formats.Excel}. */
 package io.rondo.excel;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -14,8 +13,10 @@ import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.formats.Excel;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.preview.Preview;
+import io.rondo.formats.row.Column;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +52,9 @@ class ExcelTest {
 
     @TempDir
     Path directory;
+
+    /** Parts that are added to each workbook, or replace its own. */
+    private final Map<String, String> otherParts = new LinkedHashMap<>();
 
     record Town(long id, String name) {}
 
@@ -97,6 +101,7 @@ class ExcelTest {
             styles.append("<xf numFmtId='" + (164 + i) + "'/>");
         }
         parts.put("xl/styles.xml", "<styleSheet>" + formats + "<cellXfs>" + styles + "</cellXfs></styleSheet>");
+        parts.putAll(otherParts);
         Path file = directory.resolve("book");
         try (var zip = new ZipOutputStream(Files.newOutputStream(file))) {
             for (var part : parts.entrySet()) {
@@ -186,9 +191,7 @@ class ExcelTest {
         Path file = workbook("", "name='A'", table);
         assertEquals(List.of(new Price(1, 1.234)), rows(file, Excel.rows("in", Price.class)));
         CsvOptions comma = CsvOptions.DEFAULT.withDecimalMark(',');
-        String refusal = assertThrows(IllegalPlan.class, () -> Excel.rows("in", Price.class, "", comma))
-                .getMessage();
-        assertTrue(refusal.contains("Leave out decimal="), refusal);
+        assertEquals(List.of(new Price(1, 1.234)), rows(file, Excel.rows("in", Price.class, "", comma)));
         assertRefused(
                 workbook("", "name='A'", table + row(3, number("2", 0), text("1,5"))),
                 Excel.rows("in", Price.class),
@@ -234,6 +237,201 @@ class ExcelTest {
         ByteBuffer stated = ByteBuffer.wrap(whole).order(ByteOrder.LITTLE_ENDIAN);
         assertRefused(Files.write(file, stated.putInt(length, 1 << 30).array()), towns, "unpacks to 1024 MiB");
         assertRefused(Files.write(file, stated.putInt(length, 10).array()), towns, "the length or the checksum");
+    }
+
+    @Test
+    void patternsAndDecimalMarksConcernOnlyTexts() throws Exception {
+        record Plain(double amount) {}
+        record German(@Column(pattern = "#.##0,00") double amount) {}
+        Path file =
+                workbook("", "name='A'", row(1, text("amount")) + row(2, number("1.789", 0)) + row(3, text("1,659")));
+        assertEquals(List.of(new German(1.789), new German(1.659)), rows(file, Excel.rows("in", German.class)));
+        assertEquals(
+                List.of(new Plain(1.789), new Plain(1.659)),
+                rows(file, Excel.rows("in", Plain.class, "", CsvOptions.DEFAULT.withDecimalMark(','))));
+        assertWarned("1,659 in row 3", List.of(new Plain(1.789), new Plain(1659)), file, Excel.rows("in", Plain.class));
+    }
+
+    @Test
+    void onlyADoubleHasMoreThanFifteenDigits() throws Exception {
+        record Amounts(BigDecimal exact, String text, double real, int whole, BigDecimal round) {}
+        String noisy = number("3.3000000000000003", 0);
+        Path file = workbook(
+                "",
+                "name='A'",
+                row(1, noisy, noisy, noisy, number("7.0000000000000009", 0), number("110.00000000000001", 0)));
+        assertEquals(
+                List.of(new Amounts(new BigDecimal("3.3"), "3.3", 3 * 1.1, 7, new BigDecimal("110"))),
+                rows(file, Excel.rows("in", Amounts.class, "", CsvOptions.DEFAULT.withoutHeader())));
+    }
+
+    @Test
+    void aDifferentialStyleChangesNoCell() throws Exception {
+        otherParts.put(
+                "xl/styles.xml",
+                "<styleSheet><cellStyleXfs><xf/></cellStyleXfs><cellXfs><xf/><xf numFmtId='14'/></cellXfs>"
+                        + "<dxfs><dxf><numFmt numFmtId='14' formatCode='0.00%'/></dxf></dxfs></styleSheet>");
+        assertCell("2024-03-05", "", number("45356", 1));
+    }
+
+    @Test
+    void aStrictWorkbookHasDatesInIso8601() throws Exception {
+        otherParts.put(
+                "xl/workbook.xml",
+                "<x:workbook xmlns:x='http://purl.oclc.org/ooxml/spreadsheetml/main'"
+                        + " xmlns:r='http://purl.oclc.org/ooxml/officeDocument/relationships'>"
+                        + "<x:sheets><x:sheet name='A' r:id='s0'/></x:sheets></x:workbook>");
+        assertCell("2024-03-05", "", "<c t='d'><v>2024-03-05</v></c>");
+        assertCell("2024-03-05", "", "<c t='d' s='1'><v>2024-03-05T00:00:00.000Z</v></c>");
+        assertCell("2024-03-05T12:00:00", "", "<c t='d' s='2'><v>2024-03-05T11:59:59.99999999999785</v></c>");
+        assertCell("06:00:00", "", "<c t='d' s='3'><v>06:00:00</v></c>");
+        assertCell("PT36H", "", "<c t='d' s='4'><v>PT36H0M0.000S</v></c>");
+    }
+
+    @Test
+    void aSharedTextLacksItsPhoneticReading() throws Exception {
+        otherParts.put(
+                "xl/sharedStrings.xml",
+                "<sst><si><t/></si><si><r><t>東</t></r><r><t>京</t></r><rPh><t>トウキョウ</t></rPh></si></sst>");
+        assertCell("東京", "", "<c t='s'><v>1</v></c>");
+    }
+
+    @Test
+    void aZeroIsAResultIfAnotherFormulaHasOne() throws Exception {
+        assertCell("0", "<calcPr fullCalcOnLoad='1'/>", "<c><f>1-1</f><v>0</v></c><c><f>1+1</f><v>2</v></c>");
+    }
+
+    /** @param tables the attributes of each table of towns in the first sheet */
+    private void declare(String... tables) {
+        StringBuilder targets = new StringBuilder();
+        for (int i = 0; i < tables.length; i++) {
+            targets.append("<Relationship Id='t" + i + "' Type='relationships/table' Target='../t" + i + ".xml'/>");
+            otherParts.put(
+                    "t" + i + ".xml",
+                    "<table " + tables[i]
+                            + "><tableColumns><tableColumn name='id'/><tableColumn name='name'/></tableColumns></table>");
+        }
+        otherParts.put("xl/_rels/s0.xml.rels", "<Relationships>" + targets + "</Relationships>");
+    }
+
+    @Test
+    void theTotalsOfATableAreNoRow() throws Exception {
+        declare("displayName='Towns' ref='A1:B3' totalsRowCount='1'");
+        Path file = workbook("", "name='A'", towns("Kiel") + row(3, number("1", 0), text("Total")));
+        List<Town> kiel = List.of(new Town(1, "Kiel"));
+        assertEquals(kiel, rows(file, Excel.rows("in", Town.class)));
+        assertEquals(kiel, rows(file, Excel.rows("in", Town.class, "towns")));
+        assertEquals(kiel, rows(file, Excel.rows("in", Town.class, "", CsvOptions.DEFAULT.withFooterLines(1))));
+        assertEquals(
+                kiel,
+                rows(
+                        file,
+                        Excel.rows(
+                                "in",
+                                Town.class,
+                                "",
+                                CsvOptions.DEFAULT.withSkippedLines(1).withoutHeader())));
+        assertEquals(List.of(List.of("1", "Kiel")), show(file, "").rows());
+    }
+
+    @Test
+    void aTableEndsBeforeRemarksButNotBeforeAppendedRows() throws Exception {
+        declare("displayName='Towns' ref='A3:B4'");
+        String table = row(1, text("A"), text("long"), text("title"))
+                + row(3, text("id"), text("name"))
+                + row(4, number("1", 0), text("Kiel"), text("aside"));
+        Path file = workbook("", "name='A'", table + row(5, text("Source: census")));
+        assertWarned("row 5 are left out", List.of(new Town(1, "Kiel")), file, Excel.rows("in", Town.class));
+        assertEquals(List.of(List.of("1", "Kiel")), show(file, "").rows());
+        file = workbook("", "name='A'", table + row(5, number("2", 0)));
+        assertWarned(
+                "row 5 are read", List.of(new Town(1, "Kiel"), new Town(2, null)), file, Excel.rows("in", Town.class));
+    }
+
+    @Test
+    void aTableOrARangeCanBeNamed() throws Exception {
+        declare("displayName='West' ref='A1:B2'", "displayName='East' ref='C1:D2'");
+        Path file = workbook(
+                "",
+                "name=\"Tom's\"",
+                row(1, text("id"), text("name"), text("id"), text("name"))
+                        + row(2, number("1", 0), text("Kiel"), number("2", 0), text("Graz")));
+        for (String reference : List.of("East", "C1:D2", "c:d", "Tom's!C1:D", "'Tom''s'!$C$1:$D$2")) {
+            assertEquals(List.of(new Town(2, "Graz")), rows(file, Excel.rows("in", Town.class, reference)));
+            assertEquals(List.of(List.of("2", "Graz")), show(file, reference).rows());
+        }
+        assertEquals(
+                "plan.read(Excel.rows(\"in\", Row.class, \"West\"))",
+                show(file, "").read());
+        assertEquals(List.of(), rows(file, Excel.rows("in", Town.class, "A1:B1")));
+        assertRefused(file, Excel.rows("in", Town.class), "West (A1:B2), East (C1:D2)");
+        assertRefused(file, Excel.rows("in", Town.class, "D2:C1"), "no range of cells");
+    }
+
+    @Test
+    void sheetsAreChosenByTheirColumnsOrByAPattern() throws Exception {
+        String readMe = row(1, text("Ask Tom"));
+        Path file = workbook("", "name='Read me'", readMe, "name='North'", towns("Kiel"));
+        assertWarned("[Read me] lack", List.of(new Town(1, "Kiel")), file, Excel.rows("in", Town.class));
+        assertRefused(file, Excel.rows("in", Cell.class), "none of the sheets [Read me, North]");
+        String swapped = row(1, text("name"), text("id")) + row(2, text("Graz"), number("2", 0));
+        file = workbook("", "name='Read me'", readMe, "name='North'", towns("Kiel"), "name='South'", swapped);
+        for (String pattern : List.of("*", "?o*TH", "*th!A:B")) {
+            assertEquals(
+                    List.of(new Town(1, "Kiel"), new Town(2, "Graz")),
+                    rows(file, Excel.rows("in", Town.class, pattern)));
+        }
+        file = workbook("", "name='North'", towns("Kiel"), "name='South'", swapped.replace("name", "nmae"));
+        assertRefused(file, Excel.rows("in", Town.class, "*"), "in the sheet \"South\"", "nmae");
+    }
+
+    @Test
+    void optionsApplyToTheRowsOfManyBatches() throws Exception {
+        StringBuilder sheet =
+                new StringBuilder(towns("-") + row(3, text("# page 2")) + row(4, text("id"), text("name")));
+        List<Town> expected = new ArrayList<>(List.of(new Town(1, null)));
+        for (int id = 5; expected.size() < 2048; id++) {
+            sheet.append(row(id, "<c><f t='array' ref='A" + id + "'>ROW()</f><v>" + id + "</v></c>", text(" Graz ")));
+            expected.add(new Town(id, "Graz"));
+        }
+        CsvOptions options =
+                CsvOptions.DEFAULT.withComments('#').withNullText("-").withTrimming(true);
+        assertEquals(
+                expected, rows(workbook("", "name='A'", sheet.toString()), Excel.rows("in", Town.class, "", options)));
+        assertRefused(
+                workbook("", "name='A'", sheet + row(3000, number("many", 0))),
+                Excel.rows("in", Town.class, "", options),
+                "the sheet \"A\"",
+                "damaged: the value of A3000");
+    }
+
+    @Test
+    void showLeavesOutMarginsAndNamesADataModel() throws Exception {
+        otherParts.put("xl/model/item.data", "");
+        Preview shown = show(workbook("", "name='A'", towns("Kiel").replaceAll("<row[^>]*>", "$0<c/>")), "");
+        assertEquals(List.of(List.of("1", "Kiel")), shown.rows());
+        assertTrue(
+                shown.notes().toString().contains("Power Pivot"), shown.notes().toString());
+    }
+
+    @Test
+    void entitiesAreNotResolved() throws Exception {
+        Path other = Files.writeString(directory.resolve("other.txt"), "Kiel");
+        otherParts.put(
+                "xl/s0.xml",
+                "<!DOCTYPE worksheet [<!ENTITY town SYSTEM '" + other.toUri() + "'>]><worksheet><sheetData>"
+                        + towns("&town;") + "</sheetData></worksheet>");
+        assertRefused(workbook("", "name='A'", ""), Excel.rows("in", Town.class), "damaged");
+    }
+
+    private static <R> void assertWarned(String words, List<R> expected, Path file, Input<Long, R> input)
+            throws Exception {
+        try (Warnings.Watch warnings = Warnings.watch(false)) {
+            assertEquals(expected, rows(file, input));
+            assertTrue(
+                    warnings.given().toString().contains(words),
+                    warnings.given().toString());
+        }
     }
 
     private static InputFile open(Path file) throws IOException {

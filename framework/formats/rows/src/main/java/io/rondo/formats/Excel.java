@@ -2,7 +2,7 @@ package io.rondo.formats;
 
 import io.rondo.api.Input;
 import io.rondo.formats.csv.CsvOptions;
-import io.rondo.formats.csv.SheetInput;
+import io.rondo.formats.sheet.SheetInput;
 
 /** Workbooks in Excel's format {@code .xlsx}. A sheet's header is found as that of CSV is. One task reads each file. */
 public final class Excel {
@@ -10,7 +10,7 @@ public final class Excel {
 
     /**
      * Reads each row as a record whose components are named as the columns, keyed by its position in its sheet. A row
-     * that does not fit fails the job, as does a workbook in which several visible sheets have values.
+     * that does not fit fails the job, as does a workbook in which several visible sheets have the columns.
      *
      * @param path a file, a directory or a pattern
      * @throws io.rondo.api.IllegalPlan if a component cannot be a column
@@ -19,12 +19,17 @@ public final class Excel {
         return rows(path, type, "");
     }
 
-    /** Reads the sheet of this name in each workbook; the only one if the name is empty. */
+    /**
+     * Reads a part of each workbook.
+     *
+     * @param sheet the name of a sheet or a table, a pattern for several sheets such as {@code Sales *}, or a range such as
+     *     {@code Sales!B7:H200} or {@code B7:H}; empty for the only sheet that has the columns
+     */
     public static <R> Input<Long, R> rows(String path, Class<R> type, String sheet) {
         return rows(path, type, sheet, CsvOptions.DEFAULT);
     }
 
-    /** The same with options on the header, on rows to skip and on nulls. Those on how text is cut and decoded have no effect. */
+    /** The same with options on the header, on rows to skip, on nulls and on the decimal mark of texts. Those on how text is cut and decoded have no effect. */
     public static <R> Input<Long, R> rows(String path, Class<R> type, String sheet, CsvOptions options) {
         return new SheetInput<>(type, sheet, options).at(path);
     }

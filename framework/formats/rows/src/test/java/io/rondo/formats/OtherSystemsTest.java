@@ -56,16 +56,21 @@ class OtherSystemsTest {
 
     @Test
     void aPatternMayHaveAFormForNegativeAmounts() throws IOException {
-        record Dollars(@Column(pattern = "$#,##0.00;($#,##0.00)") double value) {}
-        record Ledger(@Column(pattern = "#.##0,00;#.##0,00-") double value) {}
+        record Dollars(
+                @Column(pattern = "$#,##0.00;($#,##0.00)") double value) {}
+        record Ledger(
+                @Column(pattern = "#.##0,00;#.##0,00-") double value) {}
         record Credit(@Column(pattern = "0.00 CR;0.00") double value) {}
-        record Signed(@Column(pattern = "+#.##0,00;-#.##0,00", strict = true) double value) {}
+        record Signed(
+                @Column(pattern = "+#.##0,00;-#.##0,00", strict = true)
+                double value) {}
         assertEquals(
                 Stream.of(-1007.25, 3.0, -4.0, -5.0, 6.0).map(Dollars::new).toList(),
                 read(Dollars.class, "($1,007.25)", "$3", "-$4", "$-5", "+$6"));
         assertEquals(List.of(new Ledger(-7.25), new Ledger(1000)), read(Ledger.class, "7,25-", "1.000"));
         assertEquals(List.of(new Credit(1), new Credit(-2)), read(Credit.class, "1.00 CR", "2.00"));
-        assertEquals(List.of(new Signed(50), new Signed(-2), new Signed(0)), read(Signed.class, "+50,00", "-2,00", "0,00"));
+        assertEquals(
+                List.of(new Signed(50), new Signed(-2), new Signed(0)), read(Signed.class, "+50,00", "-2,00", "0,00"));
         for (String bad : List.of("($7.25", "$7.25)", "($-7.25)", "-($7.25)", "($)", "€7.25")) {
             assertRefused(bad, () -> read(Dollars.class, bad));
         }
@@ -81,11 +86,15 @@ class OtherSystemsTest {
 
     @Test
     void showDeclaresAmountsThatHaveOneMeaning() throws IOException {
-        assertHas("\"$#,##0.00\") BigDecimal", show("-$694.48", "", "N/A", "$1,200.00").source());
+        assertHas(
+                "\"$#,##0.00\") BigDecimal",
+                show("-$694.48", "", "N/A", "$1,200.00").source());
         assertHas("\"€#,##0.00\") BigDecimal", show("€0.12649").source());
         assertHas("\"+#.##0,00;-#.##0,00\") BigDecimal", show("+50,00", "-3,10").source());
         assertHas("\"#,##0.00;(#,##0.00)\"", show("(6.97)", "1.50").notes());
-        assertHas("\"€#,##0.00\") or @Column(pattern = \"€#.##0,00\"", show("€1.200").notes());
+        assertHas(
+                "\"€#,##0.00\") or @Column(pattern = \"€#.##0,00\"",
+                show("€1.200").notes());
         for (String texts : List.of("(6.97) 1.50", "€1.200", "$1.50 -€2.50", "+4930 +1555", "(1) (2)", "$1.50 free")) {
             assertHas("String value", show(texts.split(" ")).source());
         }
@@ -107,7 +116,9 @@ class OtherSystemsTest {
                 "day,at,amount,rate,zip\n05/03/2024,19700101 00:00,\"(1.234.567,50 €)\",12345678.0,01067\n,,\"0,05 €\",-0.125,00000\n",
                 new String(file.bytes, StandardCharsets.UTF_8));
         assertEquals(rows, file.rows(Csv.rows("in", Booking.class)));
-        assertHas("2024-03-05", new String(MemoryFile.of(Csv.rows("out"), Booking.class, rows).bytes, StandardCharsets.UTF_8));
+        assertHas(
+                "2024-03-05",
+                new String(MemoryFile.of(Csv.rows("out"), Booking.class, rows).bytes, StandardCharsets.UTF_8));
     }
 
     @Test
@@ -120,7 +131,8 @@ class OtherSystemsTest {
                 new String(MemoryFile.of(Csv.rows("out", PATTERNS), Real.class, reals).bytes, StandardCharsets.UTF_8));
         assertRefused(
                 "in column value, \"1.005\" does not fit the pattern 0.00",
-                () -> MemoryFile.of(Csv.rows("out", PATTERNS), Exact.class, List.of(new Exact(new BigDecimal("1.005")))));
+                () -> MemoryFile.of(
+                        Csv.rows("out", PATTERNS), Exact.class, List.of(new Exact(new BigDecimal("1.005")))));
     }
 
     @Test
@@ -130,21 +142,36 @@ class OtherSystemsTest {
             assertRefused("use CsvOptions.withBackslashEscapes()", () -> read(Note.class, inches, next));
             assertRefused(
                     "leave out CsvOptions.withBackslashEscapes()",
-                    () -> MemoryFile.text(table("\"C:\\\"", next)).rows(Csv.rows("in", Note.class, CsvOptions.DEFAULT.withBackslashEscapes())));
+                    () -> MemoryFile.text(table("\"C:\\\"", next))
+                            .rows(Csv.rows("in", Note.class, CsvOptions.DEFAULT.withBackslashEscapes())));
         }
         assertHas("backslash-escapes", show("oak", inches, "tea").notes());
     }
 
     private static List<Note> readEncoded(String charset, String words) throws IOException {
-        return new MemoryFile("a.csv", table(words.split(" ")).getBytes(Charset.forName(charset))).rows(Csv.rows("in", Note.class));
+        return new MemoryFile("a.csv", table(words.split(" ")).getBytes(Charset.forName(charset)))
+                .rows(Csv.rows("in", Note.class));
     }
 
     @Test
     void wordsWithoutLatinLettersAreNotWindows1252() throws IOException {
-        Map.of("windows-1251", "да да кг шт", "GBK", "男 是 否", "windows-1255", "כן לא", "windows-1256", "نعم لا أحمد", "windows-1253", "ναι όχι")
-                .forEach((charset, words) -> assertRefused("neither UTF-8 nor Windows-1252", () -> readEncoded(charset, words)));
+        Map.of(
+                        "windows-1251",
+                        "да да кг шт",
+                        "GBK",
+                        "男 是 否",
+                        "windows-1255",
+                        "כן לא",
+                        "windows-1256",
+                        "نعم لا أحمد",
+                        "windows-1253",
+                        "ναι όχι")
+                .forEach((charset, words) ->
+                        assertRefused("neither UTF-8 nor Windows-1252", () -> readEncoded(charset, words)));
         for (String words : List.of("à é £ €", "±½ ±¼ §§", "þú þá Reykjavík")) {
-            assertEquals(List.of(words.split(" ")), readEncoded("windows-1252", words).stream().map(Note::value).toList());
+            assertEquals(
+                    List.of(words.split(" ")),
+                    readEncoded("windows-1252", words).stream().map(Note::value).toList());
         }
     }
 }

@@ -52,12 +52,7 @@ final class CsvBatches implements SliceBatches {
     private long guessedRows;
 
     CsvBatches(InputFile file, FileSlice slice, RowType<?> type, CsvOptions options) throws IOException {
-        this(new CsvSource(file, slice), file, slice, type, options);
-    }
-
-    CsvBatches(CsvSource source, InputFile file, FileSlice slice, RowType<?> type, CsvOptions options)
-            throws IOException {
-        this.source = source;
+        source = new CsvSource(file, slice);
         this.slice = slice;
         this.type = type;
         columns = new Column[type.fields().size()];
@@ -239,11 +234,6 @@ final class CsvBatches implements SliceBatches {
     @Override
     public String place(int row) {
         return slice.start() == 0 ? nameOfLine(scanner.line(row)) : "byte " + offset(row);
-    }
-
-    @Override
-    public String nameOfLine(long line) {
-        return source.nameOfLine(line);
     }
 
     @Override

@@ -131,6 +131,11 @@ final class CsvHeader {
         return read[0] == null || read[0].nullable();
     }
 
+    /** Whether a row may equal the names. In a list of words, one may be the name of the list, and pandas names columns by numbers. */
+    boolean mayBeRow() {
+        return (width() == 1 && !isTyped(0)) || evidenceOfRow(names) > 0;
+    }
+
     /** How many values show by their types that they are a row of the record; -1 if they cannot be one. */
     int evidenceOfRow(List<String> values) {
         int evidence = values.size() == width() ? 0 : -1;

@@ -143,7 +143,11 @@ final class CsvLines implements RowEncoding.RowByRow {
             if (column.isNull(row)) {
                 lines.write(nullText, 0, nullText.length);
             } else if (printers.get(i) != null) {
-                writeInPattern(column.numbers == null ? column.objects[row] : Column.box(column.numbers[row], types[i].javaClass()), i);
+                writeInPattern(
+                        column.numbers == null
+                                ? column.objects[row]
+                                : Column.box(column.numbers[row], types[i].javaClass()),
+                        i);
             } else if (column.numbers == null) {
                 writeObject(column.objects[row], i);
             } else {

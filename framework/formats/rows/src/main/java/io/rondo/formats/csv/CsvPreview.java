@@ -4,16 +4,13 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.csv.CsvHead.Row;
 import io.rondo.formats.row.NumberStyle;
-import io.rondo.formats.sheet.Workbook;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * The dialect, the columns and the first rows of a CSV file, for someone who has no record for it yet.
+ * The dialect, the columns and the first rows of a CSV file or a sheet, for someone who has no record for it yet.
  *
  * @param dialect in words
  * @param options the {@link CsvOptions} that a job needs for the file, as Java source; empty if it needs none
@@ -44,46 +41,14 @@ public record CsvPreview(
      */
     public static CsvPreview of(InputFile file, FileSlice whole, String setting, int maxRows) throws IOException {
         CsvOptions given = CsvSetting.addTo(CsvOptions.DEFAULT, setting);
-        return of(() -> new CsvSource(file, whole), given, CsvSetting.assertsHeader(setting), maxRows, List.of());
-    }
-
-    /** The same for a sheet of a workbook. */
-    public static CsvPreview ofSheet(InputFile file, FileSlice whole, String sheet, String setting, int maxRows)
-            throws IOException {
-        Set<String> notes = new LinkedHashSet<>();
-        CsvPreview text = of(
-                () -> new CsvSource(SheetText.open(Workbook.library(), file, sheet, notes::add), whole),
-                SheetText.syntax(CsvSetting.addTo(CsvOptions.DEFAULT, setting)),
-                CsvSetting.assertsHeader(setting),
-                maxRows,
-                List.of());
-        String options = text.options;
-        for (String implied : CsvSetting.calls(SheetText.syntax(CsvOptions.DEFAULT))) {
-            options = options.replace("." + implied, "");
-        }
-        notes.addAll(text.warnings);
-        return new CsvPreview(
-                text.dialect.replaceFirst(".*?(no header|header in line \\d+).*", "$1"),
-                options.equals("CsvOptions.DEFAULT") ? "" : options,
-                text.delimiter,
-                text.header,
-                text.names,
-                text.rows,
-                text.badRows,
-                List.copyOf(notes),
-                text.numbers,
-                text.complete);
-    }
-
-    private interface Sources {
-        CsvSource open() throws IOException;
+        return of(file, whole, given, CsvSetting.assertsHeader(setting), maxRows, List.of());
     }
 
     /** @param earlier the notes on options that an earlier look at the file has added */
     private static CsvPreview of(
-            Sources sources, CsvOptions given, boolean hasHeader, int maxRows, List<String> earlier)
+            InputFile file, FileSlice whole, CsvOptions given, boolean hasHeader, int maxRows, List<String> earlier)
             throws IOException {
-        try (var source = sources.open()) {
+        try (var source = new CsvSource(file, whole)) {
             var head = new CsvHead(source.head(given), source.charset());
             List<String> notes = new ArrayList<>(earlier);
             CsvTable table = TableGuess.of(head, given, DialectSearch.begin(head, given), hasHeader, notes::add);
@@ -97,7 +62,7 @@ public record CsvPreview(
             if (remedy.isPresent()) {
                 List<String> all = new ArrayList<>(earlier);
                 all.add(remedy.get().note());
-                return of(sources, remedy.get().options(), hasHeader, maxRows, all);
+                return of(file, whole, remedy.get().options(), hasHeader, maxRows, all);
             }
             sorted.explain(notes::add);
             int width = sorted.width();

@@ -24,9 +24,6 @@ final class CsvSource implements Closeable {
     private final FileSlice slice;
     private final Optional<Decompression> compression;
 
-    /** Null unless the text is that of a sheet, which the first slice reads whole. */
-    private final SheetText sheet;
-
     /** Null if the file is not compressed. */
     private DecompressedSlice decompressed;
 
@@ -41,26 +38,16 @@ final class CsvSource implements Closeable {
     CsvSource(InputFile file, FileSlice slice) throws IOException {
         this.file = file;
         this.slice = slice;
-        sheet = null;
         // A file is cut into slices only after its first bytes were looked at.
         boolean uncut = slice.start() == 0 && slice.length() >= slice.fileLength();
         compression = uncut ? Compressions.of(file, slice) : Compressions.declared(slice);
     }
 
-    CsvSource(SheetText sheet, FileSlice slice) {
-        this.sheet = sheet;
-        this.slice = slice;
-        file = null;
-        compression = Optional.empty();
-    }
-
     /** Opens the text at the start of the file. */
     CsvText head(CsvOptions options) throws IOException {
-        InputStream in = sheet != null
-                ? new BufferedInputStream(sheet)
-                : compression.isEmpty()
-                        ? FileStreams.range(file, 0, slice.fileLength())
-                        : decompress(slice.start() == 0 ? slice : firstByte());
+        InputStream in = compression.isEmpty()
+                ? FileStreams.range(file, 0, slice.fileLength())
+                : decompress(slice.start() == 0 ? slice : firstByte());
         byte[] first = peek(in);
         if (compression.isPresent()) {
             requireText(first);
@@ -161,12 +148,6 @@ final class CsvSource implements Closeable {
         return whole ? Math.min(offset, slice.length()) : offset;
     }
 
-    String nameOfLine(long line) {
-        return sheet == null
-                ? "line " + line
-                : "row " + line + " of the sheet " + CsvSetting.literal(sheet.name(), '"');
-    }
-
     CsvCharset charset() {
         return charset;
     }
@@ -181,8 +162,6 @@ final class CsvSource implements Closeable {
         decompressed = null;
         if (open != null) {
             open.close();
-        } else if (sheet != null) {
-            sheet.close();
         }
     }
 }

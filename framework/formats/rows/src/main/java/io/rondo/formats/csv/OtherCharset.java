@@ -36,7 +36,9 @@ record OtherCharset(Optional<String> name) {
         return Utf8.isValid(bytes, 0, bytes.length)
                 ? Optional.empty()
                 : of(bytes, 0, bytes.length, LETTERS_IN_SAMPLE, false)
-                        .or(() -> lacksLatinLetters(bytes) ? Optional.of(new OtherCharset(Optional.empty())) : Optional.empty());
+                        .or(() -> lacksLatinLetters(bytes)
+                                ? Optional.of(new OtherCharset(Optional.empty()))
+                                : Optional.empty());
     }
 
     /** Western words have their accents among letters of ASCII. This settles words that are too few or too short for the detector. */
@@ -48,7 +50,8 @@ record OtherCharset(Optional<String> name) {
                 continue;
             } else if (words.group().chars().anyMatch(each -> each < 0x80)) {
                 latin++;
-            } else if (letters(sample, words.start(), words.end()) > 1 && words.group().chars().anyMatch(Character::isLetter)) {
+            } else if (letters(sample, words.start(), words.end()) > 1
+                    && words.group().chars().anyMatch(Character::isLetter)) {
                 others++;
             }
         }

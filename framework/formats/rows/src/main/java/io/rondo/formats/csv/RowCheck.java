@@ -38,10 +38,7 @@ final class RowCheck {
         this.dialect = dialect;
         syntax = dialect.syntax();
         header = dialect.header();
-        // In a list of words, one may well be the name of the list. And pandas names columns by numbers.
-        boolean mayBeData = (header.width() == 1 && !header.isTyped(0))
-                || (headerLine != null && header.evidenceOfRow(header.names()) > 0);
-        this.headerLine = mayBeData ? null : headerLine;
+        this.headerLine = headerLine == null || header.mayBeRow() ? null : headerLine;
         keepsEmptyRows = header.holdsNulls() && !dialect.options().isOn(CsvOption.SKIP_EMPTY_ROWS);
         for (int first :
                 new int[] {syntax.delimiter(), syntax.quote(), syntax.comment(), ' ', '\t', '\r', '\n', END_OF_FILE}) {

@@ -190,7 +190,9 @@ final class RowParser {
 
     /** Words the fault. */
     BadValue problem() {
-        String asText = (openAfterBackslash ? "The quote stays open after a backslash. " + backslashAdvice() + ". " : "") + "If quotes are text in this file, use " + NO_QUOTES;
+        String asText =
+                (openAfterBackslash ? "The quote stays open after a backslash. " + backslashAdvice() + ". " : "")
+                        + "If quotes are text in this file, use " + NO_QUOTES;
         if (syntax.quote() == CsvSyntax.NONE && fault != Fault.TOO_MANY_FIELDS) {
             return new BadValue(
                     fault == Fault.OPEN_AT_END_OF_FILE
@@ -205,13 +207,14 @@ final class RowParser {
                                 + asText + ". If a field is that long, use " + MULTILINE;
                     case TOO_MANY_FIELDS -> "it has more than " + MAX_FIELDS + " fields. Check the file's line ends";
                     case TEXT_AFTER_QUOTE -> wrongQuotes() + asText;
-                    case BACKSLASH_BEFORE_QUOTE ->
-                        wrongQuotes() + backslashAdvice();
+                    case BACKSLASH_BEFORE_QUOTE -> wrongQuotes() + backslashAdvice();
                 });
     }
 
     private String backslashAdvice() {
-        return (syntax.escapes() ? "If backslashes are text in this file, leave out " : "If a backslash escapes quotes, as Spark writes them, use ")
+        return (syntax.escapes()
+                        ? "If backslashes are text in this file, leave out "
+                        : "If a backslash escapes quotes, as Spark writes them, use ")
                 + CsvOption.advice("withBackslashEscapes()", "backslash-escapes");
     }
 

@@ -224,7 +224,8 @@ final class SampledRows {
     private String problemOf(Row row) {
         if (row.fault() != null) {
             boolean backslash = row.fault() == RowParser.Fault.BACKSLASH_BEFORE_QUOTE
-                    || head.line(row.start()).contains("\\" + (char) dialect.syntax().quote());
+                    || head.line(row.start())
+                            .contains("\\" + (char) dialect.syntax().quote());
             String escapes = dialect.syntax().escapes() ? "backslash-escapes=false" : "backslash-escapes";
             return "has wrong quotes. See whether -D rondo.csv=" + (backslash ? escapes : "quote=none") + " fits";
         }

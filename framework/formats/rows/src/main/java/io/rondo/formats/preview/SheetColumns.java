@@ -6,6 +6,7 @@ import io.rondo.formats.Excel;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.csv.CsvPreview;
 import io.rondo.formats.shape.Shape;
+import io.rondo.formats.sheet.SheetPreview;
 import io.rondo.formats.sheet.Workbook;
 import java.io.IOException;
 import java.util.List;
@@ -19,6 +20,9 @@ final class SheetColumns extends CsvColumns {
     /** Those of the first workbook; null until it is opened. */
     private List<String> sheets;
 
+    /** Those of the sheet in the first workbook. */
+    private List<Workbook.Table> tables = List.of();
+
     SheetColumns(Preview.Request request) {
         super(request, request.csvOptions());
         sheet = request.sheet();
@@ -26,29 +30,43 @@ final class SheetColumns extends CsvColumns {
 
     @Override
     CsvPreview preview(InputFile file, FileSlice slice, String setting, int maxRows) throws IOException {
-        if (sheets == null) {
-            try (Workbook workbook = Workbook.library().open(file)) {
-                sheets = workbook.sheets();
+        try (Workbook workbook = Workbook.library().open(file)) {
+            if (sheets == null) {
+                sheets = workbook.sheetsWithValues();
                 if (sheet.isEmpty() && (sheets.size() > 1 || sheets.stream().anyMatch(workbook::isHidden))) {
                     sheet = sheets.stream()
                             .filter(name -> !workbook.isHidden(name))
                             .findFirst()
                             .orElse(sheets.get(0));
                 }
+                for (String name : sheets) {
+                    if (sheet.isEmpty() || sheet.equalsIgnoreCase(name)) {
+                        tables = workbook.tables(name);
+                    }
+                }
             }
+            return SheetPreview.of(workbook, reference(), setting, maxRows);
         }
-        return CsvPreview.ofSheet(file, slice, sheet, setting, maxRows);
+    }
+
+    /** Of several tables in a sheet, more than one may have the record's columns. */
+    private String reference() {
+        return tables.size() > 1 ? tables.get(0).name() : sheet;
     }
 
     @Override
     Shape.Struct guess(boolean allRows, Consumer<String> notes) {
-        if (sheets.size() > 1) {
+        if (sheets.size() > 1 && sheets.stream().anyMatch(sheet::equalsIgnoreCase)) {
             notes.accept("Only the sheet " + RecordSource.literal(sheet) + " is read. See another with --sheet: "
                     + sheets.stream()
                             .filter(name -> !name.equals(sheet))
                             .map(RecordSource::literal)
                             .collect(Collectors.joining(", "))
                     + ".");
+        }
+        if (tables.size() > 1) {
+            notes.accept("Only the first of the tables " + tables
+                    + " is read. Give --sheet the name of another, or a range such as B7:H200.");
         }
         return super.guess(allRows, notes);
     }
@@ -57,7 +75,8 @@ final class SheetColumns extends CsvColumns {
     String input(String path) {
         String options = neededOptions().isEmpty() ? "" : ", " + neededOptions();
         return "Excel.rows(" + path + ", Row.class"
-                + (sheet.isEmpty() && options.isEmpty() ? "" : ", " + RecordSource.literal(sheet) + options) + ")";
+                + (reference().isEmpty() && options.isEmpty() ? "" : ", " + RecordSource.literal(reference()) + options)
+                + ")";
     }
 
     @Override

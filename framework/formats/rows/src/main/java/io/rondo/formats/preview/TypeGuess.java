@@ -170,7 +170,8 @@ final class TypeGuess {
             if (amounts.isCertain()) {
                 return new Shape.Scalar(BigDecimal.class, amounts.patterns().get(0), 0, 0);
             }
-            doubts.accept("its numbers can be read in two ways. If they are amounts, declare it as BigDecimal with " + amounts.annotations());
+            doubts.accept("its numbers can be read in two ways. If they are amounts, declare it as BigDecimal with "
+                    + amounts.annotations());
         }
         if (left.isEmpty() || !anyValue) {
             return new Shape.Scalar(String.class);

@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
 
 /** Finds the {@link Column#pattern} for amounts as banks write them: {@code -$694.48}, {@code +50,00}, {@code (6.97)} or {@code 7.25-}. */
 public final class AmountGuess {
-    private static final Pattern AMOUNT = Pattern.compile("(?<prefix>[-+(]?(?:[A-Z]{0,2}\\p{Sc}\\h?)?[-+(]?)"
-            + "(?<digits>(?!0\\d)\\d(?:[\\d.," + NumberTexts.SPACERS + "]{0,40}\\d)?)(?<suffix>[-+)]?(?:\\h?\\p{Sc})?[-+)]?)");
+    private static final Pattern AMOUNT =
+            Pattern.compile("(?<prefix>[-+(]?(?:[A-Z]{0,2}\\p{Sc}\\h?)?[-+(]?)" + "(?<digits>(?!0\\d)\\d(?:[\\d.,"
+                    + NumberTexts.SPACERS + "]{0,40}\\d)?)(?<suffix>[-+)]?(?:\\h?\\p{Sc})?[-+)]?)");
     private static final Pattern CENTS = Pattern.compile(".*[.,]\\d\\d");
     private static final Affixes NONE = new Affixes("", "");
 
@@ -52,12 +53,16 @@ public final class AmountGuess {
     }
 
     private static Affixes unsigned(Affixes signed) {
-        return new Affixes(signed.prefix().replaceAll("[-+()]", ""), signed.suffix().replaceAll("[-+()]", ""));
+        return new Affixes(
+                signed.prefix().replaceAll("[-+()]", ""), signed.suffix().replaceAll("[-+()]", ""));
     }
 
     /** The patterns that read all texts: two if the decimal mark is open, and none if they are plain numbers or no amounts of one currency. */
     public List<String> patterns() {
-        if (positive.size() > 1 || negative.size() > 1 || currencies.size() > 1 || (currencies.isEmpty() && !anyCents)) {
+        if (positive.size() > 1
+                || negative.size() > 1
+                || currencies.size() > 1
+                || (currencies.isEmpty() && !anyCents)) {
             return List.of();
         }
         Optional<Affixes> minus = negative.stream().findAny();
@@ -74,14 +79,16 @@ public final class AmountGuess {
             forms.add("#.##0,00");
         }
         return forms.stream()
-                .map(form -> plus.around(form) + special.map(found -> ";" + found.around(form)).orElse(""))
+                .map(form -> plus.around(form)
+                        + special.map(found -> ";" + found.around(form)).orElse(""))
                 .toList();
     }
 
     /** Whether the texts have one meaning. Without a currency, parentheses may hold a standard error. */
     public boolean isCertain() {
         List<String> patterns = patterns();
-        return patterns.size() == 1 && (!currencies.isEmpty() || !patterns.get(0).contains("("));
+        return patterns.size() == 1
+                && (!currencies.isEmpty() || !patterns.get(0).contains("("));
     }
 
     /** The {@link #patterns} as a program declares them, for a message. */

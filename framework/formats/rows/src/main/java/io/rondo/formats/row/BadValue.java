@@ -31,14 +31,17 @@ public final class BadValue extends IllegalArgumentException {
         String problem = quoted(text) + " cannot be read as " + wanted;
         return refusal instanceof UnfitText unfit && unfit.getMessage() != null
                 ? new BadValue("", problem + ". " + unfit.getMessage(), null, unfit.ambiguous)
-                : new BadValue(problem + (Number.class.isAssignableFrom(wanted.javaClass()) ? amountAdvice(text, wanted) : ""));
+                : new BadValue(problem
+                        + (Number.class.isAssignableFrom(wanted.javaClass()) ? amountAdvice(text, wanted) : ""));
     }
 
     private static String amountAdvice(String text, ScalarType wanted) {
         var amount = new AmountGuess();
         amount.add(text);
         List<String> patterns = amount.patterns();
-        return patterns.isEmpty() || patterns.contains(wanted.pattern()) ? "" : ". If it is an amount, declare it with " + amount.annotations();
+        return patterns.isEmpty() || patterns.contains(wanted.pattern())
+                ? ""
+                : ". If it is an amount, declare it with " + amount.annotations();
     }
 
     /** A problem for which {@link #isAmbiguous} holds. */

@@ -64,7 +64,8 @@ final class NumberPattern {
 
     private Matcher matched(String part) {
         Matcher found = PART.matcher(part);
-        if (!found.matches() || (found.group("mark") != null && found.group("mark").equals(found.group("separator")))) {
+        if (!found.matches()
+                || (found.group("mark") != null && found.group("mark").equals(found.group("separator")))) {
             throw new IllegalArgumentException("has the pattern " + pattern + ", which is none for numbers. Write it as"
                     + " #,##0.00 or #.##0,00, with any text such as a currency before or after it."
                     + " A form for negative numbers may follow, as in #,##0.00;(#,##0.00).");
@@ -95,7 +96,11 @@ final class NumberPattern {
         if (minus.lengthIn(text) > plus.lengthIn(text)) {
             return "-" + minus.removeFrom(text);
         }
-        int sign = text.startsWith("-") || text.startsWith("\u2212") || (text.startsWith("+") && !plus.prefix().startsWith("+")) ? 1 : 0;
+        int sign = text.startsWith("-")
+                        || text.startsWith("\u2212")
+                        || (text.startsWith("+") && !plus.prefix().startsWith("+"))
+                ? 1
+                : 0;
         return text.substring(0, sign) + plus.removeFrom(text.substring(sign));
     }
 
@@ -112,7 +117,8 @@ final class NumberPattern {
                     + ". Round it, or give the pattern more places");
         }
         int places = Math.max(number.scale(), fraction.lastIndexOf('0') + 1);
-        var digits = new StringBuilder(number.abs().setScale(places).unscaledValue().toString());
+        var digits =
+                new StringBuilder(number.abs().setScale(places).unscaledValue().toString());
         digits.insert(0, "0".repeat(Math.max(0, wholeDigits + places - digits.length())));
         int whole = digits.length() - places;
         digits.insert(whole, places > 0 ? mark : "");

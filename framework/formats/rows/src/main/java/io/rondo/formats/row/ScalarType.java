@@ -165,7 +165,9 @@ public final class ScalarType implements ColumnType {
 
     /** The style of the values as text: that which the {@link #pattern} gives, or else that of their file. */
     public NumberStyle numberStyle(NumberStyle ofFile) {
-        return pattern.isEmpty() || !Number.class.isAssignableFrom(javaClass) ? ofFile : new NumberPattern(pattern).style(ofFile);
+        return pattern.isEmpty() || !Number.class.isAssignableFrom(javaClass)
+                ? ofFile
+                : new NumberPattern(pattern).style(ofFile);
     }
 
     /** Writes values other than null in the {@link #pattern}, if there is one. It throws {@link BadValue} for one that does not fit. */

@@ -4,7 +4,7 @@ import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.Libraries;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.Iterator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -19,23 +19,51 @@ public interface Workbook extends Closeable {
         return Libraries.provider(Opener.class, "rondo-excel");
     }
 
-    /**
-     * A row with a value.
-     *
-     * @param number from 1
-     * @param cells up to the last value; each in a form that the parsers of text read without doubt, or empty
-     */
-    record Row(int number, List<String> cells) {}
+    /** Rows that have a value, by rising number. */
+    interface Rows extends Closeable {
+        /** Null after the last. */
+        SheetRow next() throws IOException;
+    }
 
-    /** The names of the sheets that have values, in their order. */
-    List<String> sheets() throws IOException;
+    /**
+     * A table that a sheet declares.
+     *
+     * @param range with its header and its totals
+     */
+    record Table(String name, CellRange range, boolean hasHeader, int totalsRows, List<String> columns) {
+        CellRange withoutTotals() {
+            return new CellRange(
+                    range.firstRow(), range.firstColumn(), range.lastRow() - totalsRows, range.lastColumn());
+        }
+
+        @Override
+        public String toString() {
+            return name + " (" + range + ")";
+        }
+    }
+
+    /** The names of all sheets, in their order. */
+    List<String> sheets();
+
+    default List<String> sheetsWithValues() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String sheet : sheets()) {
+            try (Rows rows = rows(sheet, note -> {})) {
+                if (rows.next() != null) {
+                    names.add(sheet);
+                }
+            }
+        }
+        return names;
+    }
 
     boolean isHidden(String sheet);
 
-    /**
-     * Throws {@link io.rondo.formats.row.BadValue} if there is no such sheet.
-     *
-     * @param notes is told, in a clause, of the first cell of each kind that has no proper value
-     */
-    Iterator<Row> rows(String sheet, Consumer<String> notes) throws IOException;
+    List<Table> tables(String sheet) throws IOException;
+
+    /** Whether the workbook has a model of Power Pivot, whose rows are in no sheet. */
+    boolean hasDataModel();
+
+    /** @param notes is told, in a clause, of the first cell of each kind that has no proper value */
+    Rows rows(String sheet, Consumer<String> notes) throws IOException;
 }

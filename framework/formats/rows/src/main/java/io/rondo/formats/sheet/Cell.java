@@ -1,0 +1,67 @@
+package io.rondo.formats.sheet;
+
+import io.rondo.formats.row.NumberStyle;
+import io.rondo.formats.row.ScalarType;
+import java.math.BigDecimal;
+import java.math.MathContext;
+
+/** @param value a String, Boolean, Long, BigDecimal, LocalDate, LocalTime, LocalDateTime or Duration */
+public record Cell(Object value) {
+    public static final Cell EMPTY = new Cell("");
+
+    /** Excel works with 15 digits. Those beyond are the noise of binary arithmetic, as in 3.3000000000000003. */
+    private static final MathContext SHOWN_DIGITS = new MathContext(15);
+
+    /** A number with more zeros or places has an exponent in its text. */
+    private static final int MAX_PLAIN_SCALE = 20;
+
+    boolean isBlank() {
+        return trimmed().equals(EMPTY);
+    }
+
+    Cell trimmed() {
+        if (!(value instanceof String text)) {
+            return this;
+        }
+        int start = 0;
+        int end = text.length();
+        while (start < end && text.charAt(start) == ' ') {
+            start++;
+        }
+        while (start < end && text.charAt(end - 1) == ' ') {
+            end--;
+        }
+        return new Cell(text.substring(start, end));
+    }
+
+    public String text() {
+        if (value instanceof BigDecimal stored) {
+            BigDecimal number = shown(stored);
+            return Math.abs(number.scale()) <= MAX_PLAIN_SCALE
+                    ? number.toPlainString()
+                    : Double.toString(number.doubleValue());
+        }
+        return ScalarType.format(value);
+    }
+
+    /** A whole number keeps all its digits, since it may be an id. */
+    private static BigDecimal shown(BigDecimal stored) {
+        BigDecimal number = stored.scale() > 0 ? stored.round(SHOWN_DIGITS).stripTrailingZeros() : stored;
+        return number.scale() < 0 && number.scale() >= -MAX_PLAIN_SCALE ? number.setScale(0) : number;
+    }
+
+    /** Throws {@link io.rondo.formats.row.BadValue} if the value does not fit. Only a text has a pattern or a decimal mark. */
+    Object as(ScalarType type, NumberStyle ofTexts) {
+        if (value instanceof String text) {
+            return text.isEmpty() && type.kind() != ScalarType.Kind.STRING && type.kind() != ScalarType.Kind.BYTES
+                    ? null
+                    : type.parse(text, ofTexts);
+        }
+        return switch (type.kind()) {
+            case STRING -> text();
+            case BYTE, SHORT, INT, LONG, DECIMAL ->
+                type.convert(value instanceof BigDecimal stored ? shown(stored) : value);
+            default -> type.convert(value);
+        };
+    }
+}

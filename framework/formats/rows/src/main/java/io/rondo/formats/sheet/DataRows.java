@@ -1,0 +1,93 @@
+package io.rondo.formats.sheet;
+
+import io.rondo.formats.csv.GridOptions;
+import io.rondo.formats.sheet.Workbook.Table;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The rows below a header, without its repeats. If it is the header of a declared table, they end with that table,
+ * unless rows were appended without extending its range, as libraries do.
+ */
+final class DataRows implements Workbook.Rows {
+    private final SheetTable table;
+    private final AreaRows rows;
+    private final Consumer<String> notes;
+    private final boolean skipsRepeats;
+
+    /** Null until the header has passed, and if a row may equal it. */
+    private List<Cell> names;
+
+    private Optional<Integer> firstRepeat = Optional.empty();
+    private boolean hasAppended;
+    private boolean hasLeftOut;
+
+    DataRows(SheetTable table, GridOptions options, Consumer<String> notes) throws IOException {
+        this.table = table;
+        this.notes = notes;
+        skipsRepeats = table.header().skipsRepeats();
+        rows = new AreaRows(table.area(), options, notes);
+    }
+
+    @Override
+    public SheetRow next() throws IOException {
+        Table declared = table.declared().orElse(null);
+        for (SheetRow row; (row = rows.next()) != null; ) {
+            SheetRow own = declared == null ? row : row.within(declared.range());
+            if (row.number() <= table.header().rowsAbove()) {
+                names = skipsRepeats ? own.cells() : null;
+            } else if (own.cells().equals(names)) {
+                firstRepeat = firstRepeat.or(() -> Optional.of(own.number()));
+            } else if (!own.isBlank() && (declared == null || belongsTo(declared, own))) {
+                return row;
+            }
+        }
+        return null;
+    }
+
+    /** The number of the first row so far that has repeated the header. */
+    Optional<Integer> firstRepeat() {
+        return firstRepeat;
+    }
+
+    private boolean belongsTo(Table declared, SheetRow row) {
+        if (declared.range().hasRow(row.number())) {
+            return true;
+        }
+        boolean belongs = continues(declared, row);
+        String below = "the table " + declared + " has values below it. Those such as row " + row.number();
+        if (belongs && !hasAppended) {
+            notes.accept(below + " are read as its rows. To read the table alone, give " + Area.quoted(declared.name())
+                    + " as the sheet");
+        } else if (!belongs && !hasLeftOut) {
+            notes.accept(below + " are left out. If they are rows, give "
+                    + table.area().referenceTo(declared.range().toLastRow()) + " as the sheet");
+        }
+        hasAppended |= belongs;
+        hasLeftOut |= !belongs;
+        return belongs;
+    }
+
+    /** A remark has only texts, in at most half of the columns. */
+    private boolean continues(Table declared, SheetRow row) {
+        CellRange range = declared.range();
+        for (Table other : table.area().tables()) {
+            CellRange its = other.range();
+            if (its.hasRow(row.number())
+                    && (its.hasColumn(range.firstColumn()) || range.hasColumn(its.firstColumn()))) {
+                return its.firstColumn() == range.firstColumn()
+                        && other.columns().equals(declared.columns());
+            }
+        }
+        boolean remark = row.cells().stream().allMatch(cell -> cell.value() instanceof String)
+                && 2 * row.cells().stream().filter(cell -> !cell.isBlank()).count() <= range.width();
+        return declared.totalsRows() == 0 && (hasAppended || !remark);
+    }
+
+    @Override
+    public void close() throws IOException {
+        rows.close();
+    }
+}

@@ -1,0 +1,200 @@
+package io.rondo.formats.sheet;
+
+import io.rondo.engine.data.batch.Column;
+import io.rondo.formats.csv.GridHeader;
+import io.rondo.formats.csv.GridOptions;
+import io.rondo.formats.file.BadRows;
+import io.rondo.formats.file.SliceBatches;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** Converts the cells of a workbook's tables into the fields of a record. No batch has rows of two sheets. */
+final class SheetBatches implements SliceBatches {
+    private static final Pattern GROUP_OR_FRACTION = Pattern.compile("\\s*[-+]?[1-9]\\d{0,2},\\d{3}\\s*");
+
+    private final Workbook workbook;
+    private final List<SheetTable> tables;
+    private final GridOptions options;
+    private final Set<String> nullTexts;
+    private final RowType<?> type;
+    private final List<ScalarType> types;
+    private final Consumer<String> notes;
+    private final Column[] columns;
+    private final List<SheetRow> batch = new ArrayList<>();
+
+    private BadRows badRows;
+    private boolean toldOfComma;
+    private int current = -1;
+
+    /** Null before and after those of a table. */
+    private DataRows rows;
+
+    /** Closes the workbook when it is closed. */
+    SheetBatches(
+            Workbook workbook, List<SheetTable> tables, GridOptions options, RowType<?> type, Consumer<String> notes) {
+        this.workbook = workbook;
+        this.tables = tables;
+        this.options = options;
+        this.type = type;
+        this.notes = notes;
+        nullTexts = Set.copyOf(options.nullTexts());
+        types = type.scalars("Excel");
+        columns = new Column[types.size()];
+    }
+
+    private GridHeader header() {
+        return tables.get(current).header();
+    }
+
+    @Override
+    public void reportTo(BadRows taker) {
+        badRows = taker;
+    }
+
+    @Override
+    public boolean mayBeBad(int field) {
+        return types.get(field).kind() != ScalarType.Kind.STRING;
+    }
+
+    @Override
+    public void select(BitSet fields) {
+        Arrays.setAll(columns, field -> Column.of(type.classOf(field), Column.BATCH_ROWS));
+    }
+
+    @Override
+    public int nextBatch(int[] listed) throws IOException {
+        batch.clear();
+        while (batch.isEmpty()) {
+            if (rows == null && current + 1 == tables.size()) {
+                return -1;
+            } else if (rows == null) {
+                rows = new DataRows(tables.get(++current), options, notes);
+            }
+            batch.addAll(nextRows());
+        }
+        int width = header().names().size();
+        int count = 0;
+        for (int row = 0; row < batch.size(); row++) {
+            int cells = batch.get(row).cells().size();
+            if (cells <= width || header().hasNames() || options.allowsLongRows()) {
+                listed[count++] = row;
+            } else {
+                badRows.add(
+                        row,
+                        new BadValue("the row has " + cells + " cells, and the record has " + width
+                                + ". To read only some columns, give a range such as \"B:H\" as the sheet"));
+            }
+        }
+        return count;
+    }
+
+    private List<SheetRow> nextRows() throws IOException {
+        List<SheetRow> next = new ArrayList<>();
+        for (SheetRow row; next.size() < Column.BATCH_ROWS && (row = rows.next()) != null; ) {
+            next.add(row);
+        }
+        if (next.size() < Column.BATCH_ROWS) {
+            rows.close();
+            rows = null;
+        }
+        return next;
+    }
+
+    @Override
+    public void decode(int field, int[] listed, int count) {
+        int position = header().position(field);
+        columns[field].nulls = null;
+        for (int i = 0; i < count; i++) {
+            int row = listed[i];
+            if (position < 0) {
+                columns[field].set(row, type.absent(field));
+                continue;
+            }
+            try {
+                columns[field].set(row, value(row, position, types.get(field)));
+            } catch (BadValue e) {
+                badRows.add(row, e.in(type.fields().get(field).name()));
+            }
+        }
+    }
+
+    private Object value(int row, int position, ScalarType wanted) {
+        Cell cell = batch.get(row).cell(position);
+        if (nullTexts.contains(cell.text())) {
+            return null;
+        }
+        Object value = cell.as(wanted, options.numbers());
+        boolean mayHaveFraction = value instanceof Double || value instanceof Float || value instanceof BigDecimal;
+        if (mayHaveFraction
+                && !toldOfComma
+                && cell.value() instanceof String text
+                && !options.givesDecimalMark()
+                && wanted.pattern().isEmpty()
+                && GROUP_OR_FRACTION.matcher(text).matches()) {
+            toldOfComma = true;
+            notes.accept("the text " + text.strip() + " in " + place(row) + " is read as " + value
+                    + ". Give the decimal mark of texts with -D rondo.csv=decimal=comma or decimal=point");
+        }
+        return value;
+    }
+
+    @Override
+    public Column column(int field) {
+        return columns[field];
+    }
+
+    @Override
+    public long key(int row) {
+        return (long) current * CellRange.MAX_ROWS + line(row) - 1;
+    }
+
+    @Override
+    public long offset(int row) {
+        return 0;
+    }
+
+    @Override
+    public long line(int row) {
+        return batch.get(row).number();
+    }
+
+    @Override
+    public String place(int row) {
+        return row < batch.size() ? nameOfLine(line(row)) : nameOfSheet();
+    }
+
+    @Override
+    public String nameOfLine(long line) {
+        return "row " + line + " of " + nameOfSheet();
+    }
+
+    private String nameOfSheet() {
+        return "the sheet " + Area.quoted(tables.get(current).area().sheet());
+    }
+
+    @Override
+    public String text(int row) {
+        return row < batch.size()
+                ? GridHeader.line(batch.get(row).texts(), header().names().size())
+                : null;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (workbook) {
+            if (rows != null) {
+                rows.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.rondo.formats.sheet;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * @param number from 1
+ * @param cells up to the last that has a value
+ */
+public record SheetRow(int number, List<Cell> cells) {
+    public SheetRow {
+        int filled = cells.size();
+        while (filled > 0 && cells.get(filled - 1).equals(Cell.EMPTY)) {
+            filled--;
+        }
+        cells = List.copyOf(cells.subList(0, filled));
+    }
+
+    /** @param column from 0 */
+    Cell cell(int column) {
+        return column < cells.size() ? cells.get(column) : Cell.EMPTY;
+    }
+
+    List<String> texts() {
+        return cells.stream().map(Cell::text).toList();
+    }
+
+    boolean isBlank() {
+        return cells.stream().allMatch(Cell::isBlank);
+    }
+
+    /** The cells in the columns of a range, of which the first becomes column 0. */
+    SheetRow within(CellRange range) {
+        return new SheetRow(number, part(cells, range));
+    }
+
+    /** The same row with empty cells in the columns of a range. */
+    SheetRow without(CellRange range) {
+        List<Cell> others = new ArrayList<>(cells);
+        Collections.fill(part(others, range), Cell.EMPTY);
+        return new SheetRow(number, others);
+    }
+
+    private static List<Cell> part(List<Cell> all, CellRange range) {
+        return all.subList(Math.min(range.firstColumn(), all.size()), Math.min(range.lastColumn() + 1, all.size()));
+    }
+
+    SheetRow trimmed() {
+        return new SheetRow(number, cells.stream().map(Cell::trimmed).toList());
+    }
+}
