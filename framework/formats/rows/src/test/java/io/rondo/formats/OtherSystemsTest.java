@@ -168,7 +168,7 @@ class OtherSystemsTest {
                         "ναι όχι")
                 .forEach((charset, words) ->
                         assertRefused("neither UTF-8 nor Windows-1252", () -> readEncoded(charset, words)));
-        for (String words : List.of("à é £ €", "±½ ±¼ §§", "þú þá Reykjavík")) {
+        for (String words : List.of("à é £ € ö€ö ö–ö", "±½ ±¼ §§", "þú þá Reykjavík")) {
             assertEquals(
                     List.of(words.split(" ")),
                     readEncoded("windows-1252", words).stream().map(Note::value).toList());

@@ -50,12 +50,16 @@ record OtherCharset(Optional<String> name) {
                 continue;
             } else if (words.group().chars().anyMatch(each -> each < 0x80)) {
                 latin++;
-            } else if (letters(sample, words.start(), words.end()) > 1
-                    && words.group().chars().anyMatch(Character::isLetter)) {
+            } else if (hasSeveralLetters(words.group())) {
                 others++;
             }
         }
         return others > 1 && others > 2 * latin;
+    }
+
+    private static boolean hasSeveralLetters(String word) {
+        return word.chars().filter(each -> SIGNS.indexOf(each) < 0).distinct().count() > 1
+                && word.chars().anyMatch(Character::isLetter);
     }
 
     static Optional<OtherCharset> ofField(byte[] bytes, int start, int end) {
