@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class HeadStart {
     private static final String SIGNING_ALGORITHM = "HmacSHA256";
     private static final String ASM_CLASSES = "ClassReader tree.MethodNode tree.InsnList Label Type"
-            + " tree.analysis.SourceInterpreter ClassWriter SymbolTable MethodWriter Frame";
+            + " tree.analysis.BasicInterpreter ClassWriter SymbolTable MethodWriter Frame";
     private static final String LOG_PROVIDER = "slf4j.provider";
     private static final String LOG_VERBOSITY = "slf4j.internal.verbosity";
 
