@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /**
  * Finds the files of an input path as Hadoop's {@code FileInputFormat} does. A path stands for a file, for all files
  * below a directory, or for several such paths with commas between them and with wildcards ({@link GlobPattern}). If a
- * file has exactly this name, the path stands for that file. Names that begin with a dot or an underscore are skipped
+ * file has exactly this name, the path stands for that file. Names that are {@link #hidden} are skipped
  * unless the path contains them. An instance lists each directory once, and so does not see later changes.
  */
 final class InputFiles {
@@ -180,9 +180,9 @@ final class InputFiles {
         }
     }
 
-    /** Names that Hadoop's input formats skip. */
+    /** Names that Hadoop's input formats skip, and the lock file that Excel keeps beside an open workbook. */
     static boolean hidden(String name) {
-        return name.startsWith(".") || name.startsWith("_");
+        return name.startsWith(".") || name.startsWith("_") || (name.startsWith("~$") && name.matches("(?i).*\\.xls[xmb]?"));
     }
 
     /** Matches a pattern without braces name by name, from the last directory before the first wildcard. */

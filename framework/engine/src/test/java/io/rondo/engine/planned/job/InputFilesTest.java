@@ -68,6 +68,17 @@ class InputFilesTest {
                         .toList();
     }
 
+    @Test
+    void theLockFileOfAnOpenWorkbookIsSkippedUnlessItIsNamed() throws IOException {
+        Path books = Files.createDirectory(directory.resolve("books"));
+        for (String name : List.of("a.xlsx", "~$a.xlsx", "~$B.XLSM", "~$c.csv")) {
+            Files.writeString(books.resolve(name), name);
+        }
+        assertEquals(List.of("books/a.xlsx", "books/~$c.csv"), files(books.toString()));
+        assertEquals(List.of("books/a.xlsx"), files(books + "/*.xlsx"));
+        assertEquals(List.of("books/~$a.xlsx"), files(books + "/~$a.xlsx"));
+    }
+
     /** The expected files are those of Hadoop 3.4's {@code globStatus} with the filter of {@code FileInputFormat}. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
