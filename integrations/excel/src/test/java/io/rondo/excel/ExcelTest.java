@@ -170,6 +170,25 @@ class ExcelTest {
     }
 
     @Test
+    void keysAreThoseOfEveryRelease() throws Exception {
+        Path file = workbook(
+                "",
+                "name='A'",
+                row(2, text("Report"))
+                        + row(4, text("id"), text("name"))
+                        + row(5, number("1", 0), text("Köln\n"))
+                        + row(7, number("2", 0), number("3.3000000000000003", 0), number("45356", 1))
+                        + row(8, number("3", 0)));
+        List<Long> keys = new ArrayList<>();
+        try (var reader = Excel.rows("in", Town.class).format().open(open(file), slice(file, 0, Files.size(file)))) {
+            while (reader.next()) {
+                keys.add(reader.key());
+            }
+        }
+        assertEquals(List.of(20L, 32L, 64L), keys);
+    }
+
+    @Test
     void aJobWarnsOnceOfFormulasWithoutResults() throws Exception {
         String formula = "<c><f>A2+1</f></c>";
         Path file = workbook(
@@ -253,7 +272,7 @@ class ExcelTest {
     }
 
     @Test
-    void onlyADoubleHasMoreThanFifteenDigits() throws Exception {
+    void onlyADoubleKeepsTheNoiseOfArithmetic() throws Exception {
         record Amounts(BigDecimal exact, String text, double real, int whole, BigDecimal round) {}
         String noisy = number("3.3000000000000003", 0);
         Path file = workbook(
@@ -263,6 +282,16 @@ class ExcelTest {
         assertEquals(
                 List.of(new Amounts(new BigDecimal("3.3"), "3.3", 3 * 1.1, 7, new BigDecimal("110"))),
                 rows(file, Excel.rows("in", Amounts.class, "", CsvOptions.DEFAULT.withoutHeader())));
+    }
+
+    @Test
+    void digitsThatAreNoNoiseAreKept() throws Exception {
+        for (String stored :
+                List.of("12345678901234.56", "1234567890123456.5", "1700000000.123456", "0.3333333333333333")) {
+            assertCell(stored, "", number(stored, 0));
+        }
+        assertCell("123456789.13", "", number("123456789.13000001", 0));
+        assertCell("-0.8", "", number("-0.79999999999999993", 0));
     }
 
     @Test
@@ -346,6 +375,22 @@ class ExcelTest {
         file = workbook("", "name='A'", table + row(5, number("2", 0)));
         assertWarned(
                 "row 5 are read", List.of(new Town(1, "Kiel"), new Town(2, null)), file, Excel.rows("in", Town.class));
+    }
+
+    @Test
+    void anAppendedRowWithEmptyCellsIsNoRemark() throws Exception {
+        record Name(String name) {}
+        declare("displayName='Towns' ref='A1:B2'");
+        String sparse = row(3, "<c/>", text("Graz"));
+        Path file = workbook("", "name='A'", towns("Kiel") + sparse + row(4, number("3", 0), text("Linz")));
+        assertEquals(
+                List.of(new Name("Kiel"), new Name("Graz"), new Name("Linz")),
+                rows(file, Excel.rows("in", Name.class)));
+        String texts = row(1, text("id"), text("name")) + row(2, text("KI"), text("Kiel"));
+        file = workbook("", "name='A'", texts + sparse);
+        assertEquals(List.of(new Name("Kiel"), new Name("Graz")), rows(file, Excel.rows("in", Name.class)));
+        file = workbook("", "name='A'", texts + row(4, text("Source: census")));
+        assertWarned("row 4 are left out", List.of(new Name("Kiel")), file, Excel.rows("in", Name.class));
     }
 
     @Test

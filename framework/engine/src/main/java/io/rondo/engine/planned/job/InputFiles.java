@@ -182,7 +182,9 @@ final class InputFiles {
 
     /** Names that Hadoop's input formats skip, and the lock file that Excel keeps beside an open workbook. */
     static boolean hidden(String name) {
-        return name.startsWith(".") || name.startsWith("_") || (name.startsWith("~$") && name.matches("(?i).*\\.xls[xmb]?"));
+        return name.startsWith(".")
+                || name.startsWith("_")
+                || (name.startsWith("~$") && name.matches("(?i).*\\.xls[xmb]?"));
     }
 
     /** Matches a pattern without braces name by name, from the last directory before the first wildcard. */

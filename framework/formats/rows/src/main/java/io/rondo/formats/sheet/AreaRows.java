@@ -28,7 +28,7 @@ final class AreaRows implements Workbook.Rows {
         this.options = options;
         skipped = Math.max(options.skippedRows(), area.range().firstRow() - 1);
         footer = options.footerRows();
-        rows = area.workbook().rows(area.sheet(), notes);
+        rows = new PositionedRows(area.workbook(), area.sheet(), notes);
     }
 
     /** The texts of the rows among which the header is looked for, by their numbers. */

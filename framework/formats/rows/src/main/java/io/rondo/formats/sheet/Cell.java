@@ -9,8 +9,11 @@ import java.math.MathContext;
 public record Cell(Object value) {
     public static final Cell EMPTY = new Cell("");
 
-    /** Excel works with 15 digits. Those beyond are the noise of binary arithmetic, as in 3.3000000000000003. */
+    /** Excel works with 15 digits. Those beyond may be the noise of binary arithmetic, as in 3.3000000000000003. */
     private static final MathContext SHOWN_DIGITS = new MathContext(15);
+
+    /** Noise follows a run of zeros or nines, so rounding it away saves at least this many places. */
+    private static final int NOISE_PLACES = 4;
 
     /** A number with more zeros or places has an exponent in its text. */
     private static final int MAX_PLAIN_SCALE = 20;
@@ -35,8 +38,12 @@ public record Cell(Object value) {
     }
 
     public String text() {
-        if (value instanceof BigDecimal stored) {
-            BigDecimal number = shown(stored);
+        return (value instanceof BigDecimal stored ? new Cell(shown(stored)) : this).storedText();
+    }
+
+    /** The same with the noise of a number. */
+    String storedText() {
+        if (value instanceof BigDecimal number) {
             return Math.abs(number.scale()) <= MAX_PLAIN_SCALE
                     ? number.toPlainString()
                     : Double.toString(number.doubleValue());
@@ -44,9 +51,10 @@ public record Cell(Object value) {
         return ScalarType.format(value);
     }
 
-    /** A whole number keeps all its digits, since it may be an id. */
+    /** A number without noise keeps all its digits, since other programs store more than Excel shows. */
     private static BigDecimal shown(BigDecimal stored) {
-        BigDecimal number = stored.scale() > 0 ? stored.round(SHOWN_DIGITS).stripTrailingZeros() : stored;
+        BigDecimal rounded = stored.round(SHOWN_DIGITS).stripTrailingZeros();
+        BigDecimal number = stored.scale() - Math.max(0, rounded.scale()) >= NOISE_PLACES ? rounded : stored;
         return number.scale() < 0 && number.scale() >= -MAX_PLAIN_SCALE ? number.setScale(0) : number;
     }
 

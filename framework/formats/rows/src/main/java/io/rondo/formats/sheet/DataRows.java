@@ -13,6 +13,7 @@ import java.util.function.Consumer;
  */
 final class DataRows implements Workbook.Rows {
     private final SheetTable table;
+    private final GridOptions options;
     private final AreaRows rows;
     private final Consumer<String> notes;
     private final boolean skipsRepeats;
@@ -20,12 +21,19 @@ final class DataRows implements Workbook.Rows {
     /** Null until the header has passed, and if a row may equal it. */
     private List<Cell> names;
 
+    /** Null before the first row. */
+    private SheetRow previous;
+
+    /** Null until it matters. */
+    private Boolean onlyRemarksBelow;
+
     private Optional<Integer> firstRepeat = Optional.empty();
     private boolean hasAppended;
     private boolean hasLeftOut;
 
     DataRows(SheetTable table, GridOptions options, Consumer<String> notes) throws IOException {
         this.table = table;
+        this.options = options;
         this.notes = notes;
         skipsRepeats = table.header().skipsRepeats();
         rows = new AreaRows(table.area(), options, notes);
@@ -41,6 +49,7 @@ final class DataRows implements Workbook.Rows {
             } else if (own.cells().equals(names)) {
                 firstRepeat = firstRepeat.or(() -> Optional.of(own.number()));
             } else if (!own.isBlank() && (declared == null || belongsTo(declared, own))) {
+                previous = own;
                 return row;
             }
         }
@@ -52,7 +61,7 @@ final class DataRows implements Workbook.Rows {
         return firstRepeat;
     }
 
-    private boolean belongsTo(Table declared, SheetRow row) {
+    private boolean belongsTo(Table declared, SheetRow row) throws IOException {
         if (declared.range().hasRow(row.number())) {
             return true;
         }
@@ -70,20 +79,47 @@ final class DataRows implements Workbook.Rows {
         return belongs;
     }
 
-    /** A remark has only texts, in at most half of the columns. */
-    private boolean continues(Table declared, SheetRow row) {
+    private boolean continues(Table declared, SheetRow row) throws IOException {
         CellRange range = declared.range();
-        for (Table other : table.area().tables()) {
-            CellRange its = other.range();
-            if (its.hasRow(row.number())
-                    && (its.hasColumn(range.firstColumn()) || range.hasColumn(its.firstColumn()))) {
-                return its.firstColumn() == range.firstColumn()
-                        && other.columns().equals(declared.columns());
+        Optional<Table> other = tableAt(row, range);
+        if (other.isPresent()) {
+            return other.get().range().firstColumn() == range.firstColumn()
+                    && other.get().columns().equals(declared.columns());
+        }
+        boolean adjoinsTexts = previous != null && previous.number() + 1 == row.number() && hasOnlyTexts(previous);
+        return declared.totalsRows() == 0 && (hasAppended || adjoinsTexts || !hasOnlyRemarksBelow(range));
+    }
+
+    private Optional<Table> tableAt(SheetRow row, CellRange columns) {
+        return table.area().tables().stream()
+                .filter(other -> other.range().hasRow(row.number()))
+                .filter(other -> other.range().hasColumn(columns.firstColumn())
+                        || columns.hasColumn(other.range().firstColumn()))
+                .findFirst();
+    }
+
+    /** Reads ahead, since an appended row with empty cells looks like a remark. */
+    private boolean hasOnlyRemarksBelow(CellRange range) throws IOException {
+        if (onlyRemarksBelow == null) {
+            onlyRemarksBelow = true;
+            try (var all = new AreaRows(table.area(), options, note -> {})) {
+                for (SheetRow row; onlyRemarksBelow && (row = all.next()) != null; ) {
+                    onlyRemarksBelow = row.number() <= range.lastRow()
+                            || tableAt(row, range).isPresent()
+                            || mayBeRemark(row.within(range), range.width());
+                }
             }
         }
-        boolean remark = row.cells().stream().allMatch(cell -> cell.value() instanceof String)
-                && 2 * row.cells().stream().filter(cell -> !cell.isBlank()).count() <= range.width();
-        return declared.totalsRows() == 0 && (hasAppended || !remark);
+        return onlyRemarksBelow;
+    }
+
+    private static boolean mayBeRemark(SheetRow row, int width) {
+        return hasOnlyTexts(row)
+                && 2 * row.cells().stream().filter(cell -> !cell.isBlank()).count() <= width;
+    }
+
+    private static boolean hasOnlyTexts(SheetRow row) {
+        return row.cells().stream().allMatch(cell -> cell.value() instanceof String);
     }
 
     @Override

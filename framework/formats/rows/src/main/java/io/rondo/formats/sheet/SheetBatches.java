@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 /** Converts the cells of a workbook's tables into the fields of a record. No batch has rows of two sheets. */
 final class SheetBatches implements SliceBatches {
     private static final Pattern GROUP_OR_FRACTION = Pattern.compile("\\s*[-+]?[1-9]\\d{0,2},\\d{3}\\s*");
+    private static final long KEYS_PER_SHEET = 1L << 44;
 
     private final Workbook workbook;
     private final List<SheetTable> tables;
@@ -155,7 +156,7 @@ final class SheetBatches implements SliceBatches {
 
     @Override
     public long key(int row) {
-        return (long) current * CellRange.MAX_ROWS + line(row) - 1;
+        return current * KEYS_PER_SHEET + batch.get(row).position();
     }
 
     @Override

@@ -6,15 +6,20 @@ import java.util.List;
 
 /**
  * @param number from 1
+ * @param position as {@link PositionedRows} gives it, or else 0
  * @param cells up to the last that has a value
  */
-public record SheetRow(int number, List<Cell> cells) {
+public record SheetRow(int number, long position, List<Cell> cells) {
     public SheetRow {
         int filled = cells.size();
         while (filled > 0 && cells.get(filled - 1).equals(Cell.EMPTY)) {
             filled--;
         }
         cells = List.copyOf(cells.subList(0, filled));
+    }
+
+    public SheetRow(int number, List<Cell> cells) {
+        this(number, 0, cells);
     }
 
     /** @param column from 0 */
@@ -32,14 +37,14 @@ public record SheetRow(int number, List<Cell> cells) {
 
     /** The cells in the columns of a range, of which the first becomes column 0. */
     SheetRow within(CellRange range) {
-        return new SheetRow(number, part(cells, range));
+        return new SheetRow(number, position, part(cells, range));
     }
 
     /** The same row with empty cells in the columns of a range. */
     SheetRow without(CellRange range) {
         List<Cell> others = new ArrayList<>(cells);
         Collections.fill(part(others, range), Cell.EMPTY);
-        return new SheetRow(number, others);
+        return new SheetRow(number, position, others);
     }
 
     private static List<Cell> part(List<Cell> all, CellRange range) {
@@ -47,6 +52,6 @@ public record SheetRow(int number, List<Cell> cells) {
     }
 
     SheetRow trimmed() {
-        return new SheetRow(number, cells.stream().map(Cell::trimmed).toList());
+        return new SheetRow(number, position, cells.stream().map(Cell::trimmed).toList());
     }
 }
