@@ -45,6 +45,7 @@ public final class ProgramCode {
         Set<String> onStack = new HashSet<>();
         stacks.forEach(frame -> onStack.add(frame.getClassName() + "." + frame.getMethodName()));
         List<MethodCode> roots = running.stream()
+                .filter(type -> graph.read(type).isPresent()) // a generated class, as of CGLIB, only passes calls on
                 .flatMap(graph::declaredBy)
                 .filter(method -> onStack.contains(method.owner.getName() + "." + method.name)
                         || !(ofTasks.contains(method) || method.isSynthetic() || isInitialiser(method)))

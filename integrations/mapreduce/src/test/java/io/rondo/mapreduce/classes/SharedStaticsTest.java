@@ -13,7 +13,8 @@ class SharedStaticsTest {
     public static final class Task {}
 
     /** Defines its own {@link Task}, and may hide the class file, as for a class that is generated. */
-    private static Optional<String> reason(boolean readable) throws IOException {
+    private static Optional<String> reason(boolean readable, List<String> words, StackTraceElement... stack)
+            throws IOException {
         byte[] code = JobClasses.code(Task.class).orElseThrow();
         ClassLoader job = new ClassLoader(Task.class.getClassLoader()) {
             {
@@ -25,12 +26,19 @@ class SharedStaticsTest {
                 return readable ? super.getResource(name) : null;
             }
         };
-        return new SharedStatics(new ProgramCode(job, List.of(Task.class.getName()), List.of())).passedInStatics();
+        return new SharedStatics(new ProgramCode(job, words, List.of(stack))).passedInStatics();
+    }
+
+    @Test
+    void aGeneratedClassOnTheDriversStackIsIgnored() throws IOException {
+        StackTraceElement frame = new StackTraceElement(Task.class.getName(), "run", null, -1);
+        assertEquals(Optional.empty(), reason(false, List.of(), frame));
     }
 
     @Test
     void codeThatCannotBeReadMayUseStaticFields() throws IOException {
-        assertEquals(Optional.empty(), reason(true));
-        assertTrue(reason(false).orElseThrow().contains("cannot read the code of " + Task.class.getName()));
+        List<String> words = List.of(Task.class.getName());
+        assertEquals(Optional.empty(), reason(true, words));
+        assertTrue(reason(false, words).orElseThrow().contains("cannot read the code of " + Task.class.getName()));
     }
 }
