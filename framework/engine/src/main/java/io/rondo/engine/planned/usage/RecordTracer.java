@@ -6,6 +6,7 @@ import io.rondo.engine.planned.usage.code.Callee;
 import io.rondo.engine.planned.usage.code.Operation;
 import io.rondo.engine.planned.usage.code.UnknownCode;
 import io.rondo.engine.planned.usage.code.Walker;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -30,6 +32,8 @@ import org.objectweb.asm.tree.MethodInsnNode;
  *
  * <p>A call is followed once for each argument that is marked. Methods of Object and the JDK have no bytecode here, so
  * that the record escapes into all but a few that are listed.
+ *
+ * <p>Workers of different releases share a job, so the answers must not change, not even for the better.
  */
 final class RecordTracer {
     private static final int MAX_DEPTH = 16;
@@ -132,6 +136,12 @@ final class RecordTracer {
             this.self = self;
         }
 
+        /** Depth first. The order decides where a cycle of calls is entered, and at which depth a method is first met. */
+        @Override
+        public Queue<Integer> worklist() {
+            return Collections.asLifoQueue(new ArrayDeque<>());
+        }
+
         @Override
         public Kind other() {
             return Kind.OTHER;
@@ -156,6 +166,9 @@ final class RecordTracer {
             if (operation.instruction() instanceof MethodInsnNode call) {
                 boolean onSelf = call.getOpcode() != Opcodes.INVOKESTATIC && operation.operand(0) == Kind.SELF;
                 return follow(operation.owner(), call, operand, onSelf ? self : null);
+            }
+            if (operand == 0 && operation.opcode() >= Opcodes.IASTORE && operation.opcode() <= Opcodes.SASTORE) {
+                return false; // an array is not the record
             }
             switch (operation.opcode()) {
                 case Opcodes.GETFIELD -> readField((FieldInsnNode) operation.instruction());

@@ -124,6 +124,50 @@ class FunctionUseTest {
         assertEquals("b", read(Line::doubled));
     }
 
+    private static long[] filled(Line line, int last) {
+        if (last < 0) {
+            return new long[3];
+        }
+        long[] values = filled(line, last - 1);
+        values[last] = line.a();
+        return values;
+    }
+
+    private static String outer(Line line, int steps) {
+        return steps == 0 ? line.c() : inner(line, steps - 1).trim();
+    }
+
+    private static String inner(Line line, int steps) {
+        outer(line, steps);
+        return "";
+    }
+
+    @Test
+    void aHandlerSeesTheLastAssignmentOfItsBlock() {
+        assertEquals("ab", read(line -> {
+            Line checked = new Line(1, 2, "", 3, "");
+            try {
+                Objects.checkIndex(line.a(), 10);
+                checked = line;
+            } catch (IndexOutOfBoundsException e) {
+                return checked.b();
+            }
+            return checked.a();
+        }));
+    }
+
+    @Test
+    void aStoreIntoTheResultOfARecursiveCallIsNoEscape() {
+        assertEquals("a", read(line -> filled(line, 2) != null));
+    }
+
+    /** The answer depends on where a cycle of calls is entered, and workers of all releases must agree on it. */
+    @Test
+    void followsTheTargetOfAJumpFirst() {
+        assertEquals("cd", read(line -> line.d() > 0 ? inner(line, 1) : outer(line, 1)));
+        assertEquals(ALL, read(line -> line.d() > 0 ? outer(line, 1) : inner(line, 1)));
+    }
+
     @Test
     void followsLocalsCastsAndTests() {
         Line other = new Line(1, 2, "", 3, "");

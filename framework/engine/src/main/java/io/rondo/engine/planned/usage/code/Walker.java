@@ -99,6 +99,9 @@ public final class Walker {
                 int to = code.indexOf(targets.get(i));
                 StackFrame<V> arriving =
                         i < firstHandler ? frame : frames.get(at).catching(rules.other());
+                if (i >= firstHandler) { // as in ASM's analyser, a handler also sees the frame after the instruction
+                    arriving.merge(frame.catching(rules.other()), rules);
+                }
                 boolean changed = rules.edge(at, to, i >= firstHandler);
                 if (frames.get(to) == null) {
                     frames.set(to, new StackFrame<>(arriving));
