@@ -97,7 +97,7 @@ public final class FilterRanges {
 
     private void after(JobPlan plan, Step step, List<Limit> path) {
         for (Step next : plan.steps()) {
-            Form form = next.action() instanceof Action.Each each ? each.form() : Form.OPAQUE;
+            Form form = next.form();
             if (!next.inputs().contains(step.id()) || form instanceof Form.Rejects) {
                 continue;
             } else if (form instanceof Form.Filter filter) {

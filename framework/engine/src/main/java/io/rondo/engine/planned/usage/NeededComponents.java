@@ -66,7 +66,7 @@ public final class NeededComponents {
             return join.type() != JoinType.COGROUP
                     && onlyReads(join.result(), join.exchanged() ? 1 - input : input, type);
         }
-        Form form = step.action() instanceof Action.Each each ? each.form() : Form.OPAQUE;
+        Form form = step.form();
         if (form instanceof Form.MapValue map) {
             return onlyReads(map.function(), 0, type);
         } else if (form instanceof Form.MapWithKey map) {

@@ -35,7 +35,7 @@ public final class PlanEffects {
             return step.types().valueClass() != type
                     || !plan.inputs().get(read.input()).makesFreshRows();
         }
-        Form form = step.action() instanceof Action.Each each ? each.form() : Form.OPAQUE;
+        Form form = step.form();
         return !step.functions().isEmpty()
                 && !(form instanceof Form.Filter || form instanceof Form.KeyBy || form instanceof Form.Check);
     }
