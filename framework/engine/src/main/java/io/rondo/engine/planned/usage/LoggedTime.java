@@ -74,6 +74,7 @@ final class LoggedTime {
                 return resultEscapes(method, call);
             }
             return !KnownClasses.isLogger(call.owner)
+                    && !call.owner.equals("java/io/PrintStream")
                     && escapesIn(calls.target(method.owner(), call, isProgram(call.owner) ? program : null), operand);
         } else if (use instanceof InvokeDynamicInsnNode dynamic) {
             LambdaBody body = LambdaBody.madeBy(program, dynamic);

@@ -85,6 +85,6 @@ public final class KnownClasses {
         return name.endsWith("Logger")
                 || name.endsWith(".Log")
                 || name.endsWith("LoggingEventBuilder")
-                || name.equals("java.io.PrintStream");
+                || name.endsWith(".log4j.LogBuilder");
     }
 }

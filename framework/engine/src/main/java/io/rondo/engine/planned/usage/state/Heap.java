@@ -5,6 +5,7 @@ import io.rondo.engine.planned.usage.code.Callee;
 import io.rondo.engine.planned.usage.code.ControlFlow;
 import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.planned.usage.code.Members;
+import java.io.PrintStream;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -63,6 +64,7 @@ final class Heap {
         held.put(instance, object);
         object.instance = instance;
         object.type = type;
+        object.isConsole = instance == System.out || instance == System.err;
         if (type.isHidden() && KnownClasses.isOfUser(type)) {
             object.bodies = LambdaBody.of(instance, wrappers);
             object.bodies.forEach(body -> initialised.add(body.host()));
@@ -108,6 +110,7 @@ final class Heap {
                     field.getType().isPrimitive());
             for (HeapObject object : cell.initial.objects()) {
                 object.isStatic |= isStatic;
+                object.isConsole |= declaring == System.class && field.getType() == PrintStream.class;
                 object.isCaptured |= field.isSynthetic(); // by an inner class
             }
         }

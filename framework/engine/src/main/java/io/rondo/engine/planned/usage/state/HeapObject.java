@@ -28,6 +28,9 @@ final class HeapObject {
     /** Whether a static field refers to it. */
     boolean isStatic;
 
+    /** Whether it is {@code System.out} or {@code System.err}. */
+    boolean isConsole;
+
     /** The methods that it may stand for, if it is a lambda. */
     List<LambdaBody> bodies = List.of();
 

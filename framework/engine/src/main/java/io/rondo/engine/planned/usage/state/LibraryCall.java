@@ -44,6 +44,8 @@ final class LibraryCall {
     private static final Pattern UNSAFE = Pattern.compile(
             "java\\.(text\\.\\w+Format|util\\.(\\w*Calendar|regex\\.Matcher)|security\\.MessageDigest.*)");
 
+    private static final Pattern PRINTING =
+            Pattern.compile(".*\\.printStackTrace|scala/(Predef|Console)\\$\\.(print(ln|f)?|out|err)");
     private static final Pattern USING = Pattern.compile("format|parse.*|set.*|add|reset|update|digest");
     private static final Pattern CHANGING =
             Pattern.compile("append.*|insert|putAll|replace|retainAll|next|accept|accumulate|lazySet");
@@ -77,8 +79,11 @@ final class LibraryCall {
                 || KnownClasses.isLogger(type.getName());
     }
 
-    static boolean logs(Class<?> type, MethodInsnNode call) {
-        return KnownClasses.isLogger(type.getName()) || call.name.equals("printStackTrace");
+    static boolean logs(Class<?> type, MethodInsnNode call, Traced receiver) {
+        return KnownClasses.isLogger(type.getName())
+                || KnownClasses.isLogger(call.owner)
+                || PRINTING.matcher(call.owner + "." + call.name).matches()
+                || (!receiver.objects().isEmpty() && receiver.objects().stream().allMatch(object -> object.isConsole));
     }
 
     static boolean isContainer(Class<?> type) {
@@ -95,6 +100,9 @@ final class LibraryCall {
     }
 
     Traced result() {
+        // The console's format and append return it, as Scala's Console.err does.
+        site.made.isConsole =
+                call.desc.endsWith(")Ljava/io/PrintStream;") && !isStatic && logs(type, call, arguments.get(0));
         if (arguments.isEmpty()) {
             return Traced.of(site.made);
         }
@@ -118,7 +126,7 @@ final class LibraryCall {
             }
         }
         result = result.from(site.within(List.of(callBack(elements, result.origins()))));
-        if (!usesResult && !logs(type, call) && !lasts) {
+        if (!usesResult && !logs(type, call, first) && !lasts) {
             update(first, result.origins());
         }
         // A builder returns itself.

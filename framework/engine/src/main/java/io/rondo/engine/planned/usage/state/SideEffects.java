@@ -36,7 +36,7 @@ final class SideEffects {
     void call(Site site, Class<?> type, MethodInsnNode call, List<Traced> operands) {
         Traced receiver = call.getOpcode() == Opcodes.INVOKESTATIC ? Traced.NOTHING : operands.get(0);
         boolean dropsResult = !site.usesResult || call.desc.endsWith(")V");
-        if (LibraryCall.logs(type, call)) {
+        if (LibraryCall.logs(type, call, receiver)) {
             logged.addAll(site.conditions());
             logged.addAll(site.within(operands));
         } else if (site.isInOwnCode() && mayHaveEffect(site, type, call, receiver, dropsResult)) {
