@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -79,7 +80,7 @@ final class CapturedObjects {
         String name = object.getClass().getName();
         if (object.getClass().isHidden()) {
             effects.unseen("a function that the JDK has composed");
-        } else if (!inEngine && !name.startsWith("java.util.ImmutableCollections$") && !(object instanceof Optional)) {
+        } else if (!inEngine && !isUnmodifiable(object)) {
             effects.shares("a captured " + object.getClass().getSimpleName());
         }
         if (object instanceof IdentityHashMap || name.equals("java.util.Collections$SetFromMap")) {
@@ -95,6 +96,13 @@ final class CapturedObjects {
         } else if (object instanceof Optional<?> one) {
             visit(one.orElse(null), inEngine);
         }
+    }
+
+    /** The iterators of the immutable collections are declared beside them, and do change. */
+    private static boolean isUnmodifiable(Object object) {
+        return object instanceof Optional
+                || (object.getClass().getName().startsWith("java.util.ImmutableCollections$")
+                        && !(object instanceof Iterator));
     }
 
     private void visitSome(Collection<?> elements, boolean inEngine) {

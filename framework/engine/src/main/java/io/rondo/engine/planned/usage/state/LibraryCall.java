@@ -47,8 +47,8 @@ final class LibraryCall {
     private static final Pattern PRINTING =
             Pattern.compile(".*\\.printStackTrace|scala/(Predef|Console)\\$\\.(print(ln|f)?|out|err)");
     private static final Pattern USING = Pattern.compile("format|parse.*|set.*|add|reset|update|digest");
-    private static final Pattern CHANGING =
-            Pattern.compile("append.*|insert|putAll|replace|retainAll|next|accept|accumulate|lazySet");
+    private static final Pattern CHANGING = Pattern.compile(
+            "append.*|insert|putAll|replace|retainAll|next(Int|Long|Double)?|previous|accept|accumulate|lazySet");
     private static final Pattern EMPTYING = Pattern.compile("clear|reset|\\w+ThenReset");
     private static final Pattern VIEW =
             Pattern.compile("iterator|stream|values|keySet|entrySet|toString|toArray|clone");
