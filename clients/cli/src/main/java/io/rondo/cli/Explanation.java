@@ -18,7 +18,7 @@ import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.News;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.PositionDirectory;
-import io.rondo.engine.planned.physical.PlanText;
+import io.rondo.engine.planned.physical.NodeDescription;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import java.util.ArrayList;
@@ -76,7 +76,11 @@ final class Explanation {
                     new JsonObject()
                             .with("name", name)
                             .with("plan", report.json())
-                            .with("operators", PlanText.lines(graph))
+                            .with(
+                                    "operators",
+                                    NodeDescription.allOf(graph).stream()
+                                            .map(Explanation::operator)
+                                            .toList())
                             .with("columns", columns.json())
                             .with("skipped", skips.json())
                             .with(
@@ -105,6 +109,16 @@ final class Explanation {
         return lines.stream()
                 .map(line -> "\n" + ControlCharacters.escaped(line))
                 .collect(Collectors.joining());
+    }
+
+    private static JsonObject operator(NodeDescription node) {
+        return new JsonObject()
+                .with("stage", node.stage())
+                .with("id", node.id())
+                .with("operator", node.operator())
+                .with("columns", node.columns())
+                .with("consumers", node.consumers())
+                .with("reason", node.reason());
     }
 
     private static JsonObject json(News news) {

@@ -11,8 +11,8 @@ import io.rondo.base.wire.Wire;
 import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.operator.TaskHost;
 import io.rondo.engine.planned.physical.Buffers;
+import io.rondo.engine.planned.physical.NodeDescription;
 import io.rondo.engine.planned.physical.PhysicalPlan;
-import io.rondo.engine.planned.physical.PlanText;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.ObjectStep;
@@ -106,15 +106,14 @@ class DriverTest {
     void eachNodeNamesItsOperatorColumnsAndReason() {
         assertEquals(
                 List.of(
-                        "map",
-                        "  0 scan -> 1",
-                        "  1 to-columns {Long: String} -> 2",
-                        "  2 map {Long: Word(text, length)} -> 3 [loop]",
-                        "  3 filter {Long: Word(text)} -> 4 [loop]",
-                        "  4 map {Long: String} -> 5 [loop]",
-                        "  5 to-objects {Long: String} -> 6",
-                        "  6 write"),
-                PlanText.lines(stored(DriverTest::longWords)));
+                        new NodeDescription("map", 0, "scan", "", List.of(1), ""),
+                        new NodeDescription("map", 1, "to-columns", "Long: String", List.of(2), ""),
+                        new NodeDescription("map", 2, "map", "Long: Word(text, length)", List.of(3), "loop"),
+                        new NodeDescription("map", 3, "filter", "Long: Word(text)", List.of(4), "loop"),
+                        new NodeDescription("map", 4, "map", "Long: String", List.of(5), "loop"),
+                        new NodeDescription("map", 5, "to-objects", "Long: String", List.of(6), ""),
+                        new NodeDescription("map", 6, "write", "", List.of(), "")),
+                NodeDescription.allOf(stored(DriverTest::longWords)));
     }
 
     @Test
