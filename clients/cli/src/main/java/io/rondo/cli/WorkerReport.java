@@ -15,7 +15,7 @@ final class WorkerReport {
         }
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
-                "%-24s %-9s %5s %7s %7s %8s  %-11s %-21s %5s  %s",
+                "%-24s %-9s %5s %7s %7s %8s  %-11s %5s  %-15s %s",
                 "WORKER",
                 "STATE",
                 "SLOTS",
@@ -23,13 +23,13 @@ final class WorkerReport {
                 "OUTPUTS",
                 "FAILURES",
                 "JOBS-RUN-AS",
-                "ADDRESS",
                 "LEVEL",
-                "VERSION"));
+                "VERSION",
+                "ADDRESS"));
         for (WorkerInfo worker : workers) {
             text.append(String.format(
                     Locale.ROOT,
-                    "%n%-24s %-9s %5d %7d %7d %8d  %-11s %-21s %5s  %s",
+                    "%n%-24s %-9s %5d %7d %7d %8d  %-11s %5s  %-15s %s",
                     worker.worker(),
                     worker.state().name().toLowerCase(Locale.ROOT),
                     worker.slots(),
@@ -37,9 +37,9 @@ final class WorkerReport {
                     worker.outputs(),
                     worker.failures(),
                     worker.isolating() ? "own-users" : "the-worker",
-                    worker.bulk(),
                     worker.level() == 0 ? "-" : worker.level(),
-                    worker.version()));
+                    worker.version(),
+                    worker.bulk()));
         }
         return text.toString();
     }

@@ -1,0 +1,20 @@
+package io.rondo.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class WorkerReportTest {
+    /** Scripts take the address from the end of the line. */
+    @Test
+    void theAddressIsTheLastColumn() {
+        WorkerInfo worker =
+                new WorkerInfo("w", "b", "b:7003", 2, 0, 0, 0, 0, WorkerState.DRAINED, false, null, "0.5.0", 6);
+        assertEquals(
+                "w drained 2 0 0 0 the-worker 6 0.5.0 b:7003",
+                WorkerReport.list(List.of(worker)).lines().toList().get(1).replaceAll(" +", " "));
+    }
+}
