@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -23,7 +24,8 @@ import org.apache.hadoop.fs.Path;
 
 /**
  * The work by which stores are compared, through Hadoop's FileSystem only. Two threads write two files, read them and
- * read random positions; eight threads create, stat, list, rename and delete small files. All of it runs once before
+ * read random positions; eight threads create, stat, list, rename and delete empty files, and write and read files of 4 KiB.
+ * All of it runs once before
  * the measurement, with smaller files, so that the code is compiled. Before each measurement all cached writes are
  * flushed to disk. The data that is read is compared with the data that was written.
  *
@@ -37,6 +39,7 @@ public final class StoreWork {
     private static final int RANDOM = 64 << 10;
     private static final int FILES_IN_DIRECTORY = 100;
     private static final int FILES = 24_000;
+    private static final int SMALL = 4 << 10;
     /** Number of stats of each file and of listings of each directory, since one takes very little time. */
     private static final int STATS = 3;
 
@@ -58,7 +61,7 @@ public final class StoreWork {
         run(URI.create(args[0]), new Configuration(), Double.parseDouble(args[1]), java.nio.file.Path.of(args[2]));
     }
 
-    /** @param scale factor for the sizes; 1 means two files of 512 MB, 4,000 random reads and 24,000 small files */
+    /** @param scale factor for the sizes; 1 means two files of 512 MB, 4,000 random reads, 24,000 empty files and 2,400 small ones */
     public static void run(URI uri, Configuration conf, double scale, java.nio.file.Path result)
             throws IOException, InterruptedException {
         try (FileSystem store = FileSystem.newInstance(uri, conf)) {
@@ -96,6 +99,10 @@ public final class StoreWork {
                 files,
                 CLIENTS,
                 client -> each(client, directories, path -> require(store.delete(moved(path), false))));
+        int fewer = Math.max(1, directories / 10);
+        int small = CLIENTS * fewer * FILES_IN_DIRECTORY;
+        figure("write files of 4 KiB, 1/s", small, CLIENTS, client -> each(client, fewer, this::writeSmall));
+        figure("read files of 4 KiB, 1/s", small, CLIENTS, client -> each(client, fewer, this::readSmall));
         store.delete(root, true);
     }
 
@@ -234,6 +241,24 @@ public final class StoreWork {
             for (int i = 0; i < FILES_IN_DIRECTORY; i++) {
                 work.run(new Path(directory(client, directory), "file-" + i));
             }
+        }
+    }
+
+    private static byte[] smallContent(Path file) {
+        byte[] content = new byte[SMALL];
+        new Random(file.toString().hashCode()).nextBytes(content);
+        return content;
+    }
+
+    private void writeSmall(Path file) throws IOException {
+        try (FSDataOutputStream out = store.create(file, false)) {
+            out.write(smallContent(file));
+        }
+    }
+
+    private void readSmall(Path file) throws IOException {
+        try (FSDataInputStream in = store.open(file)) {
+            require(Arrays.equals(smallContent(file), in.readAllBytes()));
         }
     }
 
