@@ -1,5 +1,7 @@
 package io.rondo.base.rpc.grpc;
 
+import io.grpc.Drainable;
+import io.grpc.KnownLength;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -20,6 +22,7 @@ import io.rondo.base.wire.WireException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
@@ -53,13 +56,13 @@ final class Marshalling {
     private static final MethodDescriptor.Marshaller<byte[]> BYTES = new MethodDescriptor.Marshaller<>() {
         @Override
         public InputStream stream(byte[] message) {
-            return new ByteArrayInputStream(message);
+            return new MessageStream(message);
         }
 
         @Override
         public byte[] parse(InputStream in) {
             try {
-                return in.readAllBytes();
+                return in instanceof KnownLength ? in.readNBytes(in.available()) : in.readAllBytes();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -67,6 +70,18 @@ final class Marshalling {
     };
 
     private Marshalling() {}
+
+    /** gRPC would copy any other stream through a new buffer of 8 KiB. */
+    private static final class MessageStream extends ByteArrayInputStream implements Drainable {
+        MessageStream(byte[] message) {
+            super(message);
+        }
+
+        @Override
+        public int drainTo(OutputStream target) throws IOException {
+            return (int) transferTo(target);
+        }
+    }
 
     private static Metadata.Key<String> key(String name) {
         return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
