@@ -519,6 +519,47 @@ public abstract class CoordinationContract {
     }
 
     @Test
+    void appendsInFlightAreWrittenOnceAndInOrderAlthoughTheirRepliesAreLost() throws Exception {
+        try (Lossy lossy = connectLossy()) {
+            RecordingCandidate candidate = campaign(lossy.session(), Role.NAMESPACE, "one:1");
+            Term term = candidate.awaitGranted();
+            term.journal().recover();
+            List<String> batches =
+                    IntStream.range(0, 40).mapToObj(Integer::toString).toList();
+            List<CompletableFuture<Outcome>> appends = new ArrayList<>();
+            lossy.loseReplies();
+            batches.subList(0, 20).forEach(batch -> appends.add(send(term.journal(), batch)));
+            lossy.comeBack();
+            batches.subList(20, 40).forEach(batch -> appends.add(send(term.journal(), batch)));
+            for (CompletableFuture<Outcome> append : appends) {
+                assertEquals(Outcome.DURABLE, await(append));
+            }
+            term.resign("its successor reads the journal");
+            assertEquals(
+                    batches,
+                    strings(candidate.awaitGranted().journal().recover().batches()));
+        }
+    }
+
+    @Test
+    void aSnapshotTakesItsPlaceAmongAppendsInFlight() throws Exception {
+        RecordingCandidate candidate = campaign(session(), Role.NAMESPACE, "one:1");
+        Term term = candidate.awaitGranted();
+        term.journal().recover();
+        List<String> batches =
+                IntStream.range(0, 200).mapToObj(Integer::toString).toList();
+        List<CompletableFuture<Outcome>> appends =
+                batches.stream().map(batch -> send(term.journal(), batch)).toList();
+        await(appends.get(0));
+        term.journal().compact(SmallSnapshots.of(new byte[1]), 1);
+        await(appends.get(199));
+        term.resign("its successor reads the journal");
+        assertEquals(
+                batches.subList(1, 200),
+                strings(candidate.awaitGranted().journal().recover().batches()));
+    }
+
+    @Test
     void dataAboveTheLimitsIsRefused() throws Exception {
         Journal journal =
                 campaign(session(), Role.NAMESPACE, "one:1").awaitGranted().journal();

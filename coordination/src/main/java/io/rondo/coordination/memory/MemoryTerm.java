@@ -32,7 +32,6 @@ final class MemoryTerm implements Term, Journal {
     private final SnapshotStore snapshots;
     private boolean over;
     private boolean recovered;
-    private boolean inFlight;
 
     MemoryTerm(
             MemoryService service,
@@ -130,10 +129,6 @@ final class MemoryTerm implements Term, Journal {
         CompletableFuture<Outcome> done = new CompletableFuture<>();
         Runnable report;
         synchronized (service) {
-            if (inFlight) {
-                throw new IllegalStateException("An append is in flight already.");
-            }
-            inFlight = true;
             if (session.suspended() && !over) {
                 session.defer(() -> write(batch.clone(), guard, done).run());
                 return done;
@@ -146,7 +141,6 @@ final class MemoryTerm implements Term, Journal {
 
     /** Writes a batch. Returns the step that reports the outcome. */
     private Runnable write(byte[] batch, Guard guard, CompletableFuture<Outcome> done) {
-        inFlight = false;
         boolean passed;
         try {
             if (fenced()) {
@@ -163,6 +157,9 @@ final class MemoryTerm implements Term, Journal {
                     "bytes of a transaction", batch.length + bytes(guard), CoordinationLimits.TRANSACTION_BYTES);
             passed = service.checkAndWrite(guard);
         } catch (RuntimeException e) {
+            if (recovered && guard.conditions().isEmpty() && !over) { // the next append must not take this one's place
+                resign("an append failed: " + e.getMessage());
+            }
             return () -> done.completeExceptionally(e);
         }
         if (passed) {
@@ -171,9 +168,7 @@ final class MemoryTerm implements Term, Journal {
         if (!session.losingReplies()) {
             return () -> done.complete(passed ? Outcome.DURABLE : Outcome.REFUSED);
         }
-        inFlight = true;
         session.defer(() -> {
-            inFlight = false;
             if (over) {
                 done.completeExceptionally(RondoException.retryable(ErrorCode.NOT_LEADER, ""));
             } else {

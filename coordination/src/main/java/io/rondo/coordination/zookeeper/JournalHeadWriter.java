@@ -4,8 +4,11 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.leader.Journal.Outcome;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.curator.framework.api.transaction.CuratorOp;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
@@ -16,9 +19,20 @@ import org.slf4j.LoggerFactory;
  * Moves a journal's head in one transaction with everything that belongs to the move: {@code check(epoch),
  * setData(head, version), …, conditions}.
  *
- * <p>The outcome is always found out. If the reply of a write was lost, the head has moved. So the next try is
- * refused at the head, before any condition is checked. The head then shows the nonce that all tries of one move
- * share.
+ * <p>Several moves may be in flight, each for the version that the one before it makes. The invariants:
+ *
+ * <ol>
+ *   <li>A move is written only directly after the move that it was planned on, and at most once, however its copies are
+ *       lost, delayed or repeated. For it names the head's version, and no other move of this term is given the version
+ *       of a pipelined one: if that cannot be written, the term ends.
+ *   <li>A move that may be refused without ending the term has no other in flight beside it.
+ *   <li>Moves are confirmed in order, and while the term lasts their outcome is always found out. If the reply of a
+ *       write was lost, the head has moved. So the next try is refused at the head, before any condition is checked. The
+ *       head then shows the nonce that all tries of this move share, or that of a later move, which by the first
+ *       invariant proves this one.
+ * </ol>
+ *
+ * <p>Used by one thread at a time, except for {@link #head}.
  */
 final class JournalHeadWriter {
     private static final Logger LOG = LoggerFactory.getLogger(JournalHeadWriter.class);
@@ -28,12 +42,23 @@ final class JournalHeadWriter {
     private final ZooKeeperSession session;
     private final ZooKeeperTerm term;
     private final String path;
-    /** Written by one thread at a time, read by all. */
+    private final GuardOperations noConditions;
+    /** The oldest comes first. */
+    private final Deque<Move> unconfirmed = new ArrayDeque<>();
+    /** After the last confirmed move. */
     private volatile JournalHead head;
 
     private int version;
 
-    JournalHeadWriter(ZooKeeperSession session, ZooKeeperTerm term) {
+    /** @param acknowledged whether the first try is known to be written */
+    private record Move(
+            JournalHead head,
+            CuratorOp entry,
+            CompletableFuture<Boolean> acknowledged,
+            CompletableFuture<Outcome> outcome) {}
+
+    JournalHeadWriter(ZooKeeperSession session, ZooKeeperTerm term, GuardOperations noConditions) {
+        this.noConditions = noConditions;
         this.session = session;
         this.term = term;
         this.path = ZooKeeperPaths.head(term.role());
@@ -44,7 +69,8 @@ final class JournalHeadWriter {
         session.ensure(path, JournalHead.WIRE.encode(JournalHead.EMPTY));
         Stat stat = new Stat();
         JournalHead present = JournalHead.WIRE.decode(session.readSynced(path, stat));
-        accept(present, stat.getVersion());
+        head = present;
+        version = stat.getVersion();
         return present;
     }
 
@@ -56,19 +82,79 @@ final class JournalHeadWriter {
         return known;
     }
 
-    Outcome write(JournalHead next, List<CuratorOp> entryOperations, GuardOperations conditions) {
+    /** The head after all moves that were sent, on which the next must be planned. */
+    JournalHead planned() {
+        return unconfirmed.isEmpty() ? head() : unconfirmed.getLast().head();
+    }
+
+    /** Sends a move without waiting for earlier ones. When the result completes, call {@link #confirmAnswered}. */
+    CompletableFuture<?> pipeline(JournalHead next, CuratorOp entry, CompletableFuture<Outcome> outcome) {
+        term.requireActive();
+        FaultPoint.ENTRY_WRITING.reached();
+        CompletableFuture<Void> written;
+        try {
+            written = session.send(operations(next, version + unconfirmed.size(), List.of(entry)));
+        } catch (Exception e) { // its confirmation tries again, and reports what lasts
+            written = CompletableFuture.failedFuture(e);
+        }
+        CompletableFuture<Boolean> acknowledged =
+                written.thenRun(FaultPoint.ENTRY_WRITTEN::reached).handle((none, failure) -> failure == null);
+        unconfirmed.add(new Move(next, entry, acknowledged, outcome));
+        return acknowledged;
+    }
+
+    /** Completes the outcomes of pipelined moves, up to the first that still awaits its reply. */
+    void confirmAnswered() {
+        while (!unconfirmed.isEmpty() && unconfirmed.getFirst().acknowledged().isDone()) {
+            confirmOldest();
+        }
+    }
+
+    private void confirmOldest() {
+        Move move = unconfirmed.getFirst();
+        try {
+            if (move.acknowledged().join()) {
+                accept(move.head());
+            } else {
+                write(move.head(), List.of(move.entry()), noConditions);
+            }
+        } catch (RuntimeException | Error e) {
+            term.end("an append failed: " + e.getMessage());
+            unconfirmed.forEach(each -> each.outcome().completeExceptionally(e));
+            unconfirmed.clear();
+            return;
+        }
+        unconfirmed.removeFirst();
+        move.outcome().complete(Outcome.DURABLE);
+    }
+
+    /** Waits for the moves in flight, and then for this one. */
+    Outcome writeAlone(JournalHead next, List<CuratorOp> entryOperations, GuardOperations conditions) {
+        while (!unconfirmed.isEmpty()) {
+            confirmOldest();
+        }
+        return write(next, entryOperations, conditions);
+    }
+
+    private List<CuratorOp> operations(JournalHead next, int fromVersion, List<CuratorOp> entryOperations)
+            throws Exception {
+        List<CuratorOp> operations = new ArrayList<>();
+        operations.add(term.check());
+        operations.add(session.client()
+                .transactionOp()
+                .setData()
+                .withVersion(fromVersion)
+                .forPath(path, JournalHead.WIRE.encode(next)));
+        operations.addAll(entryOperations);
+        return operations;
+    }
+
+    private Outcome write(JournalHead next, List<CuratorOp> entryOperations, GuardOperations conditions) {
         while (true) {
             term.requireActive();
             try {
-                int before = HEAD + 1 + entryOperations.size();
-                List<CuratorOp> operations = new ArrayList<>();
-                operations.add(term.check());
-                operations.add(session.client()
-                        .transactionOp()
-                        .setData()
-                        .withVersion(version)
-                        .forPath(path, JournalHead.WIRE.encode(next)));
-                operations.addAll(entryOperations);
+                List<CuratorOp> operations = operations(next, version, entryOperations);
+                int before = operations.size();
                 operations.addAll(conditions.operations());
                 Outcome known = attempt(operations, before, next, conditions);
                 if (known != null) {
@@ -82,7 +168,8 @@ final class JournalHeadWriter {
                 }
                 LOG.debug("the outcome of a write to {} is unknown until ZooKeeper is reachable", path, e);
                 term.pause();
-            } catch (Exception e) {
+            } catch (Exception e) { // it may still be written, so its version cannot go to another move
+                term.end("the outcome of a write is unknown: " + e);
                 throw failed(e);
             }
         }
@@ -103,7 +190,7 @@ final class JournalHeadWriter {
             reached(conditions, FaultPoint.DECISION_WRITING, FaultPoint.ENTRY_WRITING);
             session.write(operations);
             reached(conditions, FaultPoint.DECISION_WRITTEN, FaultPoint.ENTRY_WRITTEN);
-            accept(next, version + 1);
+            accept(next);
             return Outcome.DURABLE;
         } catch (KeeperException e) {
             int refused = WriteOutcomes.refusedOperation(e);
@@ -125,8 +212,10 @@ final class JournalHeadWriter {
     private boolean recognised(JournalHead next) throws Exception {
         Stat stat = new Stat();
         JournalHead present = JournalHead.WIRE.decode(session.readSynced(path, stat));
-        if (present.nonce().equals(next.nonce())) {
-            accept(next, stat.getVersion());
+        boolean showsLater =
+                unconfirmed.stream().anyMatch(move -> move.head().nonce().equals(present.nonce()));
+        if (present.nonce().equals(next.nonce()) || showsLater) {
+            accept(next);
             return true;
         }
         if (stat.getVersion() != version) {
@@ -135,8 +224,8 @@ final class JournalHeadWriter {
         return false;
     }
 
-    private void accept(JournalHead present, int newVersion) {
-        version = newVersion;
-        head = present;
+    private void accept(JournalHead next) {
+        version++;
+        head = next;
     }
 }

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A role's journal in ZooKeeper. Every append is one transaction that checks the epoch, moves the head and creates
- * the entry. So a leader whose term is over can write nothing, and the entries have no gap.
+ * the entry. So a leader whose term is over can write nothing, and the entries have no gap. {@link JournalHeadWriter} has
+ * the invariants of appends that overlap.
  */
 final class ZooKeeperJournal implements Journal {
     private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperJournal.class);
@@ -39,9 +40,9 @@ final class ZooKeeperJournal implements Journal {
         this.session = session;
         this.term = term;
         this.snapshots = snapshots;
-        this.writer = new JournalHeadWriter(session, term);
         this.cleanup = new JournalCleanup(session, term, snapshots);
         this.directories = new CellDirectories(session, CoordinationLimits.CHILDREN);
+        this.writer = new JournalHeadWriter(session, term, new GuardOperations(session, directories, NO_GUARD));
     }
 
     @Override
@@ -72,26 +73,59 @@ final class ZooKeeperJournal implements Journal {
     @Override
     public CompletableFuture<Outcome> append(byte[] batch, Guard guard) {
         CoordinationLimits.require("bytes of a batch", batch.length, CoordinationLimits.BATCH_BYTES);
+        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+        inTurn(outcome, () -> {
+            if (guard.conditions().isEmpty()) {
+                pipeline(batch, outcome);
+            } else {
+                JournalHead head = writer.planned();
+                outcome.complete(writer.writeAlone(
+                        head.appended(nonce()),
+                        List.of(entry(head, batch)),
+                        new GuardOperations(session, directories, guard)));
+            }
+        });
+        return outcome;
+    }
+
+    /** Runs a step of an append on the term's thread, after all earlier steps. If it cannot, the append fails. */
+    private void inTurn(CompletableFuture<Outcome> outcome, Runnable step) {
         try {
-            return CompletableFuture.supplyAsync(() -> write(batch, guard), term.executor());
+            term.executor().execute(() -> run(step, outcome));
         } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(RondoException.retryable(ErrorCode.NOT_LEADER, ""));
+            outcome.completeExceptionally(RondoException.retryable(ErrorCode.NOT_LEADER, ""));
         }
     }
 
-    private synchronized Outcome write(byte[] batch, Guard guard) {
-        JournalHead head = writer.head();
-        CoordinationLimits.require("entries of a tail", head.tailLength() + 1L, CoordinationLimits.CHILDREN);
-        CuratorOp entry;
+    private synchronized void run(Runnable step, CompletableFuture<Outcome> outcome) {
         try {
-            entry = session.client()
+            step.run();
+        } catch (RuntimeException | Error e) {
+            outcome.completeExceptionally(e);
+        }
+    }
+
+    private void pipeline(byte[] batch, CompletableFuture<Outcome> outcome) {
+        JournalHead head = writer.planned();
+        try {
+            writer.pipeline(head.appended(nonce()), entry(head, batch), outcome)
+                    .thenRun(() -> inTurn(outcome, writer::confirmAnswered));
+        } catch (RuntimeException | Error e) { // the next append must not take this one's place
+            term.end("an append failed: " + e.getMessage());
+            throw e;
+        }
+    }
+
+    private CuratorOp entry(JournalHead head, byte[] batch) {
+        CoordinationLimits.require("entries of a tail", head.tailLength() + 1L, CoordinationLimits.CHILDREN);
+        try {
+            return session.client()
                     .transactionOp()
                     .create()
                     .forPath(ZooKeeperPaths.entry(term.role(), head.next()), batch);
         } catch (Exception e) {
             throw new RondoException(ErrorKind.INTERNAL, "append-failed", "An append failed: " + e, e);
         }
-        return writer.write(head.appended(nonce()), List.of(entry), new GuardOperations(session, directories, guard));
     }
 
     private static String nonce() {
@@ -150,8 +184,10 @@ final class ZooKeeperJournal implements Journal {
             throw new IllegalArgumentException(
                     "No snapshot can end at " + end + " of " + head.first() + " to " + head.next() + ".");
         }
-        writer.write(
-                head.compacted(nonce(), end, snapshot), List.of(), new GuardOperations(session, directories, NO_GUARD));
+        writer.writeAlone(
+                writer.planned().compacted(nonce(), end, snapshot),
+                List.of(),
+                new GuardOperations(session, directories, NO_GUARD));
         return writer.head();
     }
 

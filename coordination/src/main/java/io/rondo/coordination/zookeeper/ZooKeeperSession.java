@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.api.transaction.CuratorOp;
+import org.apache.zookeeper.AsyncCallback;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
@@ -101,10 +102,29 @@ final class ZooKeeperSession {
         return answers;
     }
 
-    /**
-     * Writes one transaction. Checks the limits first, as ZooKeeper would close the connection if they are exceeded.
-     */
+    /** Writes one transaction. */
     void write(List<CuratorOp> operations) throws Exception {
+        requireLimits(operations);
+        client.transaction().forOperations(operations);
+    }
+
+    /** Sends one transaction once, behind those sent before. If the result is a failure, it may still be written. */
+    CompletableFuture<Void> send(List<CuratorOp> operations) throws Exception {
+        requireLimits(operations);
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        AsyncCallback.MultiCallback answered = (code, ignoredPath, context, results) -> {
+            if (code == KeeperException.Code.OK.intValue()) {
+                written.complete(null);
+            } else {
+                written.completeExceptionally(KeeperException.create(KeeperException.Code.get(code)));
+            }
+        };
+        zooKeeper().multi(operations.stream().map(CuratorOp::get).toList(), answered, null);
+        return written;
+    }
+
+    /** ZooKeeper would close the connection if they were exceeded. */
+    private static void requireLimits(List<CuratorOp> operations) {
         CoordinationLimits.require(
                 "operations of a transaction", operations.size(), CoordinationLimits.TRANSACTION_OPERATIONS);
         long bytes = 0;
@@ -115,7 +135,6 @@ final class ZooKeeperSession {
             bytes += OVERHEAD_BYTES + data;
         }
         CoordinationLimits.require("bytes of a transaction", bytes, CoordinationLimits.TRANSACTION_BYTES);
-        client.transaction().forOperations(operations);
     }
 
     private static int dataBytes(CuratorOp operation) {

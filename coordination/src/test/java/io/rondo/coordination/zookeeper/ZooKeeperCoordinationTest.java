@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.Guard;
+import io.rondo.base.leader.Journal;
 import io.rondo.base.leader.SnapshotStore;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.coordination.Coordination;
@@ -29,9 +30,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -208,6 +211,51 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
                     client.getChildren()
                             .forPath(ZooKeeperPaths.head(Role.NAMESPACE))
                             .size());
+        }
+    }
+
+    private static List<CompletableFuture<Journal.Outcome>> appendThree(Term term) {
+        return IntStream.range(0, 3)
+                .mapToObj(i -> term.journal().append(new byte[] {(byte) i}, NONE))
+                .toList();
+    }
+
+    @Test
+    void anAppendIsRecognisedByALaterOneInTheHead() throws Exception {
+        try (Lossy lossy = connectLossy();
+                ZooKeeperCoordination other = (ZooKeeperCoordination) connect()) {
+            Term term = RecordingCandidate.campaign(lossy.session(), Role.NAMESPACE, "a:1", new MemorySnapshots())
+                    .awaitGranted();
+            term.journal().recover();
+            lossy.loseReplies();
+            List<CompletableFuture<Journal.Outcome>> appends = appendThree(term);
+            Eventually.until(
+                    "all are written without a reply",
+                    () -> !isMissing(other.session().client(), ZooKeeperPaths.entry(Role.NAMESPACE, 2)));
+            lossy.comeBack();
+            appends.forEach(append -> assertEquals(Journal.Outcome.DURABLE, append.join()));
+            term.journal().append(new byte[] {3}, NONE).join();
+            assertEquals(4, term.journal().end());
+        }
+    }
+
+    @Test
+    void nothingIsWrittenBehindAnAppendThatFails() throws Exception {
+        try (ZooKeeperCoordination session = (ZooKeeperCoordination) connect()) {
+            RecordingCandidate candidate =
+                    RecordingCandidate.campaign(session, Role.NAMESPACE, "a:1", new MemorySnapshots());
+            Term term = candidate.awaitGranted();
+            term.journal().recover();
+            CuratorFramework client = session.session().client();
+            client.create().forPath(ZooKeeperPaths.entry(Role.NAMESPACE, 1), new byte[0]); // in the second one's way
+            List<CompletableFuture<Journal.Outcome>> appends = appendThree(term);
+            assertEquals(Journal.Outcome.DURABLE, appends.get(0).join());
+            assertThrows(CompletionException.class, appends.get(1)::join);
+            assertThrows(CompletionException.class, appends.get(2)::join);
+            assertTrue(term.isOver());
+            assertTrue(isMissing(client, ZooKeeperPaths.entry(Role.NAMESPACE, 2)));
+            assertEquals(
+                    1, candidate.awaitGranted().journal().recover().batches().size());
         }
     }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * histories, and {@code -Drondo.history=N} repeats one.
  */
 class LateCopiesTest {
-    private static final int HISTORIES = Integer.getInteger("rondo.histories", 2);
+    private static final int HISTORIES = Integer.getInteger("rondo.histories", 4);
     private static final Long ONLY = Long.getLong("rondo.history");
     private static final int WITHOUT_SESSIONS = 2;
     private static final int MAX_FOR_A_MISTAKE = 100;

@@ -23,7 +23,7 @@ import java.util.function.Function;
  */
 final class Leadership<C, R, E> implements Coordination.TermListener {
     private static final LoopLimits LIMITS =
-            new LoopLimits(20, 1_900, Duration.ofSeconds(15), Duration.ofSeconds(12), 8_000);
+            new LoopLimits(20, 1_900, Duration.ofSeconds(15), Duration.ofSeconds(12), 8_000).overlappingEagerly();
     private static final int MAX_RECOVERY_MILLIS = 60;
     private static final int MAX_EFFECT_MILLIS = 4;
 

@@ -14,7 +14,8 @@ import java.util.function.BooleanSupplier;
 /**
  * The journal of the in-memory coordination service, over the network. An append without a reply is sent again, and
  * recognised by its nonce if it was executed before, like {@code JournalHeadWriter} does with ZooKeeper. So it is
- * executed at most once, and its outcome is unknown until the reply arrives.
+ * executed at most once, and its outcome is unknown until the reply arrives. An append that overtakes the one before
+ * it is not executed, as if refused for the head's version.
  */
 final class RemoteJournal implements Journal {
     private static final int AGAIN_MILLIS = 900;
@@ -25,6 +26,9 @@ final class RemoteJournal implements Journal {
     private final Term term;
     private final BooleanSupplier lease;
     private Runnable whenAnswered = () -> {};
+    private int sent;
+    /** The head's version, on the service's side. */
+    private int executed;
 
     /** @param lease whether this leader believes that its lease is valid */
     RemoteJournal(SimulatedSession session, Term term, BooleanSupplier lease) {
@@ -43,7 +47,7 @@ final class RemoteJournal implements Journal {
     @Override
     public CompletableFuture<Outcome> append(byte[] batch, Guard guard) {
         CompletableFuture<Outcome> told = new CompletableFuture<>();
-        transmit(new Entry(batch, guard), told);
+        transmit(new Entry(sent++, batch, guard), told);
         return told;
     }
 
@@ -68,6 +72,10 @@ final class RemoteJournal implements Journal {
 
     /** Runs on the service's side. */
     private CompletableFuture<Outcome> write(Entry entry) {
+        if (entry.number > executed) {
+            return new CompletableFuture<>(); // it is sent again
+        }
+        executed = Math.max(executed, entry.number + 1);
         boolean recognised = entry.written != null && !world.plants(PlantedMistake.LOST_REPLIES_ARE_WRITTEN_AGAIN);
         if (!recognised) {
             entry.written = session.isExpired()
@@ -125,11 +133,13 @@ final class RemoteJournal implements Journal {
 
     /** An append and its outcome. */
     private static final class Entry {
+        final int number;
         final byte[] batch;
         final Guard guard;
         CompletableFuture<Outcome> written;
 
-        Entry(byte[] batch, Guard guard) {
+        Entry(int number, byte[] batch, Guard guard) {
+            this.number = number;
             this.batch = batch;
             this.guard = guard;
         }

@@ -21,7 +21,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +41,7 @@ final class WatchedLeader<C, R, E> {
     static final long STALE_EPOCH = 0;
 
     private static final LoopLimits LIMITS =
-            new LoopLimits(25, 1_900, Duration.ofDays(1), Duration.ofSeconds(5), 6_000);
+            new LoopLimits(25, 1_900, Duration.ofDays(1), Duration.ofSeconds(5), 6_000).overlappingEagerly();
     private static final int UNWATCHED = -1;
 
     private final Simulation simulation;
@@ -94,7 +96,7 @@ final class WatchedLeader<C, R, E> {
         loop = GroupCommitLoop.manual(spec, LIMITS, work -> simulation.between(1, 50, work));
     }
 
-    /** Ends the term. The append in flight, if any, is lost. */
+    /** Ends the term. Appends in flight that are not written yet are lost. */
     void fail() {
         if (loop != null) {
             loop.close();
@@ -200,6 +202,12 @@ final class WatchedLeader<C, R, E> {
         }
 
         @Override
+        public Predicate<Copy<C>> unchangedReads() {
+            Predicate<C> unchanged = core.unchangedReads();
+            return copy -> unchanged.test(copy.command());
+        }
+
+        @Override
         public List<E> resume(long now) {
             return core.resume(now);
         }
@@ -227,6 +235,7 @@ final class WatchedLeader<C, R, E> {
 
     private final class TermJournal implements Journal {
         private final long term;
+        private final Deque<Runnable> unwritten = new ArrayDeque<>();
 
         TermJournal(long term) {
             this.term = term;
@@ -241,7 +250,7 @@ final class WatchedLeader<C, R, E> {
         @Override
         public CompletableFuture<Outcome> append(byte[] batch, Guard guard) {
             CompletableFuture<Outcome> done = new CompletableFuture<>();
-            simulation.between(1, 30, () -> {
+            unwritten.add(() -> {
                 if (leaseHolds()) {
                     Outcome outcome = isStale(guard) ? Outcome.REFUSED : write(batch);
                     simulation.between(1, 30, () -> {
@@ -250,6 +259,7 @@ final class WatchedLeader<C, R, E> {
                     });
                 }
             });
+            simulation.between(1, 30, () -> unwritten.remove().run());
             return done;
         }
 

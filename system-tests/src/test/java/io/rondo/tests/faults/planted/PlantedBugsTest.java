@@ -41,7 +41,9 @@ class PlantedBugsTest {
                     .where(".check()\n                .withVersion(Math.toIntExact(epoch))\n", ".check()\n")
                     .caughtBy(CONTRACT + "anAppendOfAReplacedLeaderIsRefusedAndEndsItsTerm"),
             bug("A write whose reply was lost counts as one that failed", COORDINATION, HEAD_WRITER)
-                    .where("if (present.nonce().equals(next.nonce())) {", "if (present.nonce().isEmpty()) {")
+                    .where(
+                            "if (present.nonce().equals(next.nonce()) || showsLater) {",
+                            "if (present.nonce().isEmpty()) {")
                     .caughtBy(CONTRACT + "aCommitWithALostReplyIsDurableEvenIfTheJobmasterChanges"),
             bug(
                             "An existing decision counts as ours even if it is another",

@@ -69,6 +69,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -495,6 +496,11 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
     @Override
     public void setAside(NamespaceRecord record, String cause) {
         state.skip(record, cause);
+    }
+
+    @Override
+    public Predicate<NamespaceCommand> unchangedReads() {
+        return new UnchangedReads(state);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.rondo.base.leader.CommandResult;
 import io.rondo.base.leader.SnapshotPages;
 import io.rondo.base.wire.Wire;
 import io.rondo.base.wire.WireException;
+import io.rondo.dfs.protocol.ChangingRequests;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.testing.jqwik.UsualTries;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
@@ -61,13 +63,8 @@ class RandomRequestsTest {
                 assertArrayEquals(NamespaceCores.snapshot(core), NamespaceCores.snapshot(successor));
             }
             now += random.nextInt(3);
-            if (commands.isEmpty()) {
-                try {
-                    commands.add(new NamespaceCommand.ClientRequest(
-                            REQUESTS.decode(REQUESTS.encode(requests.next(random)))));
-                } catch (WireException e) {
-                    continue; // the request cannot be sent
-                }
+            if (commands.isEmpty() && !draw(requests)) {
+                continue;
             }
             requests.learn(run(commands.remove()));
             if (step % TERM == TERM - 1) {
@@ -78,6 +75,50 @@ class RandomRequestsTest {
             }
         }
         assertTrue(outcomes.getOrDefault("done", 0) > STEPS / 20, outcomes::toString);
+    }
+
+    /** A read that counts as unchanged is compared with the reply of a core that has none of the later changes. */
+    @Property(tries = 200)
+    @UsualTries(4)
+    void anUnchangedReadHasTheReplyOfTheEarlierState(@ForAll long seed) {
+        random = new Random(seed);
+        core = new NamespaceCore(1, SETTINGS);
+        successor = new NamespaceCore(1, SETTINGS);
+        commands.clear();
+        RandomRequests requests = new RandomRequests();
+        List<NamespaceCommand> asked = new ArrayList<>();
+        while (asked.size() < STEPS) {
+            NamespaceCore earlier = new NamespaceCore(1, SETTINGS);
+            NamespaceCores.restore(earlier, core);
+            Predicate<NamespaceCommand> unchanged = core.unchangedReads();
+            for (int step = 0; step < 20; step++) {
+                if (!commands.isEmpty() || draw(requests)) {
+                    asked.add(commands.element());
+                    requests.learn(run(commands.remove()));
+                }
+            }
+            for (NamespaceCommand command : asked) {
+                if (command instanceof NamespaceCommand.ClientRequest client
+                        && dependsOnTheViewAlone(command)
+                        && RandomRequests.innermost(client.request()) != null
+                        && !ChangingRequests.contains(client.request())) {
+                    CommandResult<NamespaceRecord, NamespaceEffect> read = decide(core, command);
+                    if (!(read.reply() instanceof RondoException) && unchanged.test(command)) {
+                        assertEquals(encoded(decide(earlier, command)), encoded(read), command::toString);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Adds a command. Returns false if the request that was drawn cannot be sent. */
+    private boolean draw(RandomRequests requests) {
+        try {
+            return commands.add(
+                    new NamespaceCommand.ClientRequest(REQUESTS.decode(REQUESTS.encode(requests.next(random)))));
+        } catch (WireException e) {
+            return false;
+        }
     }
 
     private Object run(NamespaceCommand command) {

@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * Results of commands that are appended together, with the effects and replies that are released when they are durable.
  */
-final class Batch<R, E> {
+final class Batch<C, R, E> {
     final List<byte[]> encoded = new ArrayList<>();
     final List<R> records = new ArrayList<>();
     final List<E> effects = new ArrayList<>();
@@ -17,7 +18,16 @@ final class Batch<R, E> {
     /** The state with this batch and nothing later, if a snapshot is due; else null. */
     SnapshotContent snapshot;
 
+    /** The {@link Core#unchangedReads} of the state with this batch and nothing later; null until it is sent. */
+    Predicate<C> unchangedReads;
+    /** Reads that were decided after this batch was sent, and saw nothing of later batches. */
+    final List<Reply> laterReads = new ArrayList<>();
+
     int bytes;
+    /** The number of journal entries that it was sent in. */
+    int entries;
+
+    int durableEntries;
 
     record Reply(CompletableFuture<Object> future, Object value, Object replyIfRefused) {}
 

@@ -66,10 +66,9 @@ final class Compaction {
         return journal.tailLength() >= limits.full();
     }
 
-    /** Stores a snapshot of the current state, which must consist of all batches appended so far. */
-    void start(SnapshotContent snapshot) {
+    /** Stores a snapshot of the state that the entries before {@code end} lead to. They must be durable. */
+    void start(SnapshotContent snapshot, long end) {
         running = true;
-        long end = journal.end();
         background.execute(() -> store(snapshot, end));
     }
 

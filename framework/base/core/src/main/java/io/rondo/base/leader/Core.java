@@ -3,6 +3,7 @@ package io.rondo.base.leader;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A pure, single-threaded state machine that turns commands into records, effects and a reply. {@code decide} changes
@@ -56,6 +57,15 @@ public interface Core<C, R, E> {
     /** Decodes a reply that {@link #keep} has encoded. */
     default Object recall(byte[] reply) {
         throw new IllegalStateException("this core keeps no replies");
+    }
+
+    /**
+     * Remembers the current state, in constant time. The result later tests a read that was just answered: true means
+     * that the remembered state gives the same reply, so the read need not wait for the changes since. False is always
+     * safe.
+     */
+    default Predicate<C> unchangedReads() {
+        return command -> false;
     }
 
     /** Returns the effects that a new leader must run again after recovery. They follow from the state alone. */

@@ -18,12 +18,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link LeaderLoop}. One thread owns the core and its state. While a batch is being appended, the thread goes
+ * The {@link LeaderLoop}. One thread owns the core and its state. While batches are being appended, the thread goes
  * on deciding; these decisions form the next batch, so many commands share one write of the journal (group commit).
+ *
+ * <p>The invariants, which make each reply true at the moment of its release:
+ *
+ * <ol>
+ *   <li>The core's state is that of the settled batches, then those in flight, then the open one. The {@link Journal}
+ *       holds the settled batches and a prefix of the entries in flight, so a successor sees no gap.
+ *   <li>Batches are settled in order, each when all its entries are durable. A failed append ends the loop, and nothing
+ *       is released after that.
+ *   <li>A reply is released only when all changes that it could see are settled, and before any later change is. A
+ *       reply could see every earlier decision, unless {@link Core#unchangedReads} shows otherwise.
+ *   <li>A reply needs proof that no successor had begun when it was decided: a later append, which is fenced, or else
+ *       the lease.
+ *   <li>A snapshot holds the state at the end of one batch, and is stored only when that batch is settled.
+ * </ol>
  *
  * <p>All records are applied before they are journaled. If the core cannot apply a record, the whole decision is
  * undone, its sender gets the failure, and the leader goes on.
@@ -40,6 +55,9 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     /** The maximum number of decisions in a batch. It limits how long replies to reads wait. */
     private static final int MAX_DECISIONS = 1_024;
 
+    /** The maximum number of batches in flight. */
+    private static final int MAX_IN_FLIGHT = 4;
+
     private final String name;
     private final Core<C, R, E> core;
     private final Journal journal;
@@ -52,14 +70,20 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     private final Compaction compaction;
     private final SessionTable sessions;
     private final boolean hasSessions;
+    private final int minOverlapping;
     private final StallDetector stallDetector;
     private final Thread thread;
 
     /** Commands that the core sent to itself. They precede all other commands. */
     private final Deque<FollowUp<C, E>> followUps = new ArrayDeque<>();
 
-    private Batch<R, E> open = new Batch<>();
-    private Batch<R, E> inFlight;
+    private Batch<C, R, E> open = new Batch<>();
+    /** The oldest comes first. */
+    private final Deque<Batch<C, R, E>> inFlight = new ArrayDeque<>();
+    /** The number of the first journal entry after the settled batches. */
+    private long settledEnd;
+    /** The {@link Core#unchangedReads} of the state that the settled batches lead to. */
+    private Predicate<C> settledReads;
     /** A command whose decision is guarded. It is decided again when no append is in flight. */
     private PendingCommand<C> guardedCommand;
 
@@ -88,6 +112,7 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         this.onEnd = spec.onEnd();
         this.compaction = new Compaction(name, journal, clock, limits, background, mailbox::post);
         this.sessions = new SessionTable(limits);
+        this.minOverlapping = limits.minOverlapping();
         this.hasSessions = journal.level() >= SessionTable.LEVEL;
         this.stallDetector = new StallDetector(name, clock, limits.stall());
         this.thread = new DaemonThreads(name).newThread(this::run);
@@ -129,6 +154,8 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
 
     private void recover() {
         new Recovery<>(name, core, sessions, journal, format).run();
+        settledEnd = journal.end();
+        settledReads = core.unchangedReads();
         recoveredTime = sessions.time();
         recoveredNanos = clock.nanos();
         core.resume(clock.millis()).forEach(effects);
@@ -207,7 +234,7 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
             return true;
         }
         if (allDurable() && compaction.due()) {
-            snapshot(compaction::start);
+            snapshot(state -> compaction.start(state, settledEnd));
             return true;
         }
         FollowUp<C, E> followUp = followUps.poll();
@@ -225,11 +252,11 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
 
     /** Returns true if all decisions are durable, so that the state equals that of the journal. */
     private boolean allDurable() {
-        return inFlight == null && open.isEmpty();
+        return inFlight.isEmpty() && open.isEmpty();
     }
 
     private boolean accepting() {
-        boolean guarded = inFlight != null && inFlight.guard.isPresent() || open.guard.isPresent();
+        boolean guarded = !inFlight.isEmpty() && inFlight.getLast().guard.isPresent() || open.guard.isPresent();
         return guardedCommand == null
                 && !guarded
                 && open.bytes < BatchFormat.MAX
@@ -267,7 +294,33 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
             guardedCommand = pending;
             return;
         }
-        accept(pending, decision);
+        if (!isRead(pending, decision) || !answerEarly(pending, decision.reply())) {
+            accept(pending, decision);
+        }
+    }
+
+    private boolean isRead(PendingCommand<C> pending, CommandResult<R, E> decision) {
+        return pending.stamp() == null
+                && decision.records().isEmpty()
+                && decision.effects().isEmpty()
+                && decision.guard().isEmpty()
+                && !(decision.reply() instanceof RondoException);
+    }
+
+    /** Answers a read as soon as the last change that it saw is settled. Returns false if that may be in the open batch. */
+    private boolean answerEarly(PendingCommand<C> read, Object value) {
+        Batch.Reply reply = new Batch.Reply(read.reply(), value, null);
+        if (settledReads.test(read.command())) {
+            mailbox.settle(reply.future(), underLease(reply));
+            return true;
+        }
+        for (Batch<C, R, E> batch : inFlight) {
+            if (batch.laterReads.size() < MAX_DECISIONS && batch.unchangedReads.test(read.command())) {
+                batch.laterReads.add(reply);
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Answers a request that its session does not let run. Returns false if it is to be decided. */
@@ -411,25 +464,42 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         open.add(CommandResult.reply(reply), List.of(), new byte[0], pending.reply());
     }
 
-    /** Appends the open batch. Returns false if the batch is empty or another one is in flight. */
+    /** Appends the open batch. Returns false if the batch is empty or must wait. */
     private boolean send() {
-        if (inFlight != null || open.isEmpty()) {
+        if (open.isEmpty() || !inFlight.isEmpty() && !mayOverlap()) {
             return false;
         }
-        Batch<R, E> batch = open;
+        Batch<C, R, E> batch = open;
         open = new Batch<>();
         if (!batch.writes()) {
-            answerReads(batch);
+            release(batch, this::underLease);
             return true;
         }
-        inFlight = batch;
-        // Under load some decision is always in flight. The state now consists of the journal and this batch, so its
-        // snapshot can replace both when the batch is durable. But the sessions lack a guarded outcome until then.
-        if (compaction.due() && guardedOutcome == null) {
+        inFlight.add(batch);
+        batch.unchangedReads = core.unchangedReads();
+        // Under load some decision is always in flight. The state now ends with this batch, so its snapshot can
+        // replace the journal up to there. But the sessions lack a guarded outcome until it is durable.
+        if (compaction.due() && guardedOutcome == null && inFlight.stream().allMatch(sent -> sent.snapshot == null)) {
             snapshot(state -> batch.snapshot = state);
         }
-        append(batch, format.entries(batch.encoded), 0);
+        List<byte[]> entries = format.entries(batch.encoded);
+        batch.entries = entries.size();
+        entries.forEach(entry -> append(batch, entry));
         return true;
+    }
+
+    /**
+     * Whether the open batch is worth an append beside those in flight. Each append has a fixed cost, so a batch must be
+     * full, or have several changes and no fewer than the one before it. Otherwise a load would break up into appends of
+     * one change.
+     */
+    private boolean mayOverlap() {
+        return inFlight.size() < MAX_IN_FLIGHT
+                && (open.bytes >= BatchFormat.MAX
+                        || open.encoded.size()
+                                >= Math.max(
+                                        minOverlapping,
+                                        inFlight.getLast().encoded.size()));
     }
 
     private void snapshot(Consumer<SnapshotContent> use) {
@@ -443,27 +513,34 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         use.accept(state);
     }
 
-    /** Appends the entries of a batch one after the other. Replies wait for the last one. */
-    private void append(Batch<R, E> batch, List<byte[]> entries, int index) {
-        journal.append(entries.get(index), batch.guard.orElse(NO_GUARD))
+    private void append(Batch<C, R, E> batch, byte[] entry) {
+        journal.append(entry, batch.guard.orElse(NO_GUARD))
                 .whenComplete((outcome, failure) -> mailbox.post(() -> {
                     if (failure != null) {
                         LOG.warn("{}: an append failed, so the term is over: {}", name, failure.toString());
                         end(Mailbox.over());
-                    } else if (outcome == Journal.Outcome.DURABLE && index + 1 < entries.size()) {
-                        append(batch, entries, index + 1);
+                    } else if (outcome == Journal.Outcome.DURABLE) {
+                        entryDurable(batch);
                     } else {
-                        settle(batch, outcome == Journal.Outcome.DURABLE);
+                        settle(batch, false);
                     }
                 }));
     }
 
-    private void settle(Batch<R, E> batch, boolean durable) {
+    /** Acknowledgements may overtake each other. */
+    private void entryDurable(Batch<C, R, E> batch) {
+        batch.durableEntries++;
+        while (!inFlight.isEmpty() && inFlight.getFirst().durableEntries == inFlight.getFirst().entries) {
+            settle(inFlight.getFirst(), true);
+        }
+    }
+
+    private void settle(Batch<C, R, E> batch, boolean durable) {
         boolean guarded = batch.guard.isPresent();
         if (!durable && !guarded) {
             throw new IllegalStateException("an append without conditions was refused");
         }
-        inFlight = null;
+        inFlight.removeFirst();
         GuardedOutcome<C> ofSession = guardedOutcome;
         guardedOutcome = null;
         if (!durable) {
@@ -481,24 +558,24 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         if (guarded) {
             core.commit();
         }
+        settledEnd += batch.entries;
+        settledReads = batch.unchangedReads;
         batch.records.forEach(journaled);
         if (batch.snapshot != null) {
-            compaction.start(batch.snapshot);
+            compaction.start(batch.snapshot, settledEnd);
         }
         release(batch, Batch.Reply::value);
+        batch.laterReads.forEach(read -> mailbox.settle(read.future(), underLease(read)));
     }
 
-    /** Everything that the reads saw is durable. But if the lease is over, another leader may have changed it. */
-    private void answerReads(Batch<R, E> batch) {
-        if (journal.leaseHolds()) {
-            release(batch, Batch.Reply::value);
-        } else {
-            RondoException suspended = RondoException.retryable(ErrorCode.SUSPENDED, "The leader waits for ZooKeeper.");
-            release(batch, reply -> suspended);
-        }
+    /** Everything that the read saw is durable. But if the lease is over, another leader may have changed it. */
+    private Object underLease(Batch.Reply read) {
+        return journal.leaseHolds()
+                ? read.value()
+                : RondoException.retryable(ErrorCode.SUSPENDED, "The leader waits for ZooKeeper.");
     }
 
-    private void release(Batch<R, E> batch, Function<Batch.Reply, Object> answer) {
+    private void release(Batch<C, R, E> batch, Function<Batch.Reply, Object> answer) {
         if (!mailbox.ended()) { // after the end, the next leader runs the effects
             batch.effects.forEach(effects);
             batch.replies.forEach(reply -> mailbox.settle(reply.future(), answer.apply(reply)));

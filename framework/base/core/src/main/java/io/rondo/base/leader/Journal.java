@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A role's journal, opened by the leader of one term: the last snapshot and all batches after it. One append is in
- * flight at a time. If an append fails for any other reason than a condition of its guard, the term ends.
+ * A role's journal, opened by the leader of one term: the last snapshot and all batches after it. Several appends may
+ * be in flight. They are written in the order of their calls, and if one fails, no later one is written. A failed append
+ * may or may not have been written, so the term ends. The caller appends nothing while an append with conditions is in
+ * flight.
  */
 public interface Journal {
     /** Reads the whole journal. Called once, before the first append. */
@@ -25,10 +27,10 @@ public interface Journal {
         REFUSED
     }
 
-    /** Returns the number of batches after the snapshot. */
+    /** Returns the number of batches after the snapshot that are known to be written. */
     int tailLength();
 
-    /** Returns the number of the next batch. Batches are numbered from the journal's beginning, without a gap. */
+    /** Returns how many batches are known to be written since the journal's beginning. */
     long end();
 
     /**

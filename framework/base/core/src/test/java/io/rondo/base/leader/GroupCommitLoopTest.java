@@ -169,7 +169,7 @@ class GroupCommitLoopTest {
 
     @Test
     void commandsThatArriveDuringAnAppendShareTheNextOne() throws Exception {
-        start();
+        start(new LoopLimits(1_000, 2_000, NEVER, NEVER, 1 << 20, Integer.MAX_VALUE));
         add(1);
         Append first = journal.next();
         List<CompletableFuture<Object>> replies = new ArrayList<>();

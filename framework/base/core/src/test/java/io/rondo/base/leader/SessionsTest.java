@@ -163,6 +163,7 @@ class SessionsTest {
         assertEquals(3L, outcome(submit(large, stamp(0))));
         CompletableFuture<Object> lost = submit(large, stamp(1));
         journal.finish(work());
+        journal.appends.clear(); // the other entries are lost in flight
         loop.close();
         assertEquals("not-leader", outcome(lost));
         elect();

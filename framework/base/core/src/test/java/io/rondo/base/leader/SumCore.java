@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /** A core that adds numbers, and fails in various ways on request. */
 final class SumCore implements Core<SumCore.Command, SumCore.Added, String> {
@@ -19,6 +20,9 @@ final class SumCore implements Core<SumCore.Command, SumCore.Added, String> {
         record AddIf(long amount, Guard guard) implements Command {}
 
         record Read() implements Command {}
+
+        /** A read that waits only if the sum has changed. */
+        record Peek() implements Command {}
 
         /** Refused with a code that contains the sum. */
         record Refuse() implements Command {}
@@ -125,6 +129,12 @@ final class SumCore implements Core<SumCore.Command, SumCore.Added, String> {
             throw new IllegalStateException("poison");
         }
         sum.set(sum.get() + record.amount());
+    }
+
+    @Override
+    public Predicate<Command> unchangedReads() {
+        long before = sum.get();
+        return command -> command instanceof Command.Peek && sum.get() == before;
     }
 
     @Override

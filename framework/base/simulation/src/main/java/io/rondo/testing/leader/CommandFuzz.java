@@ -42,7 +42,7 @@ public final class CommandFuzz<C, R, E> {
     /** A long run prints its progress after this many commands. */
     private static final int PRINT_EACH = 100_000;
 
-    private static final LoopLimits LIMITS = new LoopLimits(200, 100_000, Duration.ofDays(1));
+    private static final LoopLimits LIMITS = new LoopLimits(200, 100_000, Duration.ofDays(1)).overlappingEagerly();
 
     private final LongFunction<Core<C, R, E>> cores;
     private final Wire<R> records;

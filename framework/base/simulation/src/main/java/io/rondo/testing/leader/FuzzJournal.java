@@ -9,7 +9,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -18,9 +20,9 @@ final class FuzzJournal implements Journal {
     private final List<byte[]> batches;
     private byte[] snapshot;
     private long first;
-    private byte[] batch;
-    private Guard guard;
-    private CompletableFuture<Outcome> inFlight;
+    private final Deque<Append> inFlight = new ArrayDeque<>();
+
+    private record Append(byte[] batch, Guard guard, CompletableFuture<Outcome> outcome) {}
 
     FuzzJournal() {
         this(null, List.of(), 0);
@@ -52,19 +54,20 @@ final class FuzzJournal implements Journal {
     }
 
     boolean waits() {
-        return inFlight != null;
+        return !inFlight.isEmpty();
     }
 
     boolean guarded() {
-        return !guard.conditions().isEmpty();
+        return !inFlight.getFirst().guard().conditions().isEmpty();
     }
 
+    /** Ends the oldest append in flight. */
     void finish(End end) {
+        Append oldest = inFlight.removeFirst();
         if (end == End.WRITTEN || end == End.LOST_AFTER) {
-            batches.add(batch);
+            batches.add(oldest.batch());
         }
-        CompletableFuture<Outcome> pending = inFlight;
-        inFlight = null;
+        CompletableFuture<Outcome> pending = oldest.outcome();
         switch (end) {
             case WRITTEN -> pending.complete(Outcome.DURABLE);
             case REFUSED -> pending.complete(Outcome.REFUSED);
@@ -80,13 +83,11 @@ final class FuzzJournal implements Journal {
 
     @Override
     public CompletableFuture<Outcome> append(byte[] next, Guard conditions) {
-        if (inFlight != null) {
-            throw new IllegalStateException("An append is in flight already.");
+        if (waits() && (guarded() || !conditions.conditions().isEmpty())) {
+            throw new IllegalStateException("An append with conditions must be in flight alone.");
         }
-        batch = next;
-        guard = conditions;
-        inFlight = new CompletableFuture<>();
-        return inFlight;
+        inFlight.add(new Append(next, conditions, new CompletableFuture<>()));
+        return inFlight.getLast().outcome();
     }
 
     @Override
