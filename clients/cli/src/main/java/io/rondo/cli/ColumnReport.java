@@ -17,6 +17,7 @@ import io.rondo.formats.row.RowType;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The columns that a job uses of each input of rows, for {@code bin/submit --explain}. */
@@ -39,9 +40,9 @@ record ColumnReport(List<Columns> inputs) {
                 List<RowType.Field> fields =
                         RowType.of(step.types().valueClass()).fields();
                 BitSet read = new BitSet();
-                node.output().ifPresent(columns -> columns.values().components().forEach(read::set));
-                if (node.output()
-                                .filter(columns -> columns.values().encoding() == RowColumns.Encoding.COMPONENTS)
+                Optional<RowColumns> decoded = node.table().or(node::output);
+                decoded.ifPresent(columns -> columns.values().components().forEach(read::set));
+                if (decoded.filter(columns -> columns.values().encoding() == RowColumns.Encoding.COMPONENTS)
                                 .isEmpty()
                         || input.tapped().orElseThrow().isReaderTapped()) {
                     read.set(0, fields.size()); // to find the bad rows, or for the code of the class

@@ -18,49 +18,77 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** What a job's filters spare it of each input of files, for {@code bin/submit --explain}. It reads footers and indexes. */
 record SkipReport(List<Skipped> inputs) {
-    /** @param files the number of those that have any skipped rows */
-    record Skipped(String path, String ranges, long rows, int files) {}
+    /**
+     * @param files the number of those that have any skipped rows
+     * @param reason why no row is skipped; empty if some are
+     */
+    record Skipped(String path, String ranges, long rows, int files, String reason) {
+        String text() {
+            return reason.isEmpty()
+                    ? "It skips " + Quantities.count(rows, "row") + " in " + Quantities.count(files, "file") + " of "
+                            + path + ", since its filters need only those where " + ranges
+                    : "It skips no rows of " + path + ", since " + reason;
+        }
+    }
 
     static SkipReport of(JobPlan plan, List<InputSplit> splits, Function<String, Storage> storages) {
         List<Skipped> inputs = new ArrayList<>();
         for (int number = 0; number < plan.inputs().size(); number++) {
             InputPlan<?, ?> input = plan.inputs().get(number);
             Ranges ranges = FilterRanges.of(plan, number);
-            if (ranges.isAll()
-                    || input.files().isEmpty()
+            if (input.files().isEmpty()
                     || !(input.files().get().format() instanceof RowInput<?> format && format.skips())) {
                 continue;
             }
+            String path = Passwords.hiddenIn(String.join(", ", input.paths()));
+            if (ranges.isAll()) {
+                FilterRanges.obstacle(plan, number)
+                        .ifPresent(reason -> inputs.add(new Skipped(path, ranges.toString(), 0, 0, reason)));
+                continue;
+            }
+            Set<String> checked = new TreeSet<>();
             Map<String, Long> rows = new HashMap<>();
             for (InputSplit split : splits) {
                 for (FileSlice slice : split.input() == number ? split.slices() : List.<FileSlice>of()) {
-                    rows.merge(slice.uri(), skippedRows(input, slice, ranges, storages), Long::sum);
+                    rows.merge(slice.uri(), skippedRows(input, slice, ranges, storages, checked), Long::sum);
                 }
             }
             rows.values().removeIf(count -> count == 0);
+            String reason = checked.isEmpty()
+                    ? "the statistics of all its parts allow rows where " + ranges
+                    : "each value of " + String.join(", ", checked) + " has to be checked";
             inputs.add(new Skipped(
-                    Passwords.hiddenIn(String.join(", ", input.paths())),
+                    path,
                     ranges.toString(),
                     rows.values().stream().reduce(0L, Long::sum),
-                    rows.size()));
+                    rows.size(),
+                    rows.isEmpty() ? reason : ""));
         }
         return new SkipReport(inputs);
     }
 
     private static long skippedRows(
-            InputPlan<?, ?> input, FileSlice slice, Ranges ranges, Function<String, Storage> storages) {
+            InputPlan<?, ?> input,
+            FileSlice slice,
+            Ranges ranges,
+            Function<String, Storage> storages,
+            Set<String> checked) {
         try (var reader = input.files()
                 .orElseThrow()
                 .format()
                 .open(storages.apply(slice.uri()).open(slice), slice)) {
             SkippingReader skipping = (SkippingReader) reader;
             skipping.skipOutside(ranges);
-            return skipping.skippedRows();
+            long rows = skipping.skippedRows();
+            checked.addAll(skipping.checkedColumns());
+            return rows;
         } catch (IOException unreadable) {
             return 0; // the job reports it
         }
@@ -69,10 +97,7 @@ record SkipReport(List<Skipped> inputs) {
     /** A line for each input, each after a line break. */
     String text() {
         return inputs.stream()
-                .map(input -> "\n"
-                        + ControlCharacters.escaped("It skips " + Quantities.count(input.rows, "row") + " in "
-                                + Quantities.count(input.files, "file") + " of " + input.path
-                                + ", since its filters need only those where " + input.ranges))
+                .map(input -> "\n" + ControlCharacters.escaped(input.text()))
                 .collect(Collectors.joining());
     }
 
@@ -81,6 +106,7 @@ record SkipReport(List<Skipped> inputs) {
                 .map(input -> new JsonObject()
                         .with("path", input.path)
                         .with("ranges", input.ranges)
+                        .with("reason", input.reason)
                         .with("rows", input.rows)
                         .with("files", input.files))
                 .toList();

@@ -511,7 +511,8 @@ final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V>
     @Override
     public Dataset<K, V> check(String claim, Function1<? super V, Boolean> test) {
         Refusals.requireArgument(claim, "check");
-        use("check", test).mapValues("check", flow.types(), test, new Form.Check(), (key, value, out) -> {
+        Form form = new Form.Check(claim, (Function1<Object, Object>) (Function1<?, ?>) test);
+        use("check", test).mapValues("check", flow.types(), test, form, (key, value, out) -> {
             if (!test.apply((V) value)) {
                 throw TooManyRejects.byCheck(claim, value);
             }

@@ -189,6 +189,16 @@ public final class Column {
         return numbers == null ? objects[row] == null : nulls != null && nulls[row];
     }
 
+    /** Whether one of the listed rows of a column of numbers is null. */
+    public boolean hasNull(int[] rows, int count) {
+        for (int i = 0; nulls != null && i < count; i++) {
+            if (nulls[rows[i]]) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Marks a number as null. */
     public void setNull(int row) {
         if (nulls == null) {

@@ -28,7 +28,7 @@ public enum Compact {
     /** In place of the number of a value that has none: a long decimal, or a time with nanoseconds. */
     public static final long UNFIT = Long.MIN_VALUE;
 
-    private static final int SCALE_BITS = 8;
+    static final int SCALE_BITS = 8;
     private static final int MAX_SCALE = (1 << SCALE_BITS) - 1;
     private static final int MAX_DIGITS = 16;
     private static final long MAX_UNSCALED = Long.MAX_VALUE >> SCALE_BITS;

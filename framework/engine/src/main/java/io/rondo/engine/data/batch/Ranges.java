@@ -2,6 +2,9 @@ package io.rondo.engine.data.batch;
 
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -44,7 +47,7 @@ public record Ranges(List<List<Limit>> alternatives) {
      *
      * @param shown what is compared, for people
      * @param bound null in a test for null. A number is a Long, a BigDecimal, or a Double other than NaN. A date or
-     *     time is compared with a number by its year, and a time with a date by its day.
+     *     time is compared with a number by its year, with a month by its month, and a time with a date by its day.
      */
     public record Limit(int component, String shown, Object bound, int outcomes) {
         boolean mayHoldIn(Span span) {
@@ -77,6 +80,8 @@ public record Ranges(List<List<Limit>> alternatives) {
             }
             if (value instanceof LocalDate day && bound instanceof Number) {
                 value = day.getYear();
+            } else if (value instanceof LocalDate day && bound instanceof YearMonth) {
+                value = YearMonth.from(day);
             }
             if (bound instanceof Double limit) {
                 double real = ((Number) value).doubleValue();
@@ -99,6 +104,38 @@ public record Ranges(List<List<Limit>> alternatives) {
                     + ((outcomes & NULL) != 0 ? " or null" : "");
             return symbol.isEmpty() ? shown + " is not null" : others.isEmpty() ? text : "(" + text + others + ")";
         }
+    }
+
+    /** The ranges of these alternatives, without the limits and the alternatives that others make needless. */
+    public static Ranges anyOf(Collection<List<Limit>> alternatives) {
+        List<List<Limit>> all = new ArrayList<>(alternatives);
+        for (boolean changed = true; changed; ) {
+            changed = false;
+            for (int i = 0; i < all.size(); i++) {
+                List<Limit> limits = all.get(i);
+                all.set(
+                        i,
+                        limits.stream()
+                                .filter(limit -> !isNeedless(limit, limits, all))
+                                .toList());
+                changed |= all.get(i).size() < limits.size();
+            }
+        }
+        return new Ranges(all.stream()
+                .distinct()
+                .filter(limits ->
+                        all.stream().noneMatch(other -> limits.containsAll(other) && !other.containsAll(limits)))
+                .toList());
+    }
+
+    /** Whether another alternative has the rows that only this limit keeps out of its own. */
+    private static boolean isNeedless(Limit limit, List<Limit> own, List<List<Limit>> all) {
+        if (limit.outcomes != NOT_NULL) {
+            return false;
+        }
+        List<Limit> opposite = new ArrayList<>(own);
+        opposite.set(own.indexOf(limit), new Limit(limit.component, limit.shown, null, NULL));
+        return all.stream().anyMatch(opposite::containsAll);
     }
 
     /** Whether no row is ruled out. */

@@ -4,6 +4,7 @@ import static io.rondo.engine.data.bytecode.RecordMethods.isOf;
 
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.objectweb.asm.Opcodes;
@@ -50,6 +51,17 @@ public final class PlainRecords {
             return isPlain(type);
         }
         return type.getClassLoader() != null && !type.getName().startsWith("io.rondo.api.") && PlainBeans.isPlain(type);
+    }
+
+    /** Whether this is a record whose accessors only return their fields, whatever its constructor does. */
+    public static boolean hasPlainAccessors(Class<?> type) {
+        Optional<ClassFile> file = type.isRecord() ? ClassFile.of(type) : Optional.empty();
+        return file.isPresent()
+                && Arrays.stream(type.getRecordComponents())
+                        .allMatch(component -> onlyReturns(
+                                file.get()
+                                        .method(component.getName(), Type.getMethodDescriptor(component.getAccessor())),
+                                component));
     }
 
     private static boolean isPlain(ClassFile file, RecordComponent[] components) {

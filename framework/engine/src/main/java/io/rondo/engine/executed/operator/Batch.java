@@ -3,6 +3,7 @@ package io.rondo.engine.executed.operator;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.executed.table.TextKeys;
@@ -58,6 +59,13 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
 
     Column[] values(Shape shape) throws IOException {
         return columns(values, shape);
+    }
+
+    /** The value of one row, for a failure. */
+    Object value(Shape shape, int row) throws IOException {
+        RowGetter getter = shape.getter();
+        getter.bind(values(shape));
+        return getter.get(row);
     }
 
     private Column[] columns(Columns source, Shape shape) throws IOException {

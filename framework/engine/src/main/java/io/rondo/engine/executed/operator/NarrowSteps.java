@@ -15,6 +15,7 @@ import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.planned.usage.CopiedComponents;
+import io.rondo.engine.planned.usage.NeededComponents;
 import java.util.List;
 
 /** The steps that work on one record after the other, and keep nothing. */
@@ -29,17 +30,36 @@ record NarrowSteps(Cursor cursor) {
     }
 
     BatchOperator filter(Function1<Object, Object> test, Shape values, BatchOperator next) {
-        Shape read = Argument.of(test, values).shape();
+        Shape read = readUnlessThrown(test, values);
         RowGetter getter = read.getter();
         FilterLoop loop = FilterLoop.of(test, getter);
         int[] kept = new int[Column.BATCH_ROWS];
         return batch -> {
             getter.bind(batch.values(read));
-            int count = loop.run(batch.rows(), batch.count(), kept, batch.enter(cursor));
+            int count;
+            try {
+                count = loop.run(batch.rows(), batch.count(), kept, batch.enter(cursor));
+            } catch (Exception | AssertionError e) {
+                repeatWithWholeRow(test, values, batch);
+                throw e;
+            }
             if (count > 0) {
                 next.accept(batch.withRows(kept, count));
             }
         };
+    }
+
+    private static Shape readUnlessThrown(Function1<Object, Object> function, Shape values) {
+        return values.isRecord() ? values.with(NeededComponents.readUnlessThrownBy(function, values.type())) : values;
+    }
+
+    /** Lets a function throw again, if its record has lacked components that the exception's message may show. */
+    private void repeatWithWholeRow(Function1<Object, Object> function, Shape values, Batch batch) throws Exception {
+        if (!readUnlessThrown(function, values)
+                .components()
+                .equals(Argument.of(function, values).shape().components())) {
+            function.apply(batch.value(values, cursor.row));
+        }
     }
 
     BatchOperator keyBy(Function1<Object, Object> function, Shape values, Shape keys, BatchOperator next) {
@@ -83,11 +103,17 @@ record NarrowSteps(Cursor cursor) {
     }
 
     private BatchOperator apply(Function1<Object, Object> function, Shape values, Results results) {
-        RowGetter getter = values.getter();
+        Shape read = readUnlessThrown(function, values);
+        RowGetter getter = read.getter();
         MapLoop loop = MapLoop.of(function, getter, results.setter);
         return batch -> {
-            getter.bind(batch.values(values));
-            loop.run(batch.rows(), batch.count(), batch.enter(cursor));
+            getter.bind(batch.values(read));
+            try {
+                loop.run(batch.rows(), batch.count(), batch.enter(cursor));
+            } catch (Exception | AssertionError e) {
+                repeatWithWholeRow(function, values, batch);
+                throw e;
+            }
         };
     }
 

@@ -140,13 +140,26 @@ public final class OperatorContext {
 
     /** Gives batches to the consumers that take columns. */
     BatchOperator batches() {
+        List<BatchOperator> checks = new ArrayList<>();
         List<BatchOperator> all = new ArrayList<>();
         for (OperatorContext consumer : consumers) {
             if (consumer.operator instanceof BatchOperator batches) {
-                all.add(consumer.counting(batches));
+                (batches instanceof CheckOperator ? checks : all).add(consumer.counting(batches));
             }
         }
-        return BatchOperator.toAll(all);
+        BatchOperator others = BatchOperator.toAll(all);
+        if (checks.isEmpty()) {
+            return others;
+        }
+        // A check asks for its columns in all rows, so it is no reason to decode the other columns ahead.
+        return batch -> {
+            for (BatchOperator check : checks) {
+                check.accept(batch);
+            }
+            if (!all.isEmpty()) {
+                others.accept(batch);
+            }
+        };
     }
 
     /** Counts batches as this node's, and passes them on. */

@@ -95,6 +95,9 @@ public final class Operators {
     }
 
     private static Operator filter(OperatorContext context) {
+        if (context.step().form() instanceof Form.Check check) {
+            return new CheckOperator(check, context.input().values(), context.cursor());
+        }
         Function1<Object, Object> test = context.form(Form.Filter.class).test();
         return context.loops().filter(test, context.input().values(), context.batches());
     }

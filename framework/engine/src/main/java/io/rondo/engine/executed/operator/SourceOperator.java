@@ -29,8 +29,11 @@ public final class SourceOperator extends ObjectOperator {
 
     private static BatchSource batchesFor(OperatorContext context) {
         Shape rows = context.output().values();
-        Shape components =
-                rows.isRecord() ? rows : Shape.ofComponents(rows.type()).orElseThrow();
+        Shape components = rows.isRecord()
+                ? rows
+                : context.node().table().isPresent()
+                        ? context.table().values()
+                        : Shape.ofComponents(rows.type()).orElseThrow();
         return new BatchSource(components, rows, context.cursor(), context.counting(context.batches()));
     }
 

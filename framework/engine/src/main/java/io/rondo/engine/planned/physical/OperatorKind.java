@@ -4,7 +4,10 @@ import java.util.Locale;
 
 /** The operators that a physical plan can name. They are stored by ordinal, so add new ones last. */
 public enum OperatorKind {
-    /** Reads a split. Batches go to the consumers that take columns; a reader without batches feeds the others. */
+    /**
+     * Reads a split. Batches go to the consumers that take columns; a reader without batches feeds the others.
+     * Its table names the columns that it decodes, unless those are its output.
+     */
     SCAN(Takes.NOTHING),
     /** Reads a split as views of its bytes, since no consumer needs the objects. */
     SCAN_BYTES(Takes.NOTHING),

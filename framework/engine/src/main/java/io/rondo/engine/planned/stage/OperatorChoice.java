@@ -42,7 +42,7 @@ final class OperatorChoice {
     /** The operator that runs a step's function in a loop over columns, if there is one. */
     static Optional<OperatorKind> loop(Step step) {
         Form form = step.form();
-        if (form instanceof Form.Filter) {
+        if (form instanceof Form.Filter || form instanceof Form.Check) {
             return Optional.of(OperatorKind.FILTER);
         } else if (form instanceof Form.KeyBy) {
             return Optional.of(OperatorKind.KEY_BY);
@@ -113,6 +113,14 @@ final class OperatorChoice {
             RowColumns columns = RowColumns.of(step, RowColumns.RESULTS, rows.get());
             scan.leaving(columns)
                     .because(reasons.ofScan(step, input, rows.get().values().type()));
+            Shape decoded = Shape.ofComponents(rows.get().values().type())
+                    .orElseThrow()
+                    .with(new DecodedComponents(plan, layouts).after(step));
+            if (!rows.get().values().isRecord()
+                    || !decoded.components().equals(rows.get().values().components())) {
+                scan.holding(RowColumns.of(
+                        step, RowColumns.RESULTS, new Layout(rows.get().keys(), decoded)));
+            }
             if (layouts.after(step).isPresent()) {
                 wiring.leavesColumns(node, scan);
             } else {

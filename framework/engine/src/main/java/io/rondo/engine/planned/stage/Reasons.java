@@ -1,12 +1,12 @@
 package io.rondo.engine.planned.stage;
 
 import io.rondo.engine.data.bytecode.Component;
-import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.planned.usage.ConstructorUse;
 import io.rondo.engine.planned.usage.NeededComponents;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
@@ -61,8 +61,8 @@ record Reasons(JobPlan plan, List<ObjectStep> objectSteps, Layouts layouts) {
     private String columns(Step read, Class<?> rows) {
         NeededComponents needed = layouts.needed();
         List<Component> all = Component.allOf(rows);
-        BitSet used = needed.after(read.id());
-        if (!PlainRecords.isPlainRow(rows)) {
+        BitSet used = new DecodedComponents(plan, layouts).after(read);
+        if (!ConstructorUse.isKnown(rows)) {
             return "all columns: " + rows.getSimpleName() + " has code in a constructor or accessor";
         } else if (used.cardinality() >= all.size()) {
             return "all columns"
@@ -71,7 +71,8 @@ record Reasons(JobPlan plan, List<ObjectStep> objectSteps, Layouts layouts) {
                             .orElse("");
         }
         return used.cardinality() + " of " + all.size() + " columns" + (used.isEmpty() ? "" : ": ")
-                + used.stream().mapToObj(i -> all.get(i).name()).collect(Collectors.joining(", "));
+                + used.stream().mapToObj(i -> all.get(i).name()).collect(Collectors.joining(", "))
+                + (used.equals(needed.after(read.id())) ? "" : "; the others only if a row fails");
     }
 
     /** Such as {@code objects: Basket may be mutable}. */

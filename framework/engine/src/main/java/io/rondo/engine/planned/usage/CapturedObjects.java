@@ -52,7 +52,9 @@ final class CapturedObjects {
             return;
         }
         Class<?> type = object.getClass();
-        if ((KnownClasses.isOfJdk(type) && KnownClasses.isConstant(type)) || !seen.add(object)) {
+        if ((KnownClasses.isOfJdk(type) && KnownClasses.isConstant(type))
+                || KnownClasses.isLibraryLogger(type)
+                || !seen.add(object)) {
             return;
         } else if (seen.size() > MAX_OBJECTS || depth == MAX_DEPTH) {
             effects.unseen("the many objects that it holds");

@@ -14,7 +14,6 @@ import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -82,11 +81,7 @@ final class CopyTracer implements Walker.PathRules<CopyTracer.Symbol, List<CopyT
     CopyTracer(List<Class<?>> parameters, Class<?> result) {
         this.parameters = parameters;
         this.result = result;
-        this.canonical = Type.getMethodDescriptor(
-                Type.VOID_TYPE,
-                Arrays.stream(result.getRecordComponents())
-                        .map(component -> Type.getType(component.getType()))
-                        .toArray(Type[]::new));
+        this.canonical = ConstructorUse.callOf(result).desc;
         parameters.forEach(type -> read.add(
                 PlainRecords.isPlain(type)
                         ? new BitSet()

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * What the functions of a step may do besides computing their results. These are the ways in which a function could
@@ -18,6 +19,7 @@ public final class Effects {
     private final List<Object> functions = new ArrayList<>();
     private String shared;
     private boolean changes;
+    private boolean logs;
     private boolean compares;
     private boolean asksForInput;
     private boolean seen = true;
@@ -42,6 +44,19 @@ public final class Effects {
         return effects;
     }
 
+    /** The effects of one call, such as that of a row's constructor. */
+    static Effects ofCall(Class<?> caller, MethodInsnNode call) {
+        Effects effects = new Effects();
+        ReachableCode code = new ReachableCode(effects, List.of());
+        try {
+            code.call(caller, call);
+            code.follow();
+        } catch (RuntimeException | LinkageError unreadable) {
+            effects.unseen("code that cannot be read");
+        }
+        return effects;
+    }
+
     /** Names something outside the record that can change and that other steps may reach too, such as a static field. */
     public Optional<String> shared() {
         return Optional.ofNullable(shared);
@@ -54,6 +69,11 @@ public final class Effects {
 
     /** Whether a call may leave a trace, so that it must not be made twice. */
     public boolean leavesTrace() {
+        return logs || changesSharedState();
+    }
+
+    /** Whether they may change something that another function reads. No function reads a log. */
+    boolean changesSharedState() {
         return shared != null && changes;
     }
 
@@ -97,6 +117,10 @@ public final class Effects {
 
     void change() {
         changes = true;
+    }
+
+    void log() {
+        logs = true;
     }
 
     void askForInput() {

@@ -3,7 +3,6 @@ package io.rondo.engine.planned.usage;
 import static io.rondo.engine.data.batch.Ranges.EQUAL;
 import static io.rondo.engine.data.batch.Ranges.NOT_NULL;
 import static io.rondo.engine.planned.usage.code.UnknownCode.require;
-import static org.objectweb.asm.Opcodes.ARETURN;
 import static org.objectweb.asm.Opcodes.GOTO;
 import static org.objectweb.asm.Opcodes.IFEQ;
 import static org.objectweb.asm.Opcodes.IFGE;
@@ -16,7 +15,6 @@ import static org.objectweb.asm.Opcodes.IFNULL;
 import static org.objectweb.asm.Opcodes.IF_ICMPEQ;
 import static org.objectweb.asm.Opcodes.IF_ICMPLE;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
-import static org.objectweb.asm.Opcodes.IRETURN;
 
 import io.rondo.api.Function1;
 import io.rondo.engine.data.batch.Ranges;
@@ -25,8 +23,6 @@ import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.planned.usage.Term.Component;
 import io.rondo.engine.planned.usage.Term.Known;
 import io.rondo.engine.planned.usage.Term.Sign;
-import io.rondo.engine.planned.usage.code.CallGraph;
-import io.rondo.engine.planned.usage.code.Callee;
 import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.planned.usage.code.Operation;
 import io.rondo.engine.planned.usage.code.UnknownCode;
@@ -37,14 +33,21 @@ import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
 import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
@@ -52,85 +55,185 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * Finds the {@link Ranges} of the filters that follow a read. It follows each path through their bytecode, and notes the
  * limits that its branches put on the components. A path that returns false is dropped. One that passes all filters,
  * or comes to anything that is not certain to be harmless, is an alternative with the limits that it has by then.
+ * So is a path on which the row's constructor or a check may fail.
  */
 public final class FilterRanges {
     /** Paths multiply, and calls may recur. Each fork or call takes one. */
-    private static final int MAX_RUNS = 400;
+    private static final int MAX_RUNS = 1_000;
 
     private static final int MAX_MEMBERS = 64;
+    private static final String COMPARING_BY_EQUALS =
+            "java\\.util\\.((Linked)?HashSet|(Arrays\\$)?ArrayList|RegularEnumSet)";
 
     private final Class<?> record;
     private final Set<List<Limit>> alternatives = new LinkedHashSet<>();
-    private final CallGraph calls = new CallGraph();
+
+    /** Null for a filter on its own. */
+    private final JobPlan plan;
+
+    /** The components in which the constructor may store another value than the file's. */
+    private final Set<String> changed = new HashSet<>();
+
+    private Boolean settled;
     private int runs;
 
-    private FilterRanges(Class<?> record) {
+    /** Why the widest alternative is one, and the number of its bounds. */
+    private String obstacle = "";
+
+    private long obstacleBounds = Long.MAX_VALUE;
+
+    private FilterRanges(Class<?> record, JobPlan plan) {
         this.record = record;
+        this.plan = plan;
     }
 
     /** The ranges of one of a plan's inputs. */
     public static Ranges of(JobPlan plan, int input) {
+        return search(plan, input).found();
+    }
+
+    /** Why the filters of an input rule out no row, as a clause. Empty if they do, or if it has no filter. */
+    public static Optional<String> obstacle(JobPlan plan, int input) {
+        FilterRanges search = search(plan, input);
+        return Optional.of(search.obstacle)
+                .filter(cause -> !cause.isEmpty() && search.found().isAll());
+    }
+
+    private static FilterRanges search(JobPlan plan, int input) {
         List<Step> reads = plan.steps().stream()
                 .filter(step -> step.action() instanceof Action.Read read && read.input() == input)
                 .toList();
-        if (reads.size() != 1 || !PlainRecords.isPlainRow(reads.get(0).types().valueClass())) {
-            return Ranges.ALL;
+        boolean filtered = reads.size() == 1 && leadsToFilter(plan, reads.get(0));
+        FilterRanges search = new FilterRanges(filtered ? reads.get(0).types().valueClass() : Object.class, plan);
+        if (!filtered) {
+            search.alternatives.add(List.of());
+        } else if (search.construct()) {
+            search.after(reads.get(0), List.of());
         }
-        FilterRanges search = new FilterRanges(reads.get(0).types().valueClass());
-        search.after(plan, reads.get(0), List.of());
-        return search.found();
+        return search;
+    }
+
+    private static boolean leadsToFilter(JobPlan plan, Step read) {
+        Set<Integer> reached = new HashSet<>(Set.of(read.id()));
+        for (Step step : plan.steps()) {
+            if (!step.action().movesRecords() && !Collections.disjoint(reached, step.inputs())) {
+                if (step.form() instanceof Form.Filter) {
+                    return true;
+                }
+                reached.add(step.id());
+            }
+        }
+        return false;
     }
 
     /** The ranges of one filter. */
     public static <R> Ranges of(Function1<R, Boolean> test, Class<R> record) {
-        if (!PlainRecords.isPlainRow(record)) {
-            return Ranges.ALL;
+        FilterRanges search = new FilterRanges(record, null);
+        if (search.construct()) {
+            search.test("the filter", test, true, List.of(), search.alternatives::add);
         }
-        FilterRanges search = new FilterRanges(record);
-        search.filter(test, List.of(), search.alternatives::add);
         return search.found();
     }
 
     private Ranges found() {
-        return alternatives.contains(List.of()) ? Ranges.ALL : new Ranges(List.copyOf(alternatives));
+        return alternatives.contains(List.of()) ? Ranges.ALL : Ranges.anyOf(alternatives);
     }
 
-    private void after(JobPlan plan, Step step, List<Limit> path) {
+    /** Notes that the rows of a path must be read. */
+    private void keep(List<Limit> path, String cause) {
+        alternatives.add(path);
+        long bounds =
+                path.stream().filter(limit -> limit.outcomes() != NOT_NULL).count();
+        if (bounds < obstacleBounds) {
+            obstacleBounds = bounds;
+            obstacle = cause;
+        }
+    }
+
+    /** Whether the fields and collections that a filter reads stay as {@code define} has left them. */
+    private boolean isSettled() {
+        if (settled == null) {
+            PlanEffects effects = plan == null ? null : new PlanEffects(plan);
+            settled = effects != null
+                    && plan.steps().stream().noneMatch(step -> effects.of(step).changesSharedState())
+                    && (PlainRecords.isPlainRow(record)
+                            || !Effects.ofCall(record, ConstructorUse.callOf(record))
+                                    .changesSharedState());
+        }
+        return settled;
+    }
+
+    /** Keeps the rows that the constructor may refuse or change. Returns false if nothing is known of the rows. */
+    private boolean construct() {
+        if (!ConstructorUse.isKnown(record)) {
+            keep(List.of(), record.getSimpleName() + " has code in a constructor or accessor");
+            return false;
+        } else if (!PlainRecords.isPlainRow(record)) {
+            Rules rules = new Rules("the constructor of " + record.getSimpleName(), record, true, limits -> {});
+            List<Term> arguments = new ArrayList<>(List.of(Term.ROW));
+            rules.terms
+                    .components()
+                    .forEach(component ->
+                            arguments.add(component.type() == char.class ? new Term.Unknown() : component));
+            Walker.eachPath(record, ConstructorUse.callOf(record), arguments, List.of(), rules);
+        }
+        return true;
+    }
+
+    private void after(Step step, List<Limit> path) {
         for (Step next : plan.steps()) {
             Form form = next.form();
             if (!next.inputs().contains(step.id()) || form instanceof Form.Rejects) {
                 continue;
             } else if (form instanceof Form.Filter filter) {
-                filter(filter.test(), path, passed -> after(plan, next, passed));
+                test(next.shown(), filter.test(), true, path, passed -> after(next, passed));
+            } else if (form instanceof Form.Check check) {
+                test(
+                        next.shown(),
+                        check.test(),
+                        false,
+                        path,
+                        failed -> keep(failed, next.shown() + " may fail for any row"));
+            } else if (form instanceof Form.KeyBy key
+                    && Accessors.componentOf(key.function(), record).isPresent()
+                    && leadsToFilter(plan, next)) {
+                after(next, path);
             } else {
-                alternatives.add(path);
+                keep(
+                        path,
+                        step.form() instanceof Form.Filter
+                                ? step.shown() + " accepts rows without comparing a column with a fixed bound"
+                                : next.shown() + " takes the rows unfiltered");
             }
         }
     }
 
-    /** @param passed takes the limits of each path on which the test returns true */
-    private void filter(Object test, List<Limit> path, Consumer<List<Limit>> passed) {
+    /** @param taker takes the limits of each path on which the test has the wanted result */
+    private void test(String name, Object test, boolean wanted, List<Limit> path, Consumer<List<Limit>> taker) {
         try {
             SerializedLambda lambda = LambdaBody.serialized(test);
-            require(++runs <= MAX_RUNS
-                    && lambda != null
-                    && lambda.getFunctionalInterfaceMethodName().equals("apply"));
-            Type parameter = Type.getArgumentTypes(lambda.getInstantiatedMethodType())[0];
-            require(Members.load(test.getClass(), parameter.getInternalName()).isAssignableFrom(record));
-            MethodInsnNode body = LambdaBody.callOf(lambda);
-            Type[] parameters = Type.getArgumentTypes(body.desc);
-            List<Term> arguments = new ArrayList<>();
-            for (int i = 0, at = body.getOpcode() == INVOKESTATIC ? 0 : -1;
-                    i < lambda.getCapturedArgCount();
-                    i++, at++) {
-                arguments.add(Known.of(lambda.getCapturedArg(i), at < 0 ? "" : parameters[at].getDescriptor()));
-            }
-            arguments.add(Term.ROW);
+            require(++runs <= MAX_RUNS && lambda != null);
             Class<?> home = Members.load(test.getClass(), lambda.getCapturingClass());
-            Walker.eachPath(home, body, arguments, path, new Rules(home, passed));
+            Rules rules = new Rules(name, home, wanted, taker);
+            Walker.eachPath(home, LambdaBody.callOf(lambda), rules.terms.argumentsOf(lambda), path, rules);
         } catch (RuntimeException | LinkageError unknown) {
-            alternatives.add(path);
+            keep(path, name + " is no lambda that Rondo can read");
         }
+    }
+
+    /** What an instruction does that ends the search, after the name of its function. */
+    private static String doubtAbout(AbstractInsnNode instruction) {
+        if (instruction instanceof MethodInsnNode call) {
+            return " calls " + simpleName(call.owner) + "." + call.name
+                    + ", whose result or effect Rondo cannot foresee";
+        } else if (instruction instanceof FieldInsnNode field) {
+            return " uses " + simpleName(field.owner) + "." + field.name + ", which may change while the job runs";
+        }
+        return " may throw or have an effect for any row";
+    }
+
+    private static String simpleName(String internalName) {
+        return internalName.substring(Math.max(internalName.lastIndexOf('/'), internalName.lastIndexOf('$')) + 1);
     }
 
     /** Goes on where a term is not null. The rows in which it is make the code throw. */
@@ -178,16 +281,19 @@ public final class FilterRanges {
         return possible ? Optional.of(path) : Optional.empty();
     }
 
-    /** The rules for one filter. The facts of a path are its limits. */
+    /** The rules for one function. The facts of a path are its limits. */
     private final class Rules implements Walker.PathRules<Term, List<Limit>> {
-        /** The class that has made the lambda. */
-        private final Class<?> home;
+        private final String name;
+        private final Terms terms;
+        private final boolean wanted;
+        private final Consumer<List<Limit>> taker;
 
-        private final Consumer<List<Limit>> passed;
-
-        Rules(Class<?> home, Consumer<List<Limit>> passed) {
-            this.home = home;
-            this.passed = passed;
+        /** @param home the class that has made the lambda */
+        Rules(String name, Class<?> home, boolean wanted, Consumer<List<Limit>> taker) {
+            this.name = name;
+            this.terms = new Terms(record, home, FilterRanges.this::isSettled);
+            this.wanted = wanted;
+            this.taker = taker;
         }
 
         @Override
@@ -200,38 +306,92 @@ public final class FilterRanges {
             Term truth = result instanceof Known known && known.value() instanceof Boolean flag
                     ? Known.of(flag, "Z")
                     : result;
-            side(truth, IFNE, true, notNull(truth, limits)).ifPresent(passed);
+            side(truth, IFNE, wanted, notNull(truth, limits)).ifPresent(taker);
         }
 
         @Override
         public void lost(List<Limit> limits) {
-            alternatives.add(limits);
+            keep(limits, name + " has a switch, a loop or too many branches");
         }
 
         @Override
         public List<Path<Term, List<Limit>>> apply(Operation<Term> operation, Path<Term, List<Limit>> path) {
-            Terms terms = new Terms(record, operation.owner(), home);
+            try {
+                return follow(operation, path);
+            } catch (RuntimeException | LinkageError unknown) {
+                keep(path.facts(), name + doubtAbout(operation.instruction()));
+                return List.of();
+            }
+        }
+
+        private List<Path<Term, List<Limit>>> follow(Operation<Term> operation, Path<Term, List<Limit>> path) {
+            Term first = operation.operand(0);
             if (operation.instruction() instanceof JumpInsnNode) {
                 return jump(operation, path);
             } else if (operation.instruction() instanceof MethodInsnNode call) {
-                if (call.owner.startsWith("java/")) {
-                    return callOfJdk(call, operation.operands(), terms, path);
+                if (call.owner.equals("java/lang/Record") && call.name.equals("<init>")) {
+                    return List.of(path.next(null));
+                } else if (call.getOpcode() == Opcodes.INVOKEINTERFACE
+                        && first instanceof Known known
+                        && known.value().getClass().isHidden()) {
+                    return callOfLambda(known.value(), operation, path);
                 }
-                Term receiver = call.getOpcode() == INVOKESTATIC ? null : operation.operand(0);
-                Class<?> exact =
-                        receiver instanceof Known known ? known.value().getClass() : receiver == null ? null : record;
-                Callee callee = calls.target(operation.owner(), call, exact);
-                require(callee != null
-                        && !call.name.equals("<init>")
-                        && (receiver != null || terms.mayInitialize(callee.owner())));
-                return List.of(path.enter(callee));
+                boolean ofEnum = call.getOpcode() != INVOKESTATIC
+                        && isEnum(first)
+                        && (call.name + call.desc).equals("equals(Ljava/lang/Object;)Z");
+                return call.owner.startsWith("java/") || Terms.readsArguments(call) || ofEnum
+                        ? callOfJdk(call, operation.operands(), path)
+                        : List.of(path.enter(terms.callee(operation)));
+            } else if (operation.opcode() == Opcodes.PUTFIELD && first instanceof Term.Row && record.isRecord()) {
+                String field = ((FieldInsnNode) operation.instruction()).name;
+                if (!(operation.operand(1) instanceof Component stored
+                        && stored.shown().equals(field))) {
+                    changed.add(field);
+                }
+                return List.of(path.next(null));
+            } else if (operation.opcode() == Opcodes.GETFIELD
+                    && first instanceof Term.Row
+                    && changed.contains(((FieldInsnNode) operation.instruction()).name)) {
+                keep(
+                        path.facts(),
+                        name + " tests " + ((FieldInsnNode) operation.instruction()).name
+                                + ", which the constructor changes");
+                return List.of();
             }
-            boolean returnsValue = operation.opcode() >= IRETURN && operation.opcode() <= ARETURN;
-            return List.of(returnsValue ? path.leave() : path.next(terms.resultOf(operation)));
+            return List.of(
+                    Walker.isReturn(operation.instruction()) ? path.leave() : path.next(terms.resultOf(operation)));
+        }
+
+        /** Follows a captured {@code Predicate} of the row into each body that it may have. */
+        private List<Path<Term, List<Limit>>> callOfLambda(
+                Object lambda, Operation<Term> operation, Path<Term, List<Limit>> path) {
+            require(((MethodInsnNode) operation.instruction()).name.equals("test")
+                    && operation.operand(1) instanceof Term.Row
+                    && List.of(lambda.getClass().getInterfaces()).equals(List.of(Predicate.class)));
+            List<Term> arguments = new ArrayList<>();
+            for (int i = 1; i <= lambda.getClass().getDeclaredFields().length; i++) {
+                Field captured = Members.field(lambda.getClass(), "arg$" + i);
+                arguments.add(Known.of(Members.valueOf(captured, lambda), Type.getDescriptor(captured.getType())));
+            }
+            arguments.add(Term.ROW);
+            List<Path<Term, List<Limit>>> ways = new ArrayList<>();
+            for (LambdaBody body : LambdaBody.of(lambda, List.of())) {
+                Type[] parameters = Type.getArgumentTypes(body.call().desc);
+                String tested = parameters.length == 0
+                        ? body.call().owner
+                        : parameters[parameters.length - 1].getInternalName();
+                if (Members.load(body.host(), tested).isAssignableFrom(record)) {
+                    require(body.call().desc.endsWith(")Z"));
+                    ways.add(path.enter(
+                            terms.callee(new Operation<>(body.host(), body.call(), arguments, false)), arguments));
+                }
+            }
+            require(!ways.isEmpty());
+            return ways;
         }
 
         private List<Path<Term, List<Limit>>> callOfJdk(
-                MethodInsnNode call, List<Term> arguments, Terms terms, Path<Term, List<Limit>> path) {
+                MethodInsnNode call, List<Term> arguments, Path<Term, List<Limit>> path) {
             boolean hasReceiver = call.getOpcode() != INVOKESTATIC;
             List<Limit> limits = path.facts();
             for (int i = 0; i < arguments.size(); i++) {
@@ -243,29 +403,61 @@ public final class FilterRanges {
                     && arguments.get(0) instanceof Known known
                     && known.value() instanceof Collection<?> members) {
                 return contains(members, (Component) arguments.get(1), path.with(limits));
+            } else if (hasReceiver && arguments.get(0) instanceof Component text && text.type() == String.class) {
+                if (call.name.equals("isBlank")) { // white space lies outside of the visible characters of ASCII
+                    return List.of(
+                            path.with(with(limits, text, "!", Ranges.LESS)).next(new Known(1)),
+                            path.with(with(limits, text, "~", Ranges.GREATER)).next(new Known(1)),
+                            path.with(limits).next(new Known(0)));
+                } else if (call.name.equals("startsWith")
+                        && arguments.size() == 2
+                        && arguments.get(1) instanceof Known known
+                        && known.value() instanceof String prefix
+                        && prefix.matches("[ -}]+")) {
+                    return startsWith(text, prefix, path.with(limits));
+                }
             }
-            try {
-                return List.of(path.with(limits).next(terms.call(call, arguments)));
-            } catch (UnknownCode unknown) {
-                lost(limits);
-                return List.of();
-            }
+            return List.of(path.with(limits).next(terms.call(call, arguments)));
         }
 
-        /** Only the collections of {@code Set.of} and {@code List.of} cannot change. */
+        private List<Path<Term, List<Limit>>> startsWith(Component text, String prefix, Path<Term, List<Limit>> path) {
+            int last = prefix.length() - 1;
+            String beyond = prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
+            List<Limit> limits = path.facts();
+            return List.of(
+                    path.with(with(with(limits, text, prefix, EQUAL | Ranges.GREATER), text, beyond, Ranges.LESS))
+                            .next(new Known(1)),
+                    path.with(with(limits, text, prefix, Ranges.LESS)).next(new Known(0)),
+                    path.with(with(limits, text, beyond, EQUAL | Ranges.GREATER))
+                            .next(new Known(0)));
+        }
+
+        /** Many members count as the range from the least to the greatest. */
         private List<Path<Term, List<Limit>>> contains(
                 Collection<?> members, Component component, Path<Term, List<Limit>> path) {
-            require(members.getClass().getName().startsWith("java.util.ImmutableCollections$")
-                    && members.size() <= MAX_MEMBERS
+            String kind = members.getClass().getName();
+            require((kind.startsWith("java.util.ImmutableCollections$")
+                            || (kind.matches(COMPARING_BY_EQUALS) && isSettled()))
                     && members.stream().allMatch(member -> Terms.classOf(new Known(member)) == component.type()));
+            List<Object> bounds = members.stream()
+                    .sorted()
+                    .map(member -> ((Sign) Sign.of(component, new Known(member), 0, 0, EQUAL)).bound())
+                    .toList();
             List<Path<Term, List<Limit>>> ways = new ArrayList<>();
-            for (Object member : members.stream().sorted().toList()) {
-                Sign sign = (Sign) Sign.of(component, new Known(member), 0, 0, EQUAL);
-                ways.add(path.with(with(path.facts(), component, sign.bound(), EQUAL))
+            if (bounds.size() > MAX_MEMBERS) {
+                List<Limit> above = with(path.facts(), component, bounds.get(0), EQUAL | Ranges.GREATER);
+                ways.add(path.with(with(above, component, bounds.get(bounds.size() - 1), EQUAL | Ranges.LESS))
                         .next(new Known(1)));
+            } else {
+                bounds.forEach(bound -> ways.add(
+                        path.with(with(path.facts(), component, bound, EQUAL)).next(new Known(1))));
             }
             ways.add(path.next(new Known(0)));
             return ways;
+        }
+
+        private static boolean isEnum(Term term) {
+            return Terms.classOf(term) != null && Terms.classOf(term).isEnum();
         }
 
         private List<Path<Term, List<Limit>>> jump(Operation<Term> jump, Path<Term, List<Limit>> path) {
@@ -279,9 +471,16 @@ public final class FilterRanges {
                     side(tested, opcode <= IFLE ? opcode : opcode - IF_ICMPEQ + IFEQ, taken, path.facts())
                             .ifPresent(limits -> ways.add(path.with(limits).jump(taken)));
                 }
+            } else if (opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) {
+                require(isEnum(first) && Terms.classOf(first) == Terms.classOf(jump.operand(1)));
+                Term same = Sign.of(first, jump.operand(1), 0, (NOT_NULL | Ranges.NULL) & ~EQUAL, EQUAL);
+                for (boolean taken : List.of(true, false)) {
+                    side(same, opcode == Opcodes.IF_ACMPEQ ? IFNE : IFEQ, taken, path.facts())
+                            .ifPresent(limits -> ways.add(path.with(limits).jump(taken)));
+                }
             } else if (testsNull && first instanceof Known known) {
                 ways.add(path.jump((known.value() == null) == (opcode == IFNULL)));
-            } else if (testsNull && first instanceof Component component) {
+            } else if (testsNull && first instanceof Component component && Terms.isComparable(component)) {
                 if (mayBeNull(component, path.facts())) {
                     ways.add(path.with(with(path.facts(), component, null, Ranges.NULL))
                             .jump(opcode == IFNULL));

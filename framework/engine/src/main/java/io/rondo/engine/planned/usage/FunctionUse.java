@@ -24,8 +24,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param read the components that it may read; must not be changed
  * @param returned whether its result may be that record
  * @param escapes whether it may do more than read and return it: keep it, compare it, or change it if it is a bean
+ * @param wrapped the components of its {@linkplain Subject#result result} that may be the record
  */
-record FunctionUse(BitSet read, boolean returned, boolean escapes) {
+record FunctionUse(BitSet read, boolean returned, boolean escapes, BitSet wrapped) {
     /** The method by which the engine calls the functions of an interface. */
     private record Entry(Class<?> function, String name, MethodType type) {}
 
@@ -54,12 +55,12 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes) {
         } else {
             all.set(0, PlainRecords.isPlainRow(type) ? Beans.properties(type).size() : 1);
         }
-        return new FunctionUse(all, false, true);
+        return new FunctionUse(all, false, true, new BitSet());
     }
 
     /** @param function a Function1, Function2 or Mapper, or the exact class of one */
     static FunctionUse of(Object function, int parameter, Class<?> record) {
-        if (!PlainRecords.isPlainRow(record)) {
+        if (!ConstructorUse.isKnown(record)) {
             return whole(record);
         }
         Class<?> type = function instanceof Class<?> given ? given : function.getClass();
@@ -70,16 +71,20 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes) {
         List<Object> key = List.of(parameter, receiver == null ? "" : receiver);
         FunctionUse use = known.get(key);
         if (use == null) {
-            use = trace(type, lambda, receiver, parameter, record);
+            use = of(function, parameter, Subject.of(record));
             known.put(key, use);
         }
         return use;
     }
 
-    private static FunctionUse trace(
-            Class<?> type, SerializedLambda lambda, Class<?> receiver, int parameter, Class<?> record) {
+    /** The same for any subject. The answer is not kept. */
+    static FunctionUse of(Object function, int parameter, Subject subject) {
+        Class<?> record = subject.record();
+        Class<?> type = function instanceof Class<?> given ? given : function.getClass();
+        SerializedLambda lambda = LambdaBody.serialized(function);
+        Class<?> receiver = lambda == null ? type : receiverOf(lambda, type);
         CallGraph calls = new CallGraph();
-        RecordTracer tracer = new RecordTracer(calls, record);
+        RecordTracer tracer = new RecordTracer(calls, subject);
         boolean called = false;
         boolean returned = false;
         try {
@@ -103,7 +108,7 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes) {
         } catch (NoSuchMethodException | RuntimeException | LinkageError uncertain) {
             return whole(record);
         }
-        return called ? new FunctionUse(tracer.read(), returned, false) : whole(record);
+        return called ? new FunctionUse(tracer.read(), returned, false, tracer.wrapped()) : whole(record);
     }
 
     /** The class of the object whose method the lambda calls. Null if it has none, or one of another loader. */

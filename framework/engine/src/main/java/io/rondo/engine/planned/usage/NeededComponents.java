@@ -7,11 +7,12 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The top-level components of its values that a plan needs after each step, by their positions in the record. An engine
- * may leave the others 0 or null. All are needed of a record that is not {@linkplain PlainRecords plain}, and whenever
+ * may leave the others 0 or null. It needs what a record's {@linkplain ConstructorUse constructor} reads, and all whenever
  * there is doubt; any other value but a plain bean counts as one component. Keys are always needed whole.
  *
  * <p>The steps are visited from the last to the first. Each needs of its input what its function reads and, if it may
@@ -28,7 +29,9 @@ public final class NeededComponents {
         this.after = new BitSet[types.length];
         for (Step step : plan.steps()) {
             types[step.id()] = step.types().valueClass();
-            after[step.id()] = PlainRecords.isPlainRow(types[step.id()]) ? new BitSet() : all(types[step.id()]);
+            after[step.id()] = ConstructorUse.isKnown(types[step.id()])
+                    ? ConstructorUse.read(types[step.id()])
+                    : all(types[step.id()]);
         }
         BitSet running = plan.needed();
         for (int id = running.length() - 1; id >= 0; id = running.previousSetBit(id - 1)) {
@@ -52,6 +55,22 @@ public final class NeededComponents {
     public static BitSet readBy(Object function, int parameter, Class<?> record) {
         FunctionUse use = FunctionUse.of(function, parameter, record);
         return use.returned() ? all(record) : (BitSet) use.read().clone();
+    }
+
+    /**
+     * The components that a function needs for a call that does not throw. These are fewer if it puts the record into an
+     * exception's message, and a call that has thrown can be repeated with the whole record.
+     */
+    public static BitSet readUnlessThrownBy(Object function, Class<?> record) {
+        if (PlainRecords.isPlain(record) && FunctionUse.of(function, 0, record).escapes()) {
+            FunctionUse use = FunctionUse.of(function, 0, Subject.unlessThrown(record));
+            if (!use.escapes()
+                    && !use.returned()
+                    && !Effects.of(List.of(function)).leavesTrace()) {
+                return use.read();
+            }
+        }
+        return readBy(function, 0, record);
     }
 
     /**
@@ -117,7 +136,7 @@ public final class NeededComponents {
     public BitSet ofSide(int id, int input) {
         Step step = plan.steps().get(id);
         Class<?> type = types[step.inputs().get(input)];
-        if (!PlainRecords.isPlainRow(type)) {
+        if (!PlainRecords.isPlainRow(type) && (step.action().movesRecords() || !ConstructorUse.isKnown(type))) {
             return all(type);
         } else if (step.action() instanceof Action.Each each) {
             return ofEach(id, each.form(), type);
@@ -160,6 +179,9 @@ public final class NeededComponents {
     /** For a function whose result is the step's value. */
     private BitSet mapped(int step, Object function, int parameter, Class<?> type) {
         FunctionUse use = FunctionUse.of(function, parameter, type);
+        if (use.escapes()) {
+            return HeldComponents.of(plan, plan.steps().get(step), function, parameter, type);
+        }
         return or(use.returned() ? passedOn(step, type) : new BitSet(), use.read());
     }
 

@@ -9,11 +9,14 @@ import io.rondo.engine.planned.usage.code.Callee;
 import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.planned.usage.code.UnknownCode;
+import io.rondo.engine.planned.usage.code.ValueUses;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -177,6 +180,7 @@ final class ReachableCode {
         if (comparisons.mayBeOfRebuiltObjects()) {
             effects.compare();
         }
+        ValueUses uses = null;
         for (AbstractInsnNode instruction : method.code().instructions) {
             int opcode = instruction.getOpcode();
             if (instruction instanceof MethodInsnNode call) {
@@ -185,6 +189,12 @@ final class ReachableCode {
                 dynamic(owner, made);
             } else if (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC) {
                 access(owner, (FieldInsnNode) instruction, comparisons.takes(instruction));
+            } else if (opcode == Opcodes.AASTORE) {
+                uses = uses == null ? new ValueUses(method, false) : uses;
+                // An array's initialiser, as for the arguments of String.format, changes nothing that others have.
+                if (uses.operand(instruction, 0).stream().anyMatch(array -> array.getOpcode() != Opcodes.ANEWARRAY)) {
+                    effects.change();
+                }
             } else if ((opcode == Opcodes.PUTFIELD && !method.code().name.equals("<init>"))
                     || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)) {
                 effects.change();
@@ -193,9 +203,11 @@ final class ReachableCode {
         return takeCallees();
     }
 
-    private void call(Class<?> caller, MethodInsnNode call) {
+    void call(Class<?> caller, MethodInsnNode call) {
         Class<?> named = Members.load(caller, call.owner);
-        if (named.isArray() || KnownClasses.isOfJdk(named)) {
+        if (KnownClasses.isLibraryLogger(named)) {
+            effects.log();
+        } else if (named.isArray() || KnownClasses.isOfJdk(named)) {
             callOfJdk(call);
         } else if (named == TaskContext.class && call.name.startsWith("input")) {
             effects.askForInput();
@@ -246,6 +258,10 @@ final class ReachableCode {
         }
         Field field = Members.field(named, access.name);
         boolean isFinal = Modifier.isFinal(field.getModifiers());
+        if (access.getOpcode() == Opcodes.GETSTATIC
+                && (KnownClasses.isLibraryLogger(field.getType()) || (isFinal && isConstantTable(field)))) {
+            return;
+        }
         if (isFinal && losesIdentity(field)) {
             effects.uses(new Constant.InField(field), inComparison);
         }
@@ -256,6 +272,26 @@ final class ReachableCode {
             effects.shares("the static field " + Members.nameOf(field));
             addWhatIsInitialised(field.getDeclaringClass());
         }
+    }
+
+    /** Whether a static final field holds what {@code Map.of} or one of its kin has made of constants. */
+    private boolean isConstantTable(Field field) {
+        if (!(field.getGenericType() instanceof ParameterizedType table)
+                || !Arrays.stream(table.getActualTypeArguments())
+                        .allMatch(element -> element instanceof Class<?> type
+                                && KnownClasses.isConstant(type)
+                                && KnownClasses.isOfJdk(type))) {
+            return false;
+        }
+        Callee initialiser = calls.declared(field.getDeclaringClass(), CallGraph.INITIALISER, "()V");
+        // Where two branches meet, a label precedes the store.
+        return initialiser != null
+                && Arrays.stream(initialiser.code().instructions.toArray())
+                        .filter(at -> at.getOpcode() == Opcodes.PUTSTATIC
+                                && ((FieldInsnNode) at).name.equals(field.getName()))
+                        .allMatch(store -> store.getPrevious() instanceof MethodInsnNode call
+                                && (call.owner + "." + call.name)
+                                        .matches("java/util/(Map|Set|List)\\.(of|ofEntries|copyOf)"));
     }
 
     /** Enums, and the objects of Scala and Kotlin, are the same after a shuffle. */

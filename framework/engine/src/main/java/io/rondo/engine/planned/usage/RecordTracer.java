@@ -21,6 +21,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -32,8 +33,6 @@ import org.objectweb.asm.tree.MethodInsnNode;
  *
  * <p>A call is followed once for each argument that is marked. Methods of Object and the JDK have no bytecode here, so
  * that the record escapes into all but a few that are listed.
- *
- * <p>Workers of different releases share a job, so the answers must not change, not even for the better.
  */
 final class RecordTracer {
     private static final int MAX_DEPTH = 16;
@@ -42,32 +41,42 @@ final class RecordTracer {
     private enum Kind {
         /** It may be the record. */
         RECORD,
+        /** It may be the {@linkplain Subject#holder holder} of the record. */
+        HOLDER,
         /** It is certainly {@code this}, in a method of an object whose exact class is known. */
         SELF,
-        OTHER
+        OTHER;
+
+        boolean isMarked() {
+            return this == RECORD || this == HOLDER;
+        }
     }
 
     /** The methods of {@link java.util.Objects} that only test their first argument for null, and may return it. */
     private static final Set<String> NULL_TESTS = Set.of("requireNonNull", "requireNonNullElse", "isNull", "nonNull");
 
     private final CallGraph calls;
+    private final Subject subject;
     private final Class<?> record;
     private final String recordName;
     private final Map<String, Integer> fields = new HashMap<>();
     private final BitSet read = new BitSet();
+    private final BitSet wrapped = new BitSet();
 
     /** The classes by which an instruction may name its fields. */
     private final Set<String> owners = new HashSet<>();
 
-    /** Whether a method may return the record, by the method, the argument and the class of its receiver. */
-    private final Map<List<Object>, Boolean> returning = new HashMap<>();
+    /** What a method may return, by the method, the argument with its kind, and the class of its receiver. */
+    private final Map<List<Object>, Kind> returning = new HashMap<>();
 
     private int depth;
+    private boolean hasHandlers;
+    private boolean hasIgnored;
 
-    /** @param record a plain one, or the exact class of a plain bean */
-    RecordTracer(CallGraph calls, Class<?> record) {
+    RecordTracer(CallGraph calls, Subject subject) {
         this.calls = calls;
-        this.record = record;
+        this.subject = subject;
+        this.record = subject.record();
         this.recordName = Type.getInternalName(record);
         for (Component component : Component.allOf(record)) {
             fields.put(component.name(), fields.size());
@@ -82,19 +91,33 @@ final class RecordTracer {
         return read;
     }
 
+    /** The components of the {@linkplain Subject#result result} that may be the record. */
+    BitSet wrapped() {
+        return wrapped;
+    }
+
     /**
-     * Follows the record into a call, and returns whether the result may be the record.
+     * Follows the subject into a call, and returns whether the result may be the record or its holder.
      *
      * @param argument which one may be the record; a receiver is number 0
      * @param receiver the exact class of the receiver; null if it is not known
      */
     boolean follow(Class<?> caller, MethodInsnNode call, int argument, Class<?> receiver) {
+        return finish(follow(caller, call, argument, given(), receiver));
+    }
+
+    /** The same for a method that is already found; null stands for one that was not. */
+    boolean follow(Callee callee, int argument, Class<?> receiver) {
+        return finish(follow(callee, argument, given(), receiver));
+    }
+
+    private Kind follow(Class<?> caller, MethodInsnNode call, int argument, Kind kind, Class<?> receiver) {
         boolean onRecord = argument == 0 && call.getOpcode() != Opcodes.INVOKESTATIC;
         if (argument == 0 && call.owner.equals("java/util/Objects") && NULL_TESTS.contains(call.name)) {
-            return !call.desc.endsWith(")Z");
+            return call.desc.endsWith(")Z") ? Kind.OTHER : kind;
         }
         if (onRecord && call.name.equals("getClass") && call.desc.equals("()Ljava/lang/Class;")) {
-            return false;
+            return Kind.OTHER;
         }
         if (onRecord
                 && record.isRecord()
@@ -102,24 +125,32 @@ final class RecordTracer {
                 && call.desc.startsWith("()")
                 && fields.containsKey(call.name)) {
             read.set(fields.get(call.name)); // an accessor
-            return false;
+            return Kind.OTHER;
         }
-        return follow(calls.target(caller, call, onRecord ? record : receiver), argument, onRecord ? null : receiver);
+        if (makesResult(call)) {
+            wrapped.set(argument - 1);
+            return Kind.OTHER;
+        }
+        Class<?> exact = kind == Kind.HOLDER ? subject.holder() : record;
+        return follow(
+                calls.target(caller, call, onRecord ? exact : receiver), argument, kind, onRecord ? null : receiver);
     }
 
-    /** The same for a method that is already found; null stands for one that was not. */
-    boolean follow(Callee callee, int argument, Class<?> receiver) {
+    private Kind follow(Callee callee, int argument, Kind kind, Class<?> receiver) {
         UnknownCode.require(callee != null && depth < MAX_DEPTH && returning.size() < MAX_METHODS);
-        List<Object> key = List.of(callee, argument, receiver == null ? "" : receiver);
+        List<Object> key = List.of(callee, argument, kind, receiver == null ? "" : receiver);
         // A recursive call reads nothing that the call under way will not find, and is assumed to return the record.
-        Boolean known = returning.putIfAbsent(key, true);
+        // One that is given the holder could return either.
+        Kind known = returning.putIfAbsent(key, kind);
         if (known != null) {
+            UnknownCode.require(known != Kind.HOLDER);
             return known;
         }
         List<Kind> arguments = new ArrayList<>(Collections.nCopies(argument + 1, Kind.OTHER));
         arguments.set(0, receiver == null || callee.is(Opcodes.ACC_STATIC) ? Kind.OTHER : Kind.SELF);
-        arguments.set(argument, Kind.RECORD);
+        arguments.set(argument, kind);
         Marks marks = new Marks(receiver);
+        hasHandlers |= !callee.code().tryCatchBlocks.isEmpty();
         depth++;
         Walker.toFixedPoint(callee, arguments, marks);
         depth--;
@@ -127,10 +158,52 @@ final class RecordTracer {
         return marks.returned;
     }
 
+    private Kind given() {
+        return subject.holder() == null ? Kind.RECORD : Kind.HOLDER;
+    }
+
+    /** An exception that was ignored must not be caught, since its message could then reach a result. */
+    private boolean finish(Kind returned) {
+        UnknownCode.require(!(hasIgnored && hasHandlers));
+        return returned.isMarked();
+    }
+
+    /** Whether the function is this constructor of its result, or ends with it. */
+    private boolean makesResult(MethodInsnNode call) {
+        return subject.result() != null
+                && call.name.equals("<init>")
+                && call.owner.equals(Type.getInternalName(subject.result()))
+                && call.desc.equals(ConstructorUse.callOf(subject.result()).desc)
+                && (depth == 0
+                        || (depth == 1
+                                && !hasHandlers
+                                && call.getNext() != null
+                                && call.getNext().getOpcode() == Opcodes.ARETURN));
+    }
+
+    /** Whether the code goes straight on to a {@code throw}, or makes the argument of {@code orElseThrow}. */
+    private static boolean preparesThrow(AbstractInsnNode instruction) {
+        if (instruction instanceof InvokeDynamicInsnNode
+                && instruction.getNext() instanceof MethodInsnNode call
+                && call.owner.startsWith("java/util/Optional")
+                && call.name.equals("orElseThrow")) {
+            return true;
+        }
+        AbstractInsnNode at = instruction;
+        while (at.getOpcode() != Opcodes.ATHROW
+                && !(at instanceof JumpInsnNode)
+                && !Walker.isReturn(at)
+                && at.getOpcode() != Opcodes.TABLESWITCH
+                && at.getOpcode() != Opcodes.LOOKUPSWITCH) {
+            at = at.getNext();
+        }
+        return at.getOpcode() == Opcodes.ATHROW;
+    }
+
     /** The rules for one method. */
     private final class Marks implements Walker.FlowRules<Kind> {
         private final Class<?> self;
-        private boolean returned;
+        private Kind returned = Kind.OTHER;
 
         Marks(Class<?> self) {
             this.self = self;
@@ -149,41 +222,76 @@ final class RecordTracer {
 
         @Override
         public Kind merge(Kind one, Kind other) {
-            return one == Kind.RECORD || other == Kind.RECORD ? Kind.RECORD : one == other ? one : Kind.OTHER;
+            UnknownCode.require(one == other || !one.isMarked() || !other.isMarked());
+            return one.isMarked() || one == other ? one : other.isMarked() ? other : Kind.OTHER;
         }
 
         @Override
         public Kind apply(Operation<Kind> operation) {
-            boolean marked = false;
+            Kind result = Kind.OTHER;
             for (int i = 0; i < operation.operands().size(); i++) {
-                marked |= operation.operand(i) == Kind.RECORD && takes(operation, i);
+                if (operation.operand(i).isMarked()) {
+                    result = merge(result, takes(operation, i));
+                }
             }
-            return marked && operation.givesReference() ? Kind.RECORD : Kind.OTHER;
+            return operation.givesReference() ? result : Kind.OTHER;
         }
 
-        /** For an operand that may be the record. Returns whether the result may be it too. */
-        private boolean takes(Operation<Kind> operation, int operand) {
+        /** For a marked operand. Returns what the result may be. */
+        private Kind takes(Operation<Kind> operation, int operand) {
+            Kind kind = operation.operand(operand);
+            if (subject.unlessThrown() && preparesThrow(operation.instruction())) {
+                hasIgnored = true;
+                return Kind.OTHER;
+            }
             if (operation.instruction() instanceof MethodInsnNode call) {
                 boolean onSelf = call.getOpcode() != Opcodes.INVOKESTATIC && operation.operand(0) == Kind.SELF;
-                return follow(operation.owner(), call, operand, onSelf ? self : null);
+                return follow(operation.owner(), call, operand, kind, onSelf ? self : null);
             }
             if (operand == 0 && operation.opcode() >= Opcodes.IASTORE && operation.opcode() <= Opcodes.SASTORE) {
-                return false; // an array is not the record
+                return Kind.OTHER; // an array is not the record
             }
             switch (operation.opcode()) {
-                case Opcodes.GETFIELD -> readField((FieldInsnNode) operation.instruction());
-                case Opcodes.ARETURN -> returned = true;
+                case Opcodes.GETFIELD -> {
+                    return readField((FieldInsnNode) operation.instruction());
+                }
+                case Opcodes.ARETURN -> returned = merge(returned, kind);
                 case Opcodes.CHECKCAST, Opcodes.IFNULL, Opcodes.IFNONNULL, Opcodes.INSTANCEOF -> {}
-                default -> UnknownCode.require(switchesOnTypes(operation.instruction()));
+                default ->
+                    UnknownCode.require(
+                            switchesOnTypes(operation.instruction()) || onlyReadsInLambda(operation, operand));
             }
-            return operation.opcode() == Opcodes.CHECKCAST;
+            return operation.opcode() == Opcodes.CHECKCAST ? kind : Kind.OTHER;
         }
 
-        private void readField(FieldInsnNode field) {
+        /** A lambda can only give what it captures to its body, unless it is serializable. A bean could change meanwhile. */
+        private boolean onlyReadsInLambda(Operation<Kind> operation, int operand) {
+            LambdaBody body = LambdaBody.madeBy(operation.owner(), operation.instruction());
+            if (body == null
+                    || !record.isRecord()
+                    || body.call().name.equals("<init>")
+                    || !((InvokeDynamicInsnNode) operation.instruction())
+                            .bsm
+                            .getName()
+                            .equals("metafactory")) {
+                return false;
+            }
+            hasHandlers = true; // whoever calls the lambda may have some
+            return !follow(body.host(), body.call(), operand, operation.operand(operand), null)
+                    .isMarked();
+        }
+
+        private Kind readField(FieldInsnNode field) {
             if (owners.contains(field.owner)) { // otherwise the value is another object
                 UnknownCode.require(fields.containsKey(field.name));
                 read.set(fields.get(field.name));
             }
+            Class<?> holder = subject.holder();
+            return holder != null
+                            && field.owner.equals(Type.getInternalName(holder))
+                            && field.name.equals(holder.getRecordComponents()[subject.place()].getName())
+                    ? Kind.RECORD
+                    : Kind.OTHER;
         }
 
         /** Whether this is the start of a {@code switch} whose cases are all patterns. */

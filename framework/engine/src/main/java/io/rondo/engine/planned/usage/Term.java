@@ -5,9 +5,10 @@ import static io.rondo.engine.data.batch.Ranges.GREATER;
 import static io.rondo.engine.data.batch.Ranges.LESS;
 import static io.rondo.engine.data.batch.Ranges.NAN;
 
+import io.rondo.engine.data.batch.DecimalFormula;
 import java.math.BigDecimal;
 
-/** What {@link FilterRanges} knows of a value in a filter's code. */
+/** What {@link FilterRanges} or {@link FormulaTracer} knows of a value in a function's code. */
 sealed interface Term {
     Term ROW = new Row();
 
@@ -16,6 +17,12 @@ sealed interface Term {
 
     /** Any primitive, or an object whose constructor has not run. */
     record Unknown() implements Term {}
+
+    /** An object of this class that differs from row to row, and is not null. */
+    record Derived(Class<?> type) implements Term {}
+
+    /** A decimal that so many operations compute. */
+    record Formula(DecimalFormula formula, int operations) implements Term {}
 
     /** The same for all rows. A primitive is held in its box, and one that is narrower than an int as an Integer. */
     record Known(Object value) implements Term {

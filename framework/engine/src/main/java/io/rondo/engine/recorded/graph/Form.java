@@ -64,8 +64,8 @@ public sealed interface Form {
     /** Gives the values to a command, which sees their order, and may exist only where tasks run. */
     record Pipe() implements Form {}
 
-    /** Throws or does nothing. No step follows it. */
-    record Check() implements Form {}
+    /** Throws for a value that does not pass the test. No step follows it. */
+    record Check(String claim, Function1<Object, Object> test) implements Form {}
 
     /** Prepares the right side of a join that is made of a union and a reducer. */
     record OtherSide() implements Form {}

@@ -3,14 +3,18 @@ package io.rondo.engine.planned.usage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.rondo.api.Args;
 import io.rondo.api.Function1;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 @SuppressWarnings("BigDecimalEquals")
@@ -86,8 +90,7 @@ class FilterRangesTest {
         assertRanges("text = \"a\"", row -> "a".equals(row.text()));
         assertRanges("(text <> \"a\" or null)", row -> !Objects.equals(row.text(), "a"));
         assertRanges("day is null or day < 2025-01-01", row -> FIRST.isAfter(row.day()));
-        assertRanges(
-                "text is null or text is not null and id > 1", row -> row.text().startsWith("a") && row.id() > 1);
+        assertRanges("text is null or id > 1", row -> row.text().endsWith("a") && row.id() > 1);
     }
 
     @Test
@@ -114,7 +117,7 @@ class FilterRangesTest {
         Set<String> names = new HashSet<>(Set.of("a"));
         assertRanges("true", row -> row.id() > changing);
         assertRanges("true", row -> row.id() > cell[0]);
-        assertRanges("true", row -> FIRST.isAfter(LocalDate.now(java.time.ZoneOffset.UTC)));
+        assertRanges("true", row -> row.id() > Math.random());
         assertRanges("true", row -> "a".equals(row.text()) == names.contains("a"));
         assertRanges("true", row -> changing++ > 0 && row.id() > 1);
         assertRanges("true", row -> row.id() / row.count() > 0 && row.id() > 1);
@@ -132,6 +135,60 @@ class FilterRangesTest {
         assertRanges("true", row -> row.id() > Loud.LIMIT);
         assertFalse(INITIALIZED.get());
         assertEquals("true", FilterRanges.of(row -> row.id() > 1, Checked.class).toString());
+    }
+
+    @Test
+    void usualTestsOfTextsAndDatesGiveBoundsOrAreHarmless() {
+        assertRanges(
+                "text is null or text >= \"ab\" and text < \"ac\"",
+                row -> row.text().startsWith("ab"));
+        assertRanges("text is null or id > 1", row -> !row.text().isBlank() && row.id() > 1);
+        assertRanges("text is null or id > 1", row -> row.text().trim().equals("a") && row.id() > 1);
+        assertRanges("true", row -> row.text().contains("a"));
+        assertRanges(
+                "text is null or text = \"a\" or text = \"b\"",
+                row -> Set.of("b", "a").contains(row.text()));
+        assertRanges(
+                "day is null or YearMonth.from(day) = 2025-01",
+                row -> YearMonth.from(row.day()).equals(YearMonth.from(FIRST)));
+        assertRanges(
+                "day is null or id > 1", row -> row.day().getDayOfWeek() == java.time.DayOfWeek.MONDAY && row.id() > 1);
+        assertFalse(FilterRanges.of(
+                        row -> row.day()
+                                .isAfter(LocalDate.now(java.time.ZoneOffset.UTC).minusDays(7)),
+                        Row.class)
+                .isAll());
+    }
+
+    @Test
+    void boundsMayComeFromArgumentsAndPredicates() {
+        Args args = new Args(List.of("7", "--first=2025-01-01"));
+        long low = args.number(0);
+        Predicate<Row> late = row -> row.id() > low;
+        assertRanges("id > 7", row -> row.id() > Long.parseLong(args.get(0)));
+        assertRanges("day is null or day > 2025-01-01", row -> row.day().isAfter(args.named("first", LocalDate.class)));
+        assertRanges("true", row -> row.id() > args.number(5));
+        assertRanges("id > 7", late::test);
+        assertRanges("id <= 7", row -> !late.test(row));
+    }
+
+    record Validated(long id, int count, String text) {
+        Validated {
+            text = Objects.requireNonNull(text, "text").trim();
+            if (count < 0) {
+                throw new IllegalArgumentException("count " + count);
+            }
+        }
+    }
+
+    @Test
+    void rowsThatAConstructorMayRefuseOrChangeAreRead() {
+        assertEquals(
+                "text is null or count < 0 or id > 1",
+                FilterRanges.of(row -> row.id() > 1, Validated.class).toString());
+        assertEquals(
+                "true",
+                FilterRanges.of(row -> "a".equals(row.text()), Validated.class).toString());
     }
 
     private static void nothing() {}

@@ -161,7 +161,7 @@ class FunctionUseTest {
         assertEquals("a", read(line -> filled(line, 2) != null));
     }
 
-    /** The answer depends on where a cycle of calls is entered, and workers of all releases must agree on it. */
+    /** The answer depends on where a cycle of calls is entered. */
     @Test
     void followsTheTargetOfAJumpFirst() {
         assertEquals("cd", read(line -> line.d() > 0 ? inner(line, 1) : outer(line, 1)));
@@ -271,8 +271,9 @@ class FunctionUseTest {
                 line -> line == other,
                 line -> new Line[] {line},
                 line -> new Holder(line).line().a(),
-                line -> (Supplier<Long>) line::a,
-                line -> (Supplier<Long>) () -> line.a() + 1,
+                line -> (Supplier<Line>) () -> line,
+                line -> (Supplier<String>) line::toString,
+                line -> (Function1<Long, Long>) serializable -> line.a(),
                 line -> Objects.requireNonNullElse(null, line).a(),
                 line -> !rules.open(line),
                 line -> captured.apply(line) + 1,
@@ -285,6 +286,40 @@ class FunctionUseTest {
         assertEquals(
                 Collections.nCopies(functions.size(), ALL),
                 functions.stream().map(FunctionUseTest::read).toList());
+    }
+
+    @Test
+    void followsTheRecordIntoALambdaThatCapturesIt() {
+        assertEquals("a", read(line -> (Supplier<Long>) line::a));
+        assertEquals("ac", read(line -> Optional.ofNullable(line.c()).orElseGet(() -> "" + line.a())));
+    }
+
+    private static String readUnlessThrown(Function1<Line, ?> function) {
+        return names(NeededComponents.readUnlessThrownBy(function, Line.class));
+    }
+
+    private static int positive(Line line) {
+        if (line.a() < 0) {
+            throw new IllegalStateException(String.format("negative: %s", line));
+        }
+        return line.d();
+    }
+
+    @Test
+    void aMessageIsIgnoredOnlyIfItEndsACallThatCanBeRepeated() {
+        assertEquals("ad", readUnlessThrown(FunctionUseTest::positive));
+        assertEquals(
+                "c",
+                readUnlessThrown(
+                        line -> Optional.ofNullable(line.c()).orElseThrow(() -> new IllegalStateException("" + line))));
+        assertEquals(ALL, readUnlessThrown(line -> KEPT.add(positive(line))));
+        assertEquals(ALL, readUnlessThrown(line -> {
+            try {
+                return positive(line);
+            } catch (IllegalStateException e) {
+                return e.getMessage();
+            }
+        }));
     }
 
     static class Measure implements Function1<Line, Double> {

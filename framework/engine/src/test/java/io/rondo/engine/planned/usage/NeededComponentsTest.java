@@ -132,6 +132,30 @@ class NeededComponentsTest {
         assertEquals(List.of(ALL, ALL), sides((left, right) -> left.cogroup(right, (ones, others) -> 1)));
     }
 
+    record Both(Line left, Line right) {
+        String name() {
+            return right.c();
+        }
+    }
+
+    @Test
+    void aJoinIntoAPairNeedsWhatLaterStepsReadOfEachHalf() {
+        assertEquals(
+                List.of("b", "c"),
+                sides((left, right) -> left.join(right, Both::new)
+                        .groupBy(Both::name)
+                        .aggregate(Aggregates.max(both -> both.left().b()))));
+        assertEquals(
+                List.of("c", ALL),
+                sides((left, right) -> left.join(right, (one, other) -> new Both(other, one))
+                        .filter(both -> both.name() != null)
+                        .map(Both::left)));
+        assertEquals(
+                List.of(ALL, ALL),
+                sides((left, right) -> left.join(right, Both::new).map(Both::toString)));
+        assertEquals(List.of(ALL, ALL), sides((left, right) -> left.join(right, Both::new)));
+    }
+
     @Test
     void semiAndAntiJoinsNeedOnlyTheKeysOfTheOtherSide() {
         assertEquals(
@@ -160,7 +184,7 @@ class NeededComponentsTest {
     }
 
     @Test
-    void aRecordThatIsNotPlainAndAValueThatIsNoRecordAreWhole() {
+    void whatAConstructorReadsIsNeededAndAValueThatIsNoRecordIsWhole() {
         NeededComponents needed = NeededComponents.of(plan(lines ->
                 lines.map(line -> new Checked(line.a(), "")).map(Checked::a).map(number -> 1)));
 

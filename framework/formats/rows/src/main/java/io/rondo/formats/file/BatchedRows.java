@@ -14,6 +14,7 @@ import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.format.GuessingReader;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.Set;
 
 /**
  * Offers the batches of a format to the engine, as they are or record by record, and reports failures as
@@ -107,6 +108,11 @@ final class BatchedRows<R>
             watched.throwStorageFailure();
             throw watched.unreadable(e, null);
         }
+    }
+
+    @Override
+    public Set<String> checkedColumns() {
+        return batches == null ? Set.of() : batches.checkedColumns();
     }
 
     @Override

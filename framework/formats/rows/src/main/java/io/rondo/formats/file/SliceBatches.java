@@ -6,6 +6,7 @@ import io.rondo.engine.data.batch.Ranges;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.BitSet;
+import java.util.Set;
 
 /**
  * What a format implements to be read in batches and record by record. The methods are those of {@link BatchReader},
@@ -37,6 +38,10 @@ public interface SliceBatches extends Closeable {
 
     default long skippedRows() throws IOException {
         return 0;
+    }
+
+    default Set<String> checkedColumns() {
+        return Set.of();
     }
 
     /** Names the fields whose values are needed. Called once, before the first batch. */

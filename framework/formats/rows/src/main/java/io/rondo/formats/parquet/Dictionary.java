@@ -40,6 +40,11 @@ final class Dictionary {
         hasLongEntry = longest > MAX_COPIED_BYTES;
     }
 
+    @SuppressWarnings("deprecation") // writers of the format's first version go on using PLAIN_DICTIONARY
+    static boolean isUsedBy(Encoding encoding) {
+        return encoding == Encoding.RLE_DICTIONARY || encoding == Encoding.PLAIN_DICTIONARY;
+    }
+
     int size() {
         return raw.length;
     }

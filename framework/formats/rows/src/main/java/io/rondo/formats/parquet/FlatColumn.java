@@ -230,10 +230,9 @@ final class FlatColumn implements ColumnReader {
         throw new IOException("its levels have the encoding " + pages.definitionEncoding);
     }
 
-    @SuppressWarnings("deprecation") // writers of the format's first version go on using PLAIN_DICTIONARY
     private Values openValues(int at, int end) throws IOException {
         Encoding encoding = pages.encoding;
-        if (encoding == Encoding.RLE_DICTIONARY || encoding == Encoding.PLAIN_DICTIONARY) {
+        if (Dictionary.isUsedBy(encoding)) {
             if (dictionary == null) {
                 throw new IOException("its dictionary is missing");
             }

@@ -49,6 +49,7 @@ final class Footer {
         int codec = -1;
         boolean encrypted;
         boolean hasPrefixes;
+        boolean hasDictionary;
 
         /** Where its statistics are in the footer; 0 if it has none. */
         int statisticsAt;
@@ -255,7 +256,9 @@ final class Footer {
             switch (id) {
                 case 2 -> {
                     for (int count = in.list(); count > 0; count--) {
-                        chunk.hasPrefixes |= in.number() == Encoding.DELTA_BYTE_ARRAY.getValue();
+                        Encoding encoding = Encoding.findByValue((int) in.number());
+                        chunk.hasPrefixes |= encoding == Encoding.DELTA_BYTE_ARRAY;
+                        chunk.hasDictionary |= Dictionary.isUsedBy(encoding);
                     }
                 }
                 case 4 -> chunk.codec = in.integer();

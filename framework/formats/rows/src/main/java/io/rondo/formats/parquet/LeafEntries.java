@@ -268,9 +268,8 @@ final class LeafEntries {
         }
     }
 
-    @SuppressWarnings("deprecation") // writers of the format's first version go on using PLAIN_DICTIONARY
     private Values openValues(int at, int valuesEnd) throws IOException {
-        indexed = pages.encoding == Encoding.RLE_DICTIONARY || pages.encoding == Encoding.PLAIN_DICTIONARY;
+        indexed = Dictionary.isUsedBy(pages.encoding);
         shared = indexed ? dictionaryObjects : null;
         if (indexed) {
             if (dictionary == null) {

@@ -16,11 +16,15 @@ import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.parquet.CorruptDeltaByteArrays;
 import org.apache.parquet.column.Encoding;
 
@@ -264,6 +268,7 @@ final class ParquetBatches implements SliceBatches {
      */
     private long narrow(BitSet[] found) throws IOException {
         WantedRows wanted = new WantedRows(file, footer, type, stored, absent, ranges);
+        proveByDictionaries(wanted, found);
         BitSet candidates = new BitSet();
         List<ByteRange> indexes = new ArrayList<>();
         for (int number = 0; number < found.length; number++) {
@@ -290,6 +295,31 @@ final class ParquetBatches implements SliceBatches {
             first += each.rows();
         }
         return skipped;
+    }
+
+    private void proveByDictionaries(WantedRows wanted, BitSet[] found) {
+        List<Integer> provable = new ArrayList<>();
+        for (int number = 0; number < found.length; number++) {
+            List<ByteRange> chunks = found[number] == null || found[number].isEmpty()
+                    ? List.of()
+                    : wanted.dictionaries(footer.groups.get(number), found[number]);
+            if (!chunks.isEmpty()) {
+                file.willRead(chunks);
+                provable.add(number);
+            }
+        }
+        for (int number : provable) {
+            wanted.prove(footer.groups.get(number), found[number]);
+        }
+    }
+
+    @Override
+    public Set<String> checkedColumns() {
+        return Arrays.stream(risky)
+                .filter(Objects::nonNull)
+                .flatMapToInt(BitSet::stream)
+                .mapToObj(field -> type.fields().get(field).name())
+                .collect(Collectors.toSet());
     }
 
     /** Deleted rows do not count. */

@@ -10,7 +10,10 @@ import io.rondo.formats.row.ScalarType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Finds the rows that may lie in a job's ranges, by the statistics of row groups and of pages. */
 final class WantedRows {
@@ -26,6 +29,9 @@ final class WantedRows {
 
     /** The fields that the ranges limit and that may have statistics. */
     private final int[] limited;
+
+    /** The chunks that their dictionaries have proved free of bad values. */
+    private final Map<Footer.Chunk, Span> proven = new HashMap<>();
 
     /**
      * @param stored by field; null if the file has no such column
@@ -53,6 +59,31 @@ final class WantedRows {
                 && type.fields().get(field).type() instanceof ScalarType;
     }
 
+    /** What {@link #prove} reads of the file. Empty unless each of the fields has a dictionary. */
+    List<ByteRange> dictionaries(RowGroup group, BitSet risky) {
+        return risky.stream().allMatch(field -> isScalar(field) && chunk(group, field).hasDictionary)
+                ? risky.stream()
+                        .mapToObj(field -> Pages.range(chunk(group, field), file))
+                        .toList()
+                : List.of();
+    }
+
+    /** Clears those of the risky fields whose dictionaries show that no value is bad. */
+    void prove(RowGroup group, BitSet risky) {
+        for (int field : risky.stream().toArray()) {
+            DictionarySpan.of(file, footer, chunk(group, field), stored[field], (ScalarType)
+                            type.fields().get(field).type())
+                    .ifPresent(span -> {
+                        proven.put(chunk(group, field), span);
+                        risky.clear(field);
+                    });
+        }
+    }
+
+    private Footer.Chunk chunk(RowGroup group, int field) {
+        return group.chunks()[stored[field].leaf];
+    }
+
     /** False only if the footer shows that a row group has none. */
     boolean mayBeIn(RowGroup group) {
         return ranges.mayHoldAny(field -> span(group, field));
@@ -61,6 +92,8 @@ final class WantedRows {
     private Span span(RowGroup group, int field) {
         if (!isScalar(field)) {
             return stored[field] == null ? Span.of(absent[field]) : Span.UNKNOWN;
+        } else if (proven.containsKey(chunk(group, field))) {
+            return proven.get(chunk(group, field));
         }
         try {
             return span(ChunkStatistics.of(footer, group.chunks()[stored[field].leaf], stored[field]), field);
@@ -92,7 +125,7 @@ final class WantedRows {
         for (int i = 0; i < limited.length; i++) {
             SchemaNode column = stored[limited[i]];
             pages.add(PageIndex.read(file, footer, group.chunks()[column.leaf], column));
-            if (pages.get(i).isEmpty()) {
+            if (pages.get(i).isEmpty() || proven.containsKey(chunk(group, limited[i]))) {
                 spans[limited[i]] = span(group, limited[i]);
                 ends[i] = group.rows();
             }

@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -147,6 +148,12 @@ class SkippingTest {
                 row -> !(row.real() < real),
                 row -> !(real <= row.real()),
                 row -> row.real() != real,
+                row -> row.text().startsWith(text),
+                row -> !row.text().startsWith(text),
+                row -> row.text().isBlank(),
+                row -> !row.text().isEmpty(),
+                row -> !row.text().isBlank() && row.id() > n,
+                row -> YearMonth.from(row.day()).isAfter(YearMonth.of(1970, 1).plusMonths(n)),
                 row -> !row.real().equals(real),
                 row -> !text.equals(row.text()),
                 row -> !price.equals(row.price()),

@@ -5,6 +5,7 @@ import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.objectweb.asm.tree.MethodInsnNode;
 
@@ -27,6 +28,15 @@ public final class KnownClasses {
             + "|Object|Class)\\.(?!getChars).*|java/util/(Objects|Optional|UUID|regex/Pattern)\\..*"
             + "|java/util/\\w*(Collection|List|Set|Map|Entry|Arrays)\\.(get\\w*|contains\\w*|size|isEmpty|indexOf"
             + "|of|asList|binarySearch|(floor|ceiling|lower|higher)\\w*)");
+
+    private static final Set<String> LOGGERS = Set.of(
+            "java.lang.System$Logger",
+            "java.util.logging.Logger",
+            "org.slf4j.Logger",
+            "org.slf4j.spi.LoggingEventBuilder",
+            "org.apache.commons.logging.Log",
+            "org.apache.log4j.Logger",
+            "org.apache.logging.log4j.Logger");
 
     private KnownClasses() {}
 
@@ -86,5 +96,17 @@ public final class KnownClasses {
                 || name.endsWith(".Log")
                 || name.endsWith("LoggingEventBuilder")
                 || name.endsWith(".log4j.LogBuilder");
+    }
+
+    /** Whether it is a logger of a well-known library, which keeps nothing that a program reads. */
+    public static boolean isLibraryLogger(Class<?> type) {
+        if (type == null || type == Object.class) {
+            return false;
+        }
+        boolean found = LOGGERS.contains(type.getName()) || isLibraryLogger(type.getSuperclass());
+        for (Class<?> implemented : type.getInterfaces()) {
+            found |= isLibraryLogger(implemented);
+        }
+        return found;
     }
 }

@@ -221,8 +221,12 @@ public final class Walker {
 
         /** At a call: goes on in the callee. */
         public Path<V, F> enter(Callee callee) {
-            return from(
-                    callee.code().instructions.getFirst(), new StackFrame<>(callee, operation.operands(), null), this);
+            return enter(callee, operation.operands());
+        }
+
+        /** The same with other arguments, as the body of a lambda gets them. */
+        public Path<V, F> enter(Callee callee, List<V> arguments) {
+            return from(callee.code().instructions.getFirst(), new StackFrame<>(callee, arguments, null), this);
         }
 
         /** At a return: goes on in the caller. */
