@@ -4,14 +4,15 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.worker.host.LoadOnceCache;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The jobs whose submissions, code or processes this worker keeps. The master names a job to forget only while attempts
- * or outputs of the job are on this worker, so jobs without either are dropped after a while.
+ * The jobs whose submissions, code or processes this worker keeps. One that has no attempts or outputs here is dropped
+ * after a while, even if it is not over, since its further tasks may all run elsewhere.
  */
 final class KnownJobs {
     private static final long IDLE = TimeUnit.SECONDS.toNanos(5);
@@ -23,6 +24,10 @@ final class KnownJobs {
     JobSubmission get(String job, Function<String, JobSubmission> source) {
         lastUsed.put(job, System.nanoTime());
         return submissions.get(job, () -> source.apply(job));
+    }
+
+    Set<String> all() {
+        return Set.copyOf(lastUsed.keySet());
     }
 
     void remove(String job) {

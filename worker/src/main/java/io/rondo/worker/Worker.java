@@ -25,6 +25,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.LogProtocol;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
@@ -56,6 +57,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -135,7 +137,6 @@ public final class Worker implements AutoCloseable {
                         processes,
                         settings.id(),
                         settings.scratch(),
-                        settings.memoryBytes(),
                         settings.slots(),
                         mapOutputs,
                         job -> master.call(WorkerProtocol.CERTIFY_TASKS, new WorkerProtocol.DescribeJob(job), TIMEOUT)
@@ -218,7 +219,8 @@ public final class Worker implements AutoCloseable {
     private void poll(JobMasterClient polled) {
         long epoch = 0;
         boolean register = true;
-        MachineSampler machine = new MachineSampler(settings.scratch());
+        TaskMemory memory = settings.taskMemory();
+MachineSampler machine = new MachineSampler(settings.scratch());
         while (!closed) {
             WorkerProtocol.Poll poll = new WorkerProtocol.Poll(
                     settings.id(),
@@ -228,12 +230,12 @@ public final class Worker implements AutoCloseable {
                     register,
                     settings.slots(),
                     List.copyOf(running.keySet()),
-                    List.copyOf(jobsHere()),
+                    Stream.concat(jobsHere().stream(), jobs.all().stream()).distinct().toList(),
                     register ? HeldOutputs.of(mapOutputs.held()) : List.of(),
                     leaving,
                     settings.taskUsers().isPresent(),
                     machine.health(),
-                    Release.VERSION);
+                    Release.VERSION, memory);
             try {
                 Work work = pollCall.run(
                         () -> polled.call(WorkerProtocol.POLL, poll, poll.leaving() ? LEAVE_TIMEOUT : TIMEOUT));
@@ -401,6 +403,7 @@ public final class Worker implements AutoCloseable {
         jobs.remove(job);
         CompletableFuture<Void> cleaned = new CompletableFuture<>();
         if (cleaning.putIfAbsent(job, cleaned) == null) {
+runner.ended(job);
             threads.execute(() -> {
                 try {
                     clean(job);

@@ -3,6 +3,7 @@ package io.rondo.worker;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.rpc.Address;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.worker.host.TaskProcesses;
 import io.rondo.worker.host.TaskUsers;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import java.util.Optional;
 /**
  * Settings of one worker.
  *
- * @param memoryBytes for all slots together
+ * @param memoryBytes for all slots together, of tasks in the worker's own process
  * @param scratch the directory for map outputs and spills
  * @param processes how to start processes for users' code; empty to run it in the worker's process
  * @param processesOnRequest whether only the jobs that ask for a JVM for each task get processes
@@ -27,14 +28,14 @@ public record WorkerSettings(
         Optional<TaskProcesses> processes,
         boolean processesOnRequest,
         boolean keepsLogs) {
-    private static final double MEMORY_SHARE = 0.4;
+    
 
     /** @param sharing number of workers that share this process's memory and processors */
     public static WorkerSettings of(
             Settings settings, String name, Path scratch, Address bulkBind, String host, int sharing) {
         long memory = settings.bytes(SettingKey.WORKER_MEMORY);
         if (memory == 0) {
-            memory = (long) (Runtime.getRuntime().maxMemory() * MEMORY_SHARE) / sharing;
+            memory = (long) (Runtime.getRuntime().maxMemory() * TaskMemory.ENGINE_SHARE) / sharing;
         }
         String id = name + "-" + Long.toString(System.nanoTime() & 0xFFFFFFL, 36);
         return new WorkerSettings(id, host, bulkBind, scratch, slots(settings, sharing), memory);
@@ -52,6 +53,11 @@ public record WorkerSettings(
     /** Settings of a worker that runs users' code in its own process. */
     public WorkerSettings(String id, String host, Address bulkBind, Path scratch, int slots, long memoryBytes) {
         this(id, host, bulkBind, scratch, slots, memoryBytes, Optional.empty(), true, true);
+    }
+
+    TaskMemory taskMemory() {
+        long heap = Runtime.getRuntime().maxMemory();
+        return processesOnRequest ? new TaskMemory(0, heap, heap, memoryBytes) : processes.orElseThrow().memory(slots);
     }
 
     Optional<TaskUsers> taskUsers() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The jobs that one program submits in a row use one process of a worker, and meet nothing of each other there. */
+/** One user's jobs with equal jars use one process of a worker, and meet nothing of each other there. */
 @Tag("process")
 @Tag("own-jvm")
 class JobSeriesTest {
@@ -65,7 +65,7 @@ class JobSeriesTest {
     Path directory;
 
     @Test
-    void aProcessServesOneProgramUntilAnAttemptFailsInIt() throws Exception {
+    void aProcessServesJobAfterJobUntilOneLeavesATrace() throws Exception {
         String source =
                 Files.writeString(directory.resolve("Series.java"), DRIVER).toString();
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source));
@@ -77,9 +77,9 @@ class JobSeriesTest {
             List<String> first = processesOf(cluster, "first", "nothing", "nothing", "spoil", "nothing");
             List<String> second = processesOf(cluster, "second", "nothing");
 
-            assertEquals(1, Set.copyOf(first.subList(0, 3)).size(), first.toString());
+            assertEquals(1, Set.copyOf(first.subList(0, 3)).size(), Files.readString(directory.resolve("cluster/logs/worker-0.log")));
             assertNotEquals(first.get(2), first.get(3));
-            assertNotEquals(first.get(3), second.get(0));
+            assertEquals(first.get(3), second.get(0));
         }
     }
 

@@ -2,9 +2,11 @@ package io.rondo.tests.security;
 
 import io.rondo.api.Args;
 import io.rondo.api.Emitter;
+import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
+import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.base.wire.Wire;
 import io.rondo.command.InheritedDescriptor;
@@ -31,8 +33,20 @@ public final class PipeBlockingJob implements Program {
     @Override
     public void define(Plan plan, Args args) {
         plan.read(Range.of(1, 1))
-                .map((Long row, Void none, Emitter<String, String> out) -> block(), String.class, String.class)
+                .map(new Blocker(), String.class, String.class)
                 .write(Text.values(args.get(0)));
+    }
+
+    private static final class Blocker implements Mapper<Long, Void, String, String> {
+        @Override
+        public void setup(TaskContext context) throws IOException {
+            ShellJob.linkWorkspace(context);
+        }
+
+        @Override
+        public void map(Long row, Void none, Emitter<String, String> out) {
+            block();
+        }
     }
 
     @SuppressWarnings("removal")

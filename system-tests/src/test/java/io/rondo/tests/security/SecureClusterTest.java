@@ -4,6 +4,7 @@ import static io.rondo.tests.security.SecureCluster.until;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -126,13 +127,19 @@ class SecureClusterTest {
         until("the job's script runs", () -> {
             JobStatus status = cluster.jobs(person).show(job).status();
             assertNull(status.failure());
-            return Files.exists(scratch(job).resolve("note"));
+            return Files.exists(workspace(job).resolve("note"));
         });
         return job;
     }
 
     private static Path scratch(String job) {
         return cluster.workerHome().resolve("scratch/rondo-jobs").resolve(job).resolve(cluster.isolating ? job : "");
+    }
+
+    /** The working directory of the job's process, or else the job's directory, which has no note. */
+    private static Path workspace(String job) throws IOException {
+        Path link = scratch(job).resolve(ShellJob.WORKSPACE);
+        return Files.isSymbolicLink(link) ? Files.readSymbolicLink(link) : scratch(job);
     }
 
     private static void kill(String job) {
@@ -222,7 +229,7 @@ class SecureClusterTest {
         String script = """
                 got() { "$@" >/dev/null 2>&1 && echo "GOT $*"; }
                 got cat WORKER/secrets/worker.pem; got ls CLUSTER; got ls WORKER/scratch/rondo-jobs
-                got cat ANNS/note; got touch ANNS/planted; got touch ../planted; got printenv WORKERS_PASSWORD
+                got cat ANNS/note; got touch ANNS/planted; got ls MAPS; got touch MAPS/planted; got touch ../planted; got printenv WORKERS_PASSWORD
                 got setpriv --reuid=0 true; got grep -E '^Cap(Inh|Prm|Eff|Amb):.*[1-9a-f]' /proc/self/status
                 for other in /proc/[0-9]*; do
                   test "$(stat -c %u $other 2>/dev/null || id -u)" = "$(id -u)" && continue
@@ -233,7 +240,7 @@ class SecureClusterTest {
                 echo "pid $!"
                 """.replace("WORKER/", cluster.workerHome() + "/")
                 .replace("CLUSTER", cluster.directory + "/cluster")
-                .replace("ANNS", scratch(annsJob).toString())
+                .replace("ANNS", workspace(annsJob).toString()).replace("MAPS", scratch(annsJob).toString())
                 .replace("LITTER", litter.toString());
         JobStatus escape = cluster.runJob("eve", cluster.prepare("eve", ShellJob.class, script, "rondo:/eve/loot"));
         kill(annsJob);
@@ -244,6 +251,34 @@ class SecureClusterTest {
                 "its files go",
                 () -> !Files.exists(litter)
                         && !Files.exists(scratch(escape.job()).getParent()));
+    }
+
+    /** Runs a script in a job with a jar, and returns the id of the job's process, and what the script has printed. */
+    private static List<String> runWithJar(String person, String script) throws Exception {
+        try (Rondo rondo = Rondo.connect(
+                cluster.daemons.addresses(), Map.of("rondo.secrets", cluster.bundle(person).toString()))) {
+            rondo.overwrite().setting("rondo.reducers", "1").run(ShellJob.class, "echo $PPID; " + script, "rondo:/" + person + "/warm");
+        }
+        return text(cluster.store(person), "/" + person + "/warm/part-r-00000").strip().lines().toList();
+    }
+
+    /** The second job could write nothing with the certificate of the first, which has ended. */
+    @Test
+    void aProcessStaysWarmForItsUserUntilThatIsRevoked() throws Exception {
+        assumeTrue(cluster.isolating, "only the superuser can start such a worker");
+        cluster.addPerson("cyd");
+        String litter = "note /tmp/rondo-litter-" + UUID.randomUUID();
+        List<String> first = runWithJar("cyd", "touch " + litter);
+
+        assertEquals(first, runWithJar("cyd", "ls " + litter + " 2>/dev/null; setsid sleep 600 <&- >&- 2>&- &"));
+        List<String> afterOrphan = runWithJar("cyd", "true");
+        assertNotEquals(first, afterOrphan);
+        assertNotEquals(afterOrphan, runWithJar("eve", "true"));
+
+        Path process = Path.of("/proc", afterOrphan.get(0));
+        assertTrue(Files.exists(process));
+        cluster.secrets("revoke", "cyd");
+        until("the warm process ends", () -> !Files.exists(process));
     }
 
     @Test
@@ -314,9 +349,9 @@ class SecureClusterTest {
         cluster.store("admin").mkdirs("/tmp", 01777);
         String job = cluster.jobs("eve")
                 .submit(cluster.prepare("eve", ShellJob.class, "mkfifo note; cat note", "rondo:/tmp/ann/data"));
-        until("the job's script runs", () -> Files.exists(scratch(job).resolve("note")));
+        until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
         cluster.store("ann").mkdirs("/tmp/ann/data", 0700);
-        Files.writeString(scratch(job).resolve("note"), "go on");
+        Files.writeString(workspace(job).resolve("note"), "go on");
         assertEquals(
                 "access-denied",
                 cluster.jobs("eve").await(job, status -> {}).failure().code());
@@ -329,9 +364,9 @@ class SecureClusterTest {
         String script = "test $(id -u) -gt " + SecureCluster.WORKER_USER
                 + " || exit; echo $$ > pid; mv pid note; while :; do kill -STOP -1; done";
         String job = cluster.jobs("eve").submit(cluster.prepare("eve", ShellJob.class, script, "rondo:/eve/stubborn"));
-        until("the job's script runs", () -> Files.exists(scratch(job).resolve("note")));
+        until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
         Path process =
-                Path.of("/proc", Files.readString(scratch(job).resolve("note")).strip(), "exe");
+                Path.of("/proc", Files.readString(workspace(job).resolve("note")).strip(), "exe");
         kill(job);
         until("its process ends", () -> !Files.exists(process));
     }
@@ -477,7 +512,7 @@ class SecureClusterTest {
         String job = cluster.jobs("eve").submit(cluster.prepare("eve", PipeBlockingJob.class, "rondo:/eve/blocked"));
         until("the pipe is full", () -> {
             assertNull(cluster.jobs("eve").show(job).status().failure());
-            return Files.exists(scratch(job).resolve("note"));
+            return Files.exists(workspace(job).resolve("note"));
         });
 
         assertAnnsJobWorks();
@@ -566,7 +601,7 @@ class SecureClusterTest {
     void bothAuthoritiesAreReplacedWhileAllDaemonsAndAJobRun() throws Exception {
         String job = cluster.jobs("ann")
                 .submit(cluster.prepare("ann", ShellJob.class, "mkfifo note; cat note", "rondo:/ann/lasting"));
-        until("the job's script runs", () -> Files.exists(scratch(job).resolve("note")));
+        until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
         Optional<CertifiedKey> old = RawTls.key(cluster.bundle("master-0").resolve("zookeeper.pem"));
         for (ReplacementStep step : ReplacementStep.values()) {
             cluster.secrets("replace", "zookeeper");
@@ -581,7 +616,7 @@ class SecureClusterTest {
                 "ZooKeeper refuses the old authority",
                 () -> RawTls.ask(zooKeeper, old, "srvr").startsWith("failed"));
         work("with new authorities");
-        Files.writeString(scratch(job).resolve("note"), "go on");
+        Files.writeString(workspace(job).resolve("note"), "go on");
         assertEquals(
                 JobState.SUCCEEDED, cluster.jobs("ann").await(job, status -> {}).state());
         assertEquals("go on\n", text(cluster.store("ann"), "/ann/lasting/part-r-00000"));

@@ -3,6 +3,7 @@ package io.rondo.worker.child;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.child.ToChild.MapOutputFile;
+import java.util.Optional;
 
 /** The messages from a job's process to its worker. */
 public sealed interface FromChild
@@ -35,8 +36,12 @@ public sealed interface FromChild
     /** What an attempt has just printed. It is sent at once, since the process may crash. */
     record Printed(AttemptId attempt, byte[] bytes) implements FromChild {}
 
-    /** The answer to {@link ToChild.End}: nothing of the job is left, and another may begin. */
-    record Vacated() implements FromChild {}
+    /**
+     * The answer to {@link ToChild.End}.
+     *
+     * @param trace what the job has left in the process, for people; empty if another job may begin
+     */
+    record Vacated(Optional<String> trace) implements FromChild {}
 
     /** Asks for the use of a bucket. The worker knows whose job this is, and where the bucket is. */
     record AskGrant(long request, String bucket) implements FromChild {}

@@ -16,9 +16,9 @@ import io.rondo.dfs.client.RondoFileStore;
 import io.rondo.dfs.client.StoreSettings;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.executed.resources.WorkerMemory;
-import io.rondo.engine.recorded.pipe.Watchdog;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.submit.HadoopJobs;
@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -108,21 +109,26 @@ final class JobProcess {
         Runtime.getRuntime().addShutdownHook(exitHook);
     }
 
-    /** Leaves nothing of the job that the next one could meet. If this fails or returns false, the process must end. */
-    synchronized boolean end() throws IOException {
-        if (code == null || !HadoopJobs.installed().forgetJob(code.loader())) {
-            return false;
+    /** Closes the job's classes and connections. Returns what cannot be undone, if anything. */
+    synchronized Optional<String> end() {
+        try {
+            if (code != null
+                    && begin.submission().settings().containsKey(JobSubmission.HADOOP_JOB)
+                    && !HadoopJobs.installed().forgetJob(code.loader())) {
+                return Optional.of("credentials, file systems or codecs in Hadoop's classes");
+            }
+            Runtime.getRuntime().removeShutdownHook(exitHook);
+            DaemonThreads.stop(threads);
+            attempts.close();
+            if (code != null) {
+                code.close();
+                code = null;
+            }
+            connections.close();
+            return Optional.empty();
+        } catch (IOException | RuntimeException e) {
+            return Optional.of("something that cannot be closed: " + e.getClass().getName());
         }
-        Runtime.getRuntime().removeShutdownHook(exitHook);
-        ProcessHandle.current()
-                .descendants()
-                .filter(process -> !Watchdog.is(process))
-                .forEach(ProcessHandle::destroyForcibly);
-        threads.shutdown();
-        attempts.close();
-        code.close();
-        connections.close();
-        return true;
     }
 
     void follow(ToChild message) {

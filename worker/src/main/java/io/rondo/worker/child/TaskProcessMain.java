@@ -6,9 +6,10 @@ import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * The main class of a job's process. The first message from the worker names the job, and another job may follow
+ * The main class of a task process. The first message from the worker names the job, and another job may follow
  * after {@link ToChild.End}. When that pipe ends, the worker is gone, and the process ends too.
  *
  * <p>Messages use descriptors 3 and 4, because a crashing JVM and child processes write to standard output.
@@ -48,8 +49,9 @@ public final class TaskProcessMain {
         Thread.setDefaultUncaughtExceptionHandler(TaskProcessMain::uncaught);
         MessagePipe<ToChild, FromChild> pipe = MessagePipe.ofChild(in, out);
         try {
-            while (pipe.read() instanceof ToChild.Begin begin && serve(pipe, begin)) {
-                pipe.write(new FromChild.Vacated());
+            JobTraces traces = new JobTraces();
+            while (pipe.read() instanceof ToChild.Begin begin) {
+                pipe.write(new FromChild.Vacated(serve(pipe, begin).or(traces::find)));
             }
         } catch (IOException e) {
             // The worker is gone, or has no more use for this process.
@@ -58,8 +60,8 @@ public final class TaskProcessMain {
         }
     }
 
-    /** Returns whether the process is fit for another job. */
-    private static boolean serve(MessagePipe<ToChild, FromChild> pipe, ToChild.Begin begin) throws IOException {
+    /** Returns what {@link JobProcess#end} does. */
+ private static Optional<String> serve(MessagePipe<ToChild, FromChild> pipe, ToChild.Begin begin) throws IOException {
         JobProcess process = new JobProcess(pipe, begin);
         for (ToChild next = pipe.read(); !(next instanceof ToChild.End); next = pipe.read()) {
             process.follow(next);

@@ -2,7 +2,6 @@ package io.rondo.worker.host;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.rpc.PeerRole;
@@ -10,6 +9,7 @@ import io.rondo.base.security.Bundle;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.attempt.RunningAttempt;
@@ -18,62 +18,42 @@ import io.rondo.worker.log.LogSink;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the attempts of each job in a process of its own, which is kept for later attempts of the job. Code that exits,
+ * Runs attempts in the processes of a {@link ProcessPool}, each of which serves one job at a time. Code that exits,
  * exhausts its heap or cannot be stopped ends only its own job's attempts on this worker.
- *
- * <p>A job of a series gets the process of an earlier one if it can; see {@link SpareProcesses}. That is so only where
- * jobs have no certificate or system user of their own.
  */
 public final class ChildJvmTaskRunner implements TaskRunner {
-    private static final long RENEWAL_CHECK_SECONDS = 2;
+    private static final long CHECK_SECONDS = 2;
+ private static final Duration WARM_TIME = Duration.ofMinutes(15);
     private static final Logger LOG = LoggerFactory.getLogger(ChildJvmTaskRunner.class);
 
     private final TaskProcesses processes;
     private final String worker;
-    private final Path scratch;
-    private final long memoryBytes;
+    private final TaskMemory memory;
     private final int slots;
     private final MapOutputRegistry outputs;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("task-kill"));
-    private final Map<String, ChildProcess> byJob = new ConcurrentHashMap<>();
-    /** The processes of jobs that ask for one for each task. */
-    private final Map<AttemptId, ChildProcess> byAttempt = new ConcurrentHashMap<>();
-
-    private final ScheduledExecutorService renewals =
-            Executors.newSingleThreadScheduledExecutor(new DaemonThreads("task-certificates"));
+    private final ScheduledExecutorService upkeep =
+            Executors.newSingleThreadScheduledExecutor(new DaemonThreads("task-upkeep"));
     private final Optional<JobCertificates> certificates;
-    private final IdleJobs idle;
-    private final SpareProcesses spares;
+    private final ProcessPool pool;
 
-    /** The jobs of series that have got a process here. Each inherits only once, so two cannot take turns with one process. */
-    private final Map<String, SpareProcesses.Kind> kinds = new HashMap<>();
-
-    private boolean closed;
-
-    /**
-     * @param memoryBytes for all slots together; reduced if the processes' heap is too small for it
-     * @param certifier asks the master for the key and certificate of a job
-     */
+    /** @param certifier asks the master for the key and certificate of a job */
     public ChildJvmTaskRunner(
             TaskProcesses processes,
             String worker,
             Path scratch,
-            long memoryBytes,
+            
             int slots,
             MapOutputRegistry outputs,
             UnaryOperator<String> certifier) {
@@ -81,49 +61,21 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                 processes.secrets().certificates(PeerRole.WORKER).map(own -> new JobCertificates(own, certifier));
         this.processes = processes;
         this.worker = worker;
-        this.scratch = scratch;
-        this.memoryBytes = memoryBytes;
+        this.memory = processes.memory(slots);
         this.slots = slots;
-        this.idle = new IdleJobs(slots);
-        this.spares = new SpareProcesses(slots, timer);
         this.outputs = outputs;
-        if (certificates.isPresent()) {
-            renewals.scheduleWithFixedDelay(
-                    RepeatedTask.loggingFailures(this::renewAll),
-                    RENEWAL_CHECK_SECONDS,
-                    RENEWAL_CHECK_SECONDS,
-                    TimeUnit.SECONDS);
-        }
+        this.pool = new ProcessPool(scratch, processes.users(), memory.total(), slots);
+        upkeep.scheduleWithFixedDelay(
+                RepeatedTask.loggingFailures(this::keepUp), CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
     public Report run(Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log) {
-        String job = attempt.id().job();
+        ProcessPool.Member member;
         try {
-            begin(job);
-            return runInProcess(assignment, submission, attempt, log);
-        } finally {
-            Optional.ofNullable(byAttempt.remove(attempt.id())).ifPresent(ChildProcess::close);
-            synchronized (this) {
-                idle.end(job);
-            }
-        }
-    }
-
-    /**
-     * A job whose process is ended keeps its files and its system user, and gets a new process for its next attempt.
-     */
-    private synchronized void begin(String job) {
-        for (String other : idle.begin(job)) {
-            Optional.ofNullable(byJob.get(other)).ifPresent(ChildProcess::close);
-        }
-    }
-
-    private Report runInProcess(Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log) {
-        ChildProcess process;
-        try {
-            process = process(attempt, submission, bundle(attempt.id().job()), log);
+            member = pool.acquire(request(submission, attempt, log));
         } catch (IOException e) {
+            dropUnusedCertificate(attempt.id().job());
             return new Report.Failed(
                     attempt.id(),
                     ErrorKind.RESOURCE,
@@ -131,62 +83,15 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                     "The worker could not start a process for the job: " + e.getMessage(),
                     "",
                     "");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return ExitReport.cancelled(attempt.id());
         }
-        return process.run(assignment, attempt, log);
-    }
-
-    private Optional<Bundle.Text> bundle(String job) {
-        return certificates.map(all -> all.of(job));
-    }
-
-    private void renewAll() {
-        byJob.forEach(this::renew);
-        byAttempt.forEach((attempt, process) -> renew(attempt.job(), process));
-    }
-
-    private List<ChildProcess> ofSingleAttempts(String job) {
-        return byAttempt.entrySet().stream()
-                .filter(one -> one.getKey().job().equals(job))
-                .map(Map.Entry::getValue)
-                .toList();
-    }
-
-    private void renew(String job, ChildProcess process) {
         try {
-            bundle(job).ifPresent(process::renew);
-        } catch (RondoException e) {
-            LOG.debug("{} keeps its certificate until the next try: {}", job, e.getMessage());
+            return member.process().run(assignment, attempt, log);
+        } finally {
+            pool.release(member);
         }
-        if (!byJob.containsKey(job) && ofSingleAttempts(job).isEmpty()) { // it has ended meanwhile
-            certificates.ifPresent(all -> all.forget(job));
-        }
-    }
-
-    private synchronized ChildProcess process(
-            RunningAttempt attempt, JobSubmission submission, Optional<Bundle.Text> bundle, LogSink log)
-            throws IOException {
-        if (closed) {
-            throw new IOException("the worker is stopping");
-        }
-        String job = attempt.id().job();
-        if (attempt.cancelled()) { // its job may be forgotten, and then nothing would end a new process
-            certificates.ifPresent(all -> all.forget(job));
-            throw new IOException("the attempt was cancelled");
-        }
-        if (needsOwnProcess(attempt.id(), submission)) {
-            ChildProcess own = start(job, submission, Optional.of(attempt.id()), bundle, log);
-            byAttempt.put(attempt.id(), own);
-            return own;
-        }
-        ChildProcess known = byJob.get(job);
-        if (known == null || known.gone()) {
-            if (known != null && processes.users().isPresent()) {
-                known.close(); // later this would kill the new process too
-            }
-            known = start(job, submission, Optional.empty(), bundle, log);
-            byJob.put(job, known);
-        }
-        return known;
     }
 
     /** The steps of a job's outputs are no tasks, and share a process. */
@@ -194,25 +99,32 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         return submission.jvmPerTask() && attempt.kind() != StageKind.OUTPUT;
     }
 
-    private ChildProcess start(
-            String job, JobSubmission submission, Optional<AttemptId> alone, Optional<Bundle.Text> bundle, LogSink log)
-            throws IOException {
-        TaskJvm jvm = TaskJvm.of(submission.requests(), processes, memoryBytes, slots, alone);
-        Optional<TaskUser> user = Optional.empty();
-        if (processes.users().isPresent()) {
-            user = Optional.of(processes.users().get().take(scratch.resolve(job)));
-        }
-        ToChild.Begin begin = new ToChild.Begin(
+    private ProcessPool.Request request(JobSubmission submission, RunningAttempt attempt, LogSink log) {
+        AttemptId id = attempt.id();
+        boolean single = needsOwnProcess(id, submission);
+        TaskJvm jvm = TaskJvm.of(submission.requests(), processes, memory, slots, id.kind(), single);
+        Optional<AttemptId> alone = single ? Optional.of(id) : Optional.empty();
+        Optional<Bundle.Text> bundle = certificates.map(all -> all.of(id.job()));
+        return new ProcessPool.Request(
+                attempt,
+                Workspace.Kind.of(submission, jvm),
+                jvm.heapBytes(),
+                single,
+                workspace -> ChildProcess.start(processes, jvm, workspace, submission, alone, timer, log),
+                (process, workspace) -> process.begin(
+                        begin(id.job(), submission, workspace, jvm, bundle),
+                        new JobMapOutputs(id.job(), workspace.jobDirectory(), outputs)));
+    }
+
+    private ToChild.Begin begin(
+            String job, JobSubmission submission, Workspace workspace, TaskJvm jvm, Optional<Bundle.Text> bundle) {
+        return new ToChild.Begin(
                 job,
                 submission,
                 worker,
                 processes.cluster().stream().map(Object::toString).toList(),
                 bundle.isPresent() ? "" : processes.secrets().jobToken(job),
-                (user.isPresent() ? scratch.resolve(job) : scratch)
-                        .toAbsolutePath()
-                        .toString(),
-                jvm.engineBytes(),
-                alone.isPresent() ? 1 : slots,
+                workspace.jobDirectory().getParent().toString(), jvm.size().engine(), jvm.size().tasks(),
                 new ToChild.Store(
                         processes.store().replication(),
                         processes.store().writeQuorum(),
@@ -220,77 +132,47 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                         processes.store().timeout().toMillis()),
                 bundle,
                 processes.buckets().isPresent());
-        Optional<SpareProcesses.Kind> kind = SpareProcesses.Kind.of(submission, jvm)
-                .filter(any ->
-                        alone.isEmpty() && bundle.isEmpty() && processes.users().isEmpty());
-        if (kind.isPresent() && kinds.put(job, kind.get()) == null) {
-            Optional<ChildProcess> inherited = inherit(kind.get(), begin, log);
-            if (inherited.isPresent()) {
-                return inherited.get();
-            }
         }
-        return ChildProcess.start(processes, jvm, user, begin, alone, kind.isPresent(), outputs, timer, log);
+
+    private void keepUp() {
+        pool.endWarm(WARM_TIME, kind -> certificates.isPresent() && certificates.get().isRevoked(kind.serial()));
+        certificates.ifPresent(all -> pool.jobs().forEach(job -> renew(all, job)));
     }
 
-    /**
-     * A worker learns of a job's end only some seconds later if it holds nothing of the job. So a job without attempts
-     * gives its process up too, and gets a new one if it needs one.
-     */
-    private Optional<ChildProcess> inherit(SpareProcesses.Kind kind, ToChild.Begin begin, LogSink log) {
-        Optional<ChildProcess> spare = spares.take(kind);
-        if (spare.isEmpty()) {
-            byJob.keySet().stream()
-                    .filter(other -> kind.equals(kinds.get(other))
-                            && !idle.runs(other)
-                            && !byJob.get(other).preparesCommit())
-                    .findAny()
-                    .ifPresent(other -> spares.offer(kind, byJob.remove(other)));
-            spare = spares.take(kind);
-        }
+    private void renew(JobCertificates all, String job) {
         try {
-            if (spare.isPresent()) {
-                spare.get().inherit(begin, log);
-            }
-            return spare;
-        } catch (IOException e) {
-            LOG.debug("{} gets a new process: {}", begin.job(), e.toString());
-            spare.get().close();
-            return Optional.empty();
+            Bundle.Text current = all.of(job);
+            pool.processesOf(job).forEach(process -> process.renew(job, current));
+        } catch (RondoException e) {
+            LOG.debug("{} keeps its certificate until the next try: {}", job, e.getMessage());
         }
+        dropUnusedCertificate(job); // it may have ended meanwhile
+    }
+
+    private void dropUnusedCertificate(String job) {
+        if (!pool.jobs().contains(job)) {
+            certificates.ifPresent(all -> all.forget(job));
+        }
+    }
+
+    @Override
+    public void ended(String job) {
+        pool.ended(job);
     }
 
     @Override
     public void forget(String job) throws IOException {
-        ChildProcess process;
-        synchronized (this) {
-            process = byJob.remove(job);
-            idle.forget(job);
-            SpareProcesses.Kind kind = kinds.remove(job);
-            if (process != null && kind != null && !closed && !idle.runs(job)) {
-                spares.offer(kind, process);
-                process = null;
-            }
-        }
-        certificates.ifPresent(all -> all.forget(job));
-        if (process != null) {
-            process.close();
-        }
-        ofSingleAttempts(job).forEach(ChildProcess::close);
-        if (processes.users().isPresent()) {
-            processes.users().get().release(scratch.resolve(job));
+        try {
+            pool.forget(job);
+        } finally {
+            dropUnusedCertificate(job);
         }
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        spares.close();
-        try (Closer closer = new Closer()) {
-            Stream.concat(byJob.keySet().stream(), byAttempt.keySet().stream().map(AttemptId::job))
-                    .distinct()
-                    .forEach(job -> closer.add(() -> forget(job)));
-        }
+    public void close() {
+        pool.close();
         timer.shutdownNow();
-        renewals.shutdownNow();
+        upkeep.shutdownNow();
     }
 }

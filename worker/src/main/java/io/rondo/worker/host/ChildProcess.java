@@ -1,6 +1,6 @@
 package io.rondo.worker.host;
 
-import io.rondo.base.disk.Disk;
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.security.Bundle;
@@ -12,7 +12,7 @@ import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.data.storage.BucketGrant;
 import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.attempt.RunningAttempt;
@@ -21,10 +21,8 @@ import io.rondo.worker.child.MessagePipe;
 import io.rondo.worker.child.TaskProcessMain;
 import io.rondo.worker.child.ToChild;
 import io.rondo.worker.log.LogSink;
-import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,11 +37,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A job's process, from its start to its end. Between two attempts it may go to another job of the same series. */
+/** A task process, from its start to its end. It serves one job at a time. */
 final class ChildProcess {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
@@ -52,10 +48,10 @@ final class ChildProcess {
     private static final int MAX_INTERIM_BYTES = 64 << 10;
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Removed at the end, unless it is the directory of a job. */
-    private final Optional<Path> ownDirectory;
-    /** Whether the job may have other processes on this worker. */
-    private final boolean hasSiblings;
+    /** Includes a full collection of the heap. */
+    private static final long VACATING_SECONDS = 10;
+
+    private static final int MAX_TRACE_CHARS = 200;
 
     private final TaskJvm jvm;
     private final ProcessGroup group;
@@ -75,10 +71,18 @@ final class ChildProcess {
 
     private volatile JobMapOutputs outputs;
     private volatile boolean inherited;
-    private volatile boolean preparesCommit;
+    
+    /** Whether the job may have other processes on this worker. */
+    private volatile boolean hasSiblings;
 
-    /** Tells whether the process has got rid of its job after {@link #endJob}. */
-    private volatile CompletableFuture<Boolean> vacated = new CompletableFuture<>();
+    /** Completes when the process has been sent its job. */
+    private volatile CompletableFuture<Void> begun;
+
+    /** The answer to {@link #endJob}. */
+    private volatile CompletableFuture<Optional<String>> vacated = new CompletableFuture<>();
+
+    /** Whether an attempt has failed in a way that an earlier job may have caused. */
+    private volatile boolean suspect;
 
     /** Whether an attempt has failed or was cancelled, and so may have left the process in any state. */
     private volatile boolean troubled;
@@ -87,7 +91,7 @@ final class ChildProcess {
     private volatile Report.Failed cause;
     private volatile ExitReport exit;
 
-    /** The last one that was sent; null without certificates. */
+    /** The last one that was sent; null without certificates, and between jobs. */
     private volatile Bundle.Text certificate;
 
     /** The log of the attempt that was begun last. */
@@ -96,57 +100,48 @@ final class ChildProcess {
     private record Pending(RunningAttempt attempt, LogSink log, CompletableFuture<Report> end) {}
 
     private ChildProcess(
-            Optional<Path> ownDirectory,
             boolean hasSiblings,
             TaskJvm jvm,
             ProcessGroup group,
-            JobMapOutputs outputs,
             Optional<BucketGrant.Source> grants,
             ScheduledExecutorService timer) {
         this.grants = grants;
-        this.ownDirectory = ownDirectory;
         this.hasSiblings = hasSiblings;
         this.jvm = jvm;
         this.group = group;
         this.process = group.leader();
         this.pipe = MessagePipe.ofParent(process.getInputStream(), process.getOutputStream());
-        this.outputs = outputs;
         this.timer = timer;
         this.log = new LogTail(process.getErrorStream(), this::printedByProcess);
     }
 
     /**
      * @param alone the only attempt that the process will run, if so
-     * @param inSeries whether it may go to other jobs
      * @param first the log of the attempt for which the process is started
      */
     static ChildProcess start(
             TaskProcesses how,
             TaskJvm jvm,
-            Optional<TaskUser> user,
-            ToChild.Begin begin,
-            Optional<AttemptId> alone,
-            boolean inSeries,
-            MapOutputRegistry outputs,
+            Workspace workspace, JobSubmission job, Optional<AttemptId> alone,
             ScheduledExecutorService timer,
             LogSink first)
             throws IOException {
-        JobMapOutputs ofJob = admit(begin, outputs);
-        Path directory = inSeries
-                ? ofJob.directory().resolveSibling(WorkerContext.PROCESS_DIRECTORY + UUID.randomUUID())
-                : ofJob.directory();
+        Optional<TaskUser> user = workspace.user();
+Path directory = workspace.workingDirectory();
         PrivateFiles.makeDirectories(directory);
         List<String> command = new ArrayList<>();
         // Only the job's user may make a directory there.
         alone.ifPresent(id -> command.addAll(
-                List.of("/bin/sh", "-c", "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\"", "./.work-" + id.name())));
+                List.of("/bin/sh", "-c", "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\"", "./" + WorkerContext.PROCESS_DIRECTORY + id.name())));
         command.addAll(TaskProcessMain.LAUNCHER);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         List<String> flags = new ArrayList<>();
         // A file with the report of a crash would be deleted with the job's other files.
         flags.add("-XX:+ErrorFileToStderr");
         flags.add("-Dslf4j.internal.verbosity=ERROR"); // remarks on the class path are nothing that a task has said
-
+        if (workspace.kind().isPresent()) {
+            flags.add("-Djava.io.tmpdir=" + directory);
+        }
         command.addAll(jvm.options(flags));
         if (user.isPresent()) { // it has no account, and HDFS must see the same name as from the worker
             command.addAll(List.of(
@@ -160,41 +155,25 @@ final class ChildProcess {
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));
         command.add(TaskProcessMain.class.getName());
-        ProcessGroup group;
-        try {
-            group = ProcessGroup.start(command, directory, user, how.buckets().isPresent());
-        } catch (IOException e) {
-            if (inSeries) {
-                Files.delete(directory);
-            }
-            throw e;
-        }
+        ProcessGroup group = ProcessGroup.start(command, directory, user, how.buckets().isPresent());
         ChildProcess child = new ChildProcess(
-                inSeries ? Optional.of(directory) : Optional.empty(),
-                begin.submission().jvmPerTask(),
-                jvm,
-                group,
-                ofJob,
-                how.buckets().map(file -> file.grantsOf(begin.submission().user())),
-                timer);
-        DaemonThreads threads = new DaemonThreads("task-process");
+                job.jvmPerTask(), jvm, group, how.buckets().map(file -> file.grantsOf(job.user())), timer);
         child.lastLog = first;
-        threads.newThread(child.log).start();
-        threads.newThread(child::listen).start();
-        child.certificate = begin.certificate().orElse(null);
-        try {
-            child.pipe.write(begin);
-        } catch (IOException e) { // it may have ended already; run() reports why, from its exit code and its log
-            LOG.debug("the process of {} accepts no messages: {}", begin.job(), e.toString());
-            child.kill();
-        }
+        new DaemonThreads("task-process").newThread(child.log).start();
         return child;
     }
 
-    private static JobMapOutputs admit(ToChild.Begin begin, MapOutputRegistry all) throws IOException {
-        Path directory = Path.of(begin.scratch(), begin.job());
-        PrivateFiles.makeDirectories(directory);
-        return new JobMapOutputs(begin.job(), directory, all);
+    /** Gives the process its first job, or another after {@link #endJob}. */
+    synchronized void begin(ToChild.Begin begin, JobMapOutputs ofJob) {
+        inherited = outputs != null;
+        outputs = ofJob;
+        certificate = begin.certificate().orElse(null);
+        begun = post(begin);
+        if (inherited) {
+            log.clear();
+        } else {
+            new DaemonThreads("task-process").newThread(this::listen).start();
+        }
     }
 
     private String job() {
@@ -203,43 +182,46 @@ final class ChildProcess {
 
     /** Whether it takes no further attempt. What an earlier job has left may be the cause of a failure, so a retry starts afresh. */
     boolean gone() {
-        return stopping || exit != null || !process.isAlive() || (inherited && troubled);
+        return stopping || exit != null || !process.isAlive() || suspect;
     }
 
-    /** Whether it has taken a step of its job's output but not the last, and so may hold a committer's state. */
-    boolean preparesCommit() {
-        return preparesCommit;
+    boolean isAlive() {
+        return process.isAlive();
     }
 
-    /** Tells the process that its job, of which no attempt runs, needs it no more. False if it is unfit for another. */
+    /** Whether it has been killed, or is about to exit. */
+    boolean stopping() {
+        return stopping;
+    }
+
+    void onExit(Runnable action) {
+        process.onExit().thenRunAsync(action, new DaemonThreads("task-exit").atMost(1));
+    }
+
+    /** From now on, killing it leaves the other processes of its system user alone. */
+    void spareSiblings() {
+        hasSiblings = true;
+    }
+
+    /** Has the process drop its job, of which no attempt runs. Returns whether it is then fit for another. */
     boolean endJob() {
         if (gone() || troubled) {
             return false;
         }
-        vacated = new CompletableFuture<Boolean>().completeOnTimeout(false, GRACE_SECONDS, TimeUnit.SECONDS);
-        try {
-            pipe.write(new ToChild.End());
-            return true;
-        } catch (IOException e) {
-            return false;
+        synchronized (this) {
+            certificate = null;
+            lastLog = (bytes, offset, length) -> {};
+            vacated = new CompletableFuture<>();
+            post(new ToChild.End());
         }
-    }
-
-    /** Gives the process to another job after {@link #endJob}, with an empty working directory. */
-    void inherit(ToChild.Begin begin, LogSink first) throws IOException {
-        if (!vacated.join()) {
-            throw new IOException("the process of " + job() + " has ended, or still works for it");
-        }
-        try (Stream<Path> files = Files.list(ownDirectory.orElseThrow())) {
-            for (Path left : files.toList()) {
-                Disk.deleteTree(left);
-            }
-        }
-        outputs = admit(begin, outputs.all());
-        inherited = true;
-        preparesCommit = false;
-        lastLog = first;
-        pipe.write(begin);
+        Optional<String> trace = vacated.completeOnTimeout(
+                        Optional.of("a process that does not answer"), VACATING_SECONDS, TimeUnit.SECONDS)
+                .join();
+        trace.ifPresent(left -> LOG.info(
+                "The process of {} is not kept warm, since the job has left {}",
+                job(),
+                left.substring(0, Math.min(left.length(), MAX_TRACE_CHARS))));
+        return trace.isEmpty();
     }
 
     /** Nothing tells whose the output of native code, of a child process or of the JVM is, so all attempts get it. */
@@ -250,15 +232,13 @@ final class ChildProcess {
 
     Report run(Assignment assignment, RunningAttempt attempt, LogSink printed) {
         lastLog = printed;
-        if (assignment instanceof Assignment.RunOutput step) {
-            preparesCommit = step.action() != WorkerProtocol.OutputAction.CLEAN;
-        }
         AttemptId id = attempt.id();
         CompletableFuture<Report> end = new CompletableFuture<>();
         pending.put(id, new Pending(attempt, printed, end));
         try {
             attempt.begin(() -> cancel(id));
-            pipe.write(new ToChild.Run(assignment));
+            begun.join();
+pipe.write(new ToChild.Run(assignment));
         } catch (CancellationException e) {
             pending.remove(id);
             end.complete(ExitReport.cancelled(id));
@@ -276,8 +256,8 @@ final class ChildProcess {
         if (report instanceof Report.Failed || attempt.cancelled()) {
             troubled = true;
         }
-        if (inherited && troubled && pending.isEmpty()) {
-            close();
+        if (inherited && !attempt.cancelled() && report instanceof Report.Failed failed && failed.kind() != ErrorKind.RETRYABLE) {
+            suspect = true;
         }
         return report;
     }
@@ -288,22 +268,22 @@ final class ChildProcess {
     }
 
     /** Sends the process its job's certificate, unless it has this one. */
-    synchronized void renew(Bundle.Text current) {
-        if (!current.equals(certificate)) {
+    synchronized void renew(String job, Bundle.Text current) {
+ if (certificate != null && job.equals(job()) && !current.equals(certificate)) {
             certificate = current;
             post(new ToChild.Renew(current));
         }
     }
 
     /** Does not block, since threads that serve all jobs call this, and the process may have stopped reading. */
-    private void post(ToChild message) {
-        messages.execute(() -> {
+    private CompletableFuture<Void> post(ToChild message) {
+        return CompletableFuture.runAsync(() -> {
             try {
                 pipe.write(message);
             } catch (IOException e) {
-                LOG.debug("the process of {} has ended before it got {}: {}", job(), message, e.toString());
+                LOG.debug("the process of {} accepts no messages: {}", job(), e.toString());
             }
-        });
+        }, messages);
     }
 
     /** Kills the process if the attempt still runs: its code ignored the interrupt. */
@@ -365,8 +345,7 @@ final class ChildProcess {
             if (pending.containsKey(hold.map())) {
                 outputs.add(hold.map(), hold.output().output());
             }
-        } else if (message instanceof FromChild.Vacated) {
-            vacated.complete(true);
+        } else if (message instanceof FromChild.Vacated answer) { vacated.complete(answer.trace());
         } else if (message instanceof FromChild.Release drop) {
             outputs.drop(drop.map());
         } else if (message instanceof FromChild.Find find) {
@@ -432,17 +411,11 @@ final class ChildProcess {
             code = -1;
         }
         exit = new ExitReport(code, stopping, cause, jvm, log.tail(LOG_TIMEOUT));
-        vacated.complete(false);
+        vacated.complete(Optional.of("a process that has exited"));
         ExitReport known = exit;
         pending.values()
                 .forEach(one -> one.end().complete(known.of(one.attempt().id())));
-        try {
-            if (ownDirectory.isPresent()) {
-                Disk.deleteTree(ownDirectory.get());
-            }
-        } catch (IOException e) {
-            LOG.debug("{} stays until the worker ends: {}", ownDirectory.get(), e.toString());
-        }
+        
     }
 
     private void kill() {

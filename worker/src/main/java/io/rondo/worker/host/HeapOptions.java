@@ -20,8 +20,13 @@ record HeapOptions(List<String> options) {
         return size("-Xmx|-XX:MaxHeapSize=").or(() -> share(machineBytes)).orElseGet(() -> withRoom(otherwise));
     }
 
+    /** The memory that the options tell the JVM to take for the machine's. */
+    Optional<Long> machine() {
+        return size("-XX:MaxRAM=");
+    }
+
     private Optional<Long> share(LongSupplier machineBytes) {
-        Optional<Long> memory = size("-XX:MaxRAM=");
+        Optional<Long> memory = machine();
         return last("-XX:MaxRAMPercentage=(\\d+(?:\\.\\d*)?)")
                 .map(found -> Double.parseDouble(found.group(1)) / 100)
                 .or(() -> memory.map(given -> USUAL_SHARE))

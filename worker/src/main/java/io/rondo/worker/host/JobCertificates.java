@@ -40,6 +40,11 @@ final class JobCertificates {
         return byJob.get(job, () -> new Issued(certifier.apply(job), own, System.nanoTime()));
     }
 
+    /** @param serial of a person's certificate */
+    boolean isRevoked(String serial) {
+        return worker.current().trust().isRevoked(serial);
+    }
+
     void forget(String job) {
         byJob.remove(job, issued -> {});
     }

@@ -15,7 +15,7 @@ final class LogTail implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(LogTail.class);
 
     private final InputStream in;
-    private final LastLines lines = new LastLines();
+    private volatile LastLines lines = new LastLines();
     private final LogSink copy;
     private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -32,6 +32,10 @@ final class LogTail implements Runnable {
     /** Adds to the last lines what the process has printed in another way. */
     void add(byte[] printed) {
         lines.add(printed, 0, printed.length);
+    }
+
+    void clear() {
+        lines = new LastLines();
     }
 
     @Override

@@ -39,6 +39,11 @@ public record MixedTaskRunner(TaskRunner inProcess, Optional<TaskRunner> inChild
     }
 
     @Override
+    public void ended(String job) {
+        inChildren.ifPresent(runner -> runner.ended(job));
+    }
+
+    @Override
     public void forget(String job) throws IOException {
         inProcess.forget(job);
         if (inChildren.isPresent()) {

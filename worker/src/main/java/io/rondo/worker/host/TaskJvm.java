@@ -4,60 +4,46 @@ import com.sun.management.OperatingSystemMXBean;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Quantities;
-import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.TaskRequests;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * The heap and the options of one process for a job's tasks: what the worker offers, raised to what the job asks for.
+ * The size and the options of one process for a job's tasks.
  *
- * @param engineBytes the part of the heap for the engine's tables, segments and buffers
  * @param hasOwnOptions whether some of the user's options are the job's
  */
-record TaskJvm(long heapBytes, long engineBytes, UserOptions user, boolean hasOwnOptions) {
-    private static final double ENGINE_SHARE = 0.4;
-
-    /** A heap that took more of the machine would be ended by the kernel before its collector felt any need. */
-    private static final double MACHINE_SHARE = 0.75;
+record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOptions) {
+    /** All tasks stop for each collection, so more tasks must not make collections more frequent. */
+    private static final long YOUNG_MEGABYTES_PER_TASK = 96;
 
     /**
-     * Throws RESOURCE {@code too-much-memory} if this machine is too small for one task.
+     * Throws RESOURCE {@code too-much-memory} if this worker is too small for the task, which an older master does not
+     * check.
      *
-     * @param workerMemory the worker's {@code rondo.worker-memory}
-     * @param alone the only attempt that the process will run, if so
+     * @param single whether the process will run only this attempt
      */
-    static TaskJvm of(TaskRequests asked, TaskProcesses how, long workerMemory, int slots, Optional<AttemptId> alone) {
-        List<String> own = asked.javaOptions(
-                alone.filter(id -> id.kind() == StageKind.REDUCE).isPresent());
-        UserOptions user = new UserOptions(System.getenv(), how.users().isEmpty(), own);
-        // A job's own options do not enlarge the heap, or they would get around its queue's limit.
-        long offeredHeap = new UserOptions(System.getenv(), how.users().isEmpty(), List.of()).taskHeap(how.heapBytes());
-        long engine = Math.min(workerMemory, (long) (offeredHeap * ENGINE_SHARE)) / (alone.isPresent() ? slots : 1);
-        // A site's files ask for the memory of YARN's machines, whatever a job needs.
-        long each = asked.settings().containsKey(JobSubmission.HADOOP_JOB)
-                ? Math.min(asked.memory(), (long) (machineBytes() * MACHINE_SHARE))
-                : asked.memory();
-        long heap = each == 0 ? 0 : heapFor(each, alone.isPresent() ? 1 : slots, machineBytes());
-        return heap > offeredHeap
-                ? new TaskJvm(heap, (long) (heap * ENGINE_SHARE), user, !own.isEmpty())
-                : new TaskJvm(offeredHeap, engine, user, !own.isEmpty());
-    }
-
-    static long heapFor(long each, int tasks, long machineBytes) {
-        long most = (long) (machineBytes * MACHINE_SHARE);
-        if (each > most) {
+    static TaskJvm of(
+            TaskRequests asked, TaskProcesses how, TaskMemory memory, int slots, StageKind kind, boolean single) {
+        if (kind != StageKind.OUTPUT && !memory.suffices(asked)) {
             throw new RondoException(
                     ErrorKind.RESOURCE,
                     "too-much-memory",
-                    "The job asks for " + Quantities.bytes(each) + " for each task, and this worker's machine can give "
-                            + Quantities.bytes(most) + ". Lower rondo.task-memory.");
+                    "The job asks for " + Quantities.bytes(asked.memory()) + " for each task, and this worker can give "
+                            + Quantities.bytes(memory.total()) + ". Lower rondo.task-memory.");
         }
-        return Math.min(most, each * tasks);
+        List<String> own = asked.javaOptions(single && kind == StageKind.REDUCE);
+        return new TaskJvm(
+                memory.processFor(asked, slots, single),
+                new UserOptions(System.getenv(), how.users().isEmpty(), own),
+                !own.isEmpty());
+    }
+
+    long heapBytes() {
+        return size.heap();
     }
 
     /** In a container, its limit. */
@@ -67,9 +53,12 @@ record TaskJvm(long heapBytes, long engineBytes, UserOptions user, boolean hasOw
 
     /** Returns the options for the command line, with these flags among Rondo's. */
     List<String> options(List<String> further) {
-        List<String> flags = new ArrayList<>(JvmFlags.forHeapOf(heapBytes >> 20));
+        long megabytes = heapBytes() >> 20;
+        long young = Math.min(megabytes / 4, Math.max(2, size.tasks()) * YOUNG_MEGABYTES_PER_TASK);
+        List<String> flags = new ArrayList<>(JvmFlags.forHeapOf(megabytes));
+        flags.replaceAll(flag -> flag.startsWith("-Xmn") ? "-Xmn" + young + "m" : flag);
         flags.addAll(JvmFlags.ofEveryChild());
         flags.addAll(further);
-        return user.over(flags, heapBytes);
+        return user.over(flags, heapBytes());
     }
 }

@@ -6,6 +6,7 @@ import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.Secrets;
 import io.rondo.dfs.client.StoreSettings;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,6 @@ import java.util.Optional;
 /**
  * How to start processes for users' code.
  *
- * @param heapBytes the heap of each process, unless its job asks for more
  * @param cluster addresses of the masters and the store
  * @param store settings for writing to the store
  * @param secrets the worker's; a process gets only the credential of its job
@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param buckets empty if jobs may use the worker's own credentials for buckets
  */
 public record TaskProcesses(
-        long heapBytes,
+        HeapSizes heaps,
         List<Address> cluster,
         StoreSettings store,
         Secrets secrets,
@@ -29,15 +29,12 @@ public record TaskProcesses(
         Optional<BucketFile> buckets) {
     private static final Duration STORE_TIMEOUT = Duration.ofSeconds(60);
 
-    /**
-     * How a worker starts processes for users' code. Their heap is {@code rondo.task-heap}, or as large as this
-     * process's.
-     */
+    /** How a worker starts processes for users' code. */
     public static TaskProcesses of(Settings settings, List<Address> cluster, Secrets secrets) {
         boolean certified = secrets.certificates(PeerRole.WORKER).isPresent();
         String users = settings.text(SettingKey.TASK_USERS);
         return new TaskProcesses(
-                heap(settings),
+                HeapSizes.of(settings),
                 cluster,
                 new StoreSettings(
                         settings.number(SettingKey.REPLICATION),
@@ -52,12 +49,17 @@ public record TaskProcesses(
     /** For a minicluster in one process, whose jobs have the rights of that process. */
     public static TaskProcesses onOwnMachine(
             Settings settings, List<Address> cluster, StoreSettings store, Secrets secrets) {
-        return new TaskProcesses(heap(settings), cluster, store, secrets, Optional.empty(), Optional.empty());
+        return new TaskProcesses(HeapSizes.of(settings), cluster, store, secrets, Optional.empty(), Optional.empty());
     }
 
-    private static long heap(Settings settings) {
-        long heap = settings.bytes(SettingKey.TASK_HEAP);
-        return heap == 0 ? Runtime.getRuntime().maxMemory() : heap;
+    /** The same for one of several workers in this process. */
+    public TaskProcesses sharedBy(int workers) {
+        return new TaskProcesses(heaps.sharedBy(workers), cluster, store, secrets, users, buckets);
+    }
+
+    /** What a worker with so many slots has for its tasks. */
+    public TaskMemory memory(int slots) {
+        return heaps.memory(slots, new UserOptions(System.getenv(), users.isEmpty(), List.of()));
     }
 
     public TaskProcesses {

@@ -17,6 +17,9 @@ public interface TaskRunner extends AutoCloseable {
      */
     Report run(Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log);
 
+    /** Announces {@link #forget} without blocking, so that the next job can wait for what this one leaves. */
+    default void ended(String job) {}
+
     /** Releases the code and processes of a job that is over. Its attempts must have been cancelled. */
     void forget(String job) throws IOException;
 

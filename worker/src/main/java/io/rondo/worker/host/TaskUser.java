@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A system user, and the group of the same number, as whom one job runs. The worker has the right to change users and
+ * A system user, and the group of the same number, as whom one job runs at a time. The worker has the right to change users and
  * no other, so it kills the job's processes and deletes its files by running commands as that user.
  *
  * @param killer a user id that no job has

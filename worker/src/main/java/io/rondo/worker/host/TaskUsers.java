@@ -10,17 +10,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives each job on a worker a system user of its own, from the range {@code rondo.task-users}. Thread-safe. */
+/** Gives each {@link Workspace} of a worker a system user of its own, from the range {@code rondo.task-users}. Thread-safe. */
 public final class TaskUsers {
     private static final Logger LOG = LoggerFactory.getLogger(TaskUsers.class);
     private static final String CONSEQUENCE =
@@ -31,7 +29,7 @@ public final class TaskUsers {
     /** No job gets this user; it kills the processes of the others. */
     private final int last;
 
-    private final Map<Path, TaskUser> byJob = new HashMap<>();
+    
     /** Includes users whose cleaning runs or has failed. */
     private final Set<TaskUser> taken = new HashSet<>();
 
@@ -126,40 +124,37 @@ public final class TaskUsers {
         }
     }
 
-    /** The directory that a job's user owns, within the worker's directory of that job. */
+    /** The directory that a job's user owns, within the worker's directory of that job or of its workspace. */
     static Path ownDirectory(Path job) {
         return job.resolve(job.getFileName());
     }
 
-    /** The user of a job's directory. Users are taken in turn, so one is used again as late as possible. */
-    synchronized TaskUser take(Path job) throws IOException {
-        for (int tried = 0; !byJob.containsKey(job); tried++) {
-            if (tried == last - first) {
-                throw new IOException("all users of rondo.task-users have a job; give the worker a larger range");
-            }
+    synchronized boolean allTaken() {
+        return taken.size() == last - first;
+    }
+
+    /** Takes a user, and makes its directory. Users are taken in turn, so one is used again as late as possible. */
+    synchronized TaskUser take(Path workspace) throws IOException {
+        while (!allTaken()) {
             TaskUser user = new TaskUser(next, last);
             next = next + 1 == last ? first : next + 1;
             if (!taken.contains(user)) {
                 user.killAll();
-                user.makeDirectory(ownDirectory(job));
+                user.makeDirectory(ownDirectory(workspace));
                 taken.add(user);
-                byJob.put(job, user);
+                return user;
             }
         }
-        return byJob.get(job);
+        throw new IOException("all users of rondo.task-users have a job; give the worker a larger range");
     }
 
-    /** Kills the job's processes and deletes its files. If that fails, no other job gets the user. */
-    void release(Path job) throws IOException {
-        TaskUser user;
-        synchronized (this) {
-            user = byJob.remove(job);
+    /** Kills the user's processes and deletes its files in these directories. If that fails, no other job gets the user. */
+    void release(TaskUser user, List<Path> directories) throws IOException {
+        for (Path directory : directories) {
+            clean(user, directory);
         }
-        if (user != null) {
-            clean(user, job);
-            synchronized (this) {
-                taken.remove(user);
-            }
+        synchronized (this) {
+            taken.remove(user);
         }
     }
 

@@ -88,8 +88,8 @@ public final class UserOptions {
     }
 
     /**
-     * Returns the heap of a task process. An early limit does not count: it has sized the worker's own heap, which the worker
-     * offers unless {@code rondo.task-heap} is set.
+     * Returns the heap of a task process. An early limit does not count: it has sized the worker's own heap, which is the
+     * least that the worker offers unless {@code rondo.task-heap} is set.
      */
     long taskHeap(long offered) {
         return new HeapOptions(all)
@@ -130,7 +130,7 @@ public final class UserOptions {
         return Pattern.compile(beginning).matcher(option).lookingAt();
     }
 
-    /** Jobs with equal options may use one process: see {@link SpareProcesses.Kind}. */
+    /** Jobs with equal options may use one process: see {@link Workspace.Kind}. */
     @Override
     public boolean equals(Object other) {
         return other instanceof UserOptions that

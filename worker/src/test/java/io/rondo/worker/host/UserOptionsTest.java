@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.config.JavaOptions;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ class UserOptionsTest {
     private void assertOfTask(String expected, Map<String, String> variables, String ofJob) throws Exception {
         UserOptions user = new UserOptions(variables, true, JavaOptions.split(ofJob));
         List<String> command = new ArrayList<>(List.of(JAVA));
-        command.addAll(new TaskJvm(user.taskHeap(256 << 20), 0, user, false).options(ClassArchive.flags("absent.jsa")));
+        command.addAll(new TaskJvm(new TaskMemory.ProcessSize(user.taskHeap(256 << 20), 0, 1), user, false).options(ClassArchive.flags("absent.jsa")));
         command.addAll(List.of("-XX:+PrintFlagsFinal", "-XshowSettings:properties", "-version"));
         assertPrints(expected, variables, command);
     }

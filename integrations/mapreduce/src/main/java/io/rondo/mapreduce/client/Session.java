@@ -11,7 +11,6 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.mapreduce.JobID;
@@ -24,7 +23,7 @@ public final class Session {
     private static final long CLEANING_MILLIS = 3_000;
 
     private final Engine engine;
-    private final UUID id = UUID.randomUUID();
+    
 
     /** Sorted, since the ids of the two APIs are never equal, but compare as they should. */
     private final Map<JobID, FollowedJob> jobs = new ConcurrentSkipListMap<>();
@@ -38,9 +37,7 @@ public final class Session {
         this.engine = engine;
     }
 
-    UUID id() {
-        return id;
-    }
+    
 
     Engine engine() {
         return engine;

@@ -26,7 +26,6 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -222,8 +221,6 @@ final class Submission {
             }
             if (ownProcesses || need.isPresent()) {
                 settings.put(JobSubmission.TASKS_TAKE_TURNS, "true");
-            } else if (!session.embedded()) {
-                settings.put(JobSubmission.SERIES, series());
             }
             for (String key : List.of(MRJobConfig.MAP_MAX_ATTEMPTS, MRJobConfig.REDUCE_MAX_ATTEMPTS)) {
                 if (!isDefault(conf, key)) {
@@ -245,14 +242,7 @@ final class Submission {
         }
     }
 
-    /** Tasks set the system properties of their options, which stay in the process. So other options begin another series. */
-    private String series() {
-        return session.id() + "-"
-                + Objects.hash(
-                        conf.get(MRJobConfig.MAP_JAVA_OPTS),
-                        conf.get(MRJobConfig.REDUCE_JAVA_OPTS),
-                        conf.get("mapred.child.java.opts"));
-    }
+    
 
     /** The settings of a job whose tasks cannot run on copies of its classes. Tells the user what follows from that. */
     private Settings withOriginals(Settings given, String reason) {

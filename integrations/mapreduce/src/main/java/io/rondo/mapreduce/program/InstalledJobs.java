@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.io.compress.CompressionCodec;
+import org.apache.hadoop.security.Credentials;
+import org.apache.hadoop.security.UserGroupInformation;
 
 /** Gives workers and recoveries the class loaders and programs of Hadoop's jobs. */
 public final class InstalledJobs implements HadoopJobs {
@@ -40,6 +42,10 @@ public final class InstalledJobs implements HadoopJobs {
     public boolean forgetJob(URLClassLoader classes) throws IOException {
         JobCommitter.forgetAll();
         FileSystem.closeAll(); // each has the settings and the working directory of the job that opened it
+        Credentials ofProcess = UserGroupInformation.getLoginUser().getCredentials();
+        if (ofProcess.numberOfTokens() + ofProcess.numberOfSecretKeys() > 0) {
+            return false;
+        }
         return Stream.of(FileSystem.class, CompressionCodec.class) // Hadoop keeps their providers for good
                 .allMatch(service -> classes.findResource("META-INF/services/" + service.getName()) == null);
     }

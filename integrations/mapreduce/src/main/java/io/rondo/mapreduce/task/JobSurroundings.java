@@ -46,8 +46,7 @@ final class JobSurroundings implements Closeable {
         this.splits = job.splits();
         this.credentials = readCredentials(job, conf);
         this.user = hasSecrets(credentials) ? bearer(credentials) : null;
-        this.ownsProcess =
-                isOfTasks(Path.of("").toRealPath(), context.jobDirectory().toRealPath());
+        this.ownsProcess = isOfTasks(Path.of("").toRealPath());
         this.targets = directory.resolve(CurrentDirectoryLinks.targetsName());
         try {
             asUser(() -> {
@@ -67,12 +66,8 @@ final class JobSurroundings implements Closeable {
         }
     }
 
-    private static boolean isOfTasks(Path workingDirectory, Path ofJob) {
-        return workingDirectory.startsWith(ofJob)
-                || workingDirectory
-                        .toString()
-                        .startsWith(ofJob.resolveSibling(WorkerContext.PROCESS_DIRECTORY)
-                                .toString());
+    private static boolean isOfTasks(Path workingDirectory) {
+        return String.valueOf(workingDirectory.getFileName()).startsWith(WorkerContext.PROCESS_DIRECTORY);
     }
 
     /** Where the job has its files on this worker. */

@@ -24,7 +24,7 @@ public interface WorkerContext extends TaskContext {
     /** The bytes of {@code rondo.worker-memory} for each slot. Another attempt of the task may have more or fewer. */
     long memoryShare();
 
-    /** How the working directory of a process is named that may serve several jobs. It lies beside theirs. */
+    /** How the name of a task process's working directory begins. */
     String PROCESS_DIRECTORY = ".process-";
 
     /** The job's directory on this worker, which is removed with the job. */

@@ -114,6 +114,7 @@ public final class ClientProtocol {
      * @param health null if the worker is of an earlier version
      * @param version for people; "unknown" if the master is of 0.4.0 or older
      * @param level the newest feature level that the worker supports; 0 from such a master
+     * @param memory null if the worker or the master is of 0.4.0 or older
      */
     public record WorkerInfo(
             String worker,
@@ -128,7 +129,7 @@ public final class ClientProtocol {
             boolean isolating,
             WorkerHealth health,
             String version,
-            int level) {
+            int level, TaskMemory memory) {
         public WorkerInfo {
             version = Objects.requireNonNullElse(version, "unknown");
         }
@@ -146,7 +147,7 @@ public final class ClientProtocol {
                 WorkerState state,
                 boolean isolating,
                 WorkerHealth health) {
-            this(worker, host, bulk, slots, running, outputs, failures, suspicion, state, isolating, health, null, 0);
+            this(worker, host, bulk, slots, running, outputs, failures, suspicion, state, isolating, health, null, 0, null);
         }
     }
 

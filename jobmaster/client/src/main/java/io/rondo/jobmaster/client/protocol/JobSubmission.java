@@ -130,10 +130,7 @@ public record JobSubmission(
     /** The tasks of a Hadoop job with this setting get no copies of its classes, and a process runs one at a time. */
     public static final String TASKS_TAKE_TURNS = "rondo.tasks-take-turns";
 
-    /**
-     * Hadoop's jobs with equal jars and equal values of this setting come from one program, and may use a worker's
-     * process one after the other.
-     */
+    /** Clients up to 0.4.0 set this for Hadoop's jobs. It has no effect. */
     public static final String SERIES = "rondo.job-series";
 
     /** The directory of all job files. */

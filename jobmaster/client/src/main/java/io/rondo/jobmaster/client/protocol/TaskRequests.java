@@ -33,7 +33,8 @@ public record TaskRequests(Map<String, String> settings) {
 
     /** The least heap for each task in bytes, or 0. */
     public long memory() {
-        return Settings.ofJob(SettingKey.TASK_MEMORY, settings).bytes(SettingKey.TASK_MEMORY);
+        SettingKey key = SettingKey.TASK_MEMORY;
+        return settings.containsKey(key.key()) ? Settings.ofJob(key, settings).bytes(key) : 0;
     }
 
     /** @param reduceAlone whether the JVM runs one reduce attempt and nothing else */

@@ -60,12 +60,13 @@ public final class WorkerProtocol {
      * @param sequence counts this worker's polls; an attempt that was assigned in an earlier poll and does not run has
      *     not arrived
      * @param running attempts that run or wait for a slot, or whose end the master has not acknowledged
-     * @param jobs jobs of which this worker has attempts or outputs, so that the master can name those to forget
+     * @param jobs jobs of which this worker has attempts, outputs or code, so that the master can name those to forget
      * @param held the map outputs that are here; only when registering
      * @param leaving whether the worker wants to stop and is to be drained
      * @param isolating whether each job runs as a system user of its own
      * @param health null if it is not known
      * @param version null up to 0.4.0
+     * @param memory null up to 0.4.0
      */
     public record Poll(
             String worker,
@@ -80,7 +81,7 @@ public final class WorkerProtocol {
             boolean leaving,
             boolean isolating,
             WorkerHealth health,
-            String version) {
+            String version, TaskMemory memory) {
         /** A poll that tells nothing of the machine. */
         public Poll(
                 String worker,
@@ -107,7 +108,7 @@ public final class WorkerProtocol {
                     leaving,
                     isolating,
                     null,
-                    Release.VERSION);
+                    Release.VERSION, null);
         }
     }
 

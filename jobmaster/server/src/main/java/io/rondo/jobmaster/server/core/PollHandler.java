@@ -82,7 +82,7 @@ final class PollHandler {
                 poll.isolating(),
                 poll.health(),
                 Release.describe(poll.version()),
-                levels);
+                levels, poll.memory());
         workers.registered(worker);
         List<JobRecord> records =
                 missing(poll, now).limit(Results.MAX_LOST).collect(Collectors.toCollection(ArrayList::new));

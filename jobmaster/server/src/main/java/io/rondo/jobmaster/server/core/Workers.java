@@ -4,6 +4,7 @@ import io.rondo.base.wire.FeatureLevels;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerHealth;
 import java.util.Collection;
 import java.util.HashMap;
@@ -49,7 +50,7 @@ final class Workers {
             boolean isolating,
             WorkerHealth health,
             String version,
-            FeatureLevels levels) {}
+            FeatureLevels levels, TaskMemory memory) {}
 
     /** How often an output could not be fetched, and which reduce reported that last, and when. */
     private record FetchFailures(int count, AttemptId last, long at) {}
