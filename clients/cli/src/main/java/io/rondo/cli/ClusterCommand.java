@@ -1,5 +1,6 @@
 package io.rondo.cli;
 
+import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
@@ -10,6 +11,7 @@ import io.rondo.command.Actions;
 import io.rondo.command.Command;
 import io.rondo.command.SettingOptions;
 import io.rondo.dfs.client.RemoteStore;
+import java.util.Map;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -27,7 +29,11 @@ abstract class ClusterCommand extends Command {
     @Override
     protected Options options() {
         Options options = new Options();
-        options.addOption(option("cluster", "ADDRESS", "host:port of a master, or several with commas"));
+        options.addOption(
+                option(
+                        "cluster",
+                        "ADDRESS",
+                        "host:port of a master, or several with commas; by default rondo.cluster, or else your running minicluster"));
         options.addOption(SettingOptions.option());
         return options;
     }
@@ -44,7 +50,12 @@ abstract class ClusterCommand extends Command {
     }
 
     static Settings withCluster(CommandLine line) {
-        Settings settings = SettingOptions.with(SettingOptions.given(line));
+        Map<String, String> given = SettingOptions.given(line);
+        Settings settings = SettingOptions.with(given);
+        if (!settings.has(SettingKey.CLUSTER)) { // an empty --cluster, as from an unset variable, stays an error
+            given.putIfAbsent(SettingKey.CLUSTER.key(), RunningMiniclusters.byDefault());
+            settings = SettingOptions.with(given);
+        }
         if (!settings.has(SettingKey.CLUSTER)) {
             throw RondoException.retryable(
                     ErrorCode.NO_CLUSTER, "Name the cluster with --cluster host:port, or set rondo.cluster.");

@@ -54,7 +54,10 @@ final class ShowCommand extends Command {
     @Override
     protected Options options() {
         return new Options()
-                .addOption(option("cluster", "ADDRESS", "host:port of a master, or several with commas"))
+                .addOption(option(
+                        "cluster",
+                        "ADDRESS",
+                        "host:port of a master, several with commas, or mini for your running minicluster"))
                 .addOption(SettingOptions.option())
                 .addOption(option("format", FORMATS, "the format, in place of the one that is found"))
                 .addOption(

@@ -54,7 +54,10 @@ public final class StreamCommand extends Command {
                 .addOption(option("reducers", "N", "1 by default; with 0, the mappers' lines are written unsorted"))
                 .addOption(
                         option("files", "FILES", "scripts and data for the commands' directory, separated by commas"))
-                .addOption(option("cluster", "ADDRESS", "host:port of a master, or several with commas"))
+                .addOption(option(
+                        "cluster",
+                        "ADDRESS",
+                        "host:port of a master, several with commas, or mini for your running minicluster"))
                 .addOption(option("queue", "NAME", "on a cluster: the job's queue, if not your own"))
                 .addOption(Option.builder("D")
                         .hasArg()

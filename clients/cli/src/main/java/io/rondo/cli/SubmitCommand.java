@@ -99,7 +99,10 @@ public final class SubmitCommand extends Command {
     @Override
     protected Options options() {
         Options options = new Options();
-        options.addOption(option("cluster", "ADDRESS", "host:port of a master, or several with commas"));
+        options.addOption(option(
+                "cluster",
+                "ADDRESS",
+                "host:port of a master, several with commas, or mini for your running minicluster"));
         options.addOption(option(
                 "engine",
                 "rondo|spark",

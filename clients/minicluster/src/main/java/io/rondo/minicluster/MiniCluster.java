@@ -408,8 +408,8 @@ public final class MiniCluster implements AutoCloseable {
 
     private void startMaster(int number, SnapshotStore snapshots) {
         Coordination coordination = closer.add(sessions.get());
-        JobMasterSettings settings =
-                JobMasterSettings.of(shape.settings(), "master-" + number, networks.bind(), networks.host());
+        JobMasterSettings settings = JobMasterSettings.of(
+                shape.settings(), "master-" + number, networks.bindOfMaster(number), networks.host());
         boolean shortHistory = embedded && !shape.settings().given().containsKey(SettingKey.HISTORY.key());
         masters.add(closer.add(JobMaster.start(
                 shortHistory ? settings.withHistoryJobs(EMBEDDED_HISTORY) : settings,
@@ -502,8 +502,9 @@ public final class MiniCluster implements AutoCloseable {
                 .keepingLogs(!embedded);
         Worker worker = closer.add(Worker.start(
                 networks.secrets()
-                        .map(secrets -> settings.withOnRequest(TaskProcesses.onOwnMachine(
-                                shape.settings(), masterAddresses(), storeSettings(shape.settings()), secrets)))
+                        .map(secrets -> TaskProcesses.onOwnMachine(
+                                shape.settings(), masterAddresses(), storeSettings(shape.settings()), secrets))
+                        .map(networks.isolatesTasks() ? settings::with : settings::withOnRequest)
                         .orElse(settings),
                 networks.calls(PeerRole.WORKER),
                 networks.bulk(PeerRole.WORKER),

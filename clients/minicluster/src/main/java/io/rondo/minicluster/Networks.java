@@ -20,6 +20,8 @@ public final class Networks implements AutoCloseable {
     private final Function<PeerRole, BulkNetwork> bulks;
     private final Address bind;
     private Secrets secrets;
+    private int masterPort;
+    private boolean isolatesTasks;
 
     Networks(Function<PeerRole, RpcNetwork> rpcs, Function<PeerRole, BulkNetwork> bulks, Address bind) {
         this.rpcs = rpcs;
@@ -47,6 +49,23 @@ public final class Networks implements AutoCloseable {
         return networks;
     }
 
+    /**
+     * The same for a cluster that serves people's commands.
+     *
+     * @param masterPort of the first master; 0 for any
+     * @param isolatesTasks whether all tasks call from processes of their own
+     */
+    static Networks tcp(String bindHost, Secrets secrets, int masterPort, boolean isolatesTasks) {
+        Networks networks = tcp(bindHost, secrets);
+        networks.masterPort = masterPort;
+        networks.isolatesTasks = isolatesTasks;
+        return networks;
+    }
+
+    boolean isolatesTasks() {
+        return isolatesTasks;
+    }
+
     /** What another process needs to call the daemons; empty if none can. */
     Optional<Secrets> secrets() {
         return Optional.ofNullable(secrets);
@@ -68,6 +87,10 @@ public final class Networks implements AutoCloseable {
 
     Address bind() {
         return bind;
+    }
+
+    Address bindOfMaster(int number) {
+        return number == 0 ? new Address(bind.host(), masterPort) : bind;
     }
 
     String host() {

@@ -1,9 +1,11 @@
 package io.rondo.minicluster;
 
 import io.rondo.base.net.ReservedPorts;
+import io.rondo.base.security.PrivateFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
+import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
@@ -38,11 +40,26 @@ final class PortAssignments {
         }
     }
 
+    /** Reserves the port that a daemon had before. If that is taken, returns 0 for any port, and keeps it for next time. */
+    int reserve(String name) throws IOException {
+        if (!ports.containsKey(name)) {
+            assign(name);
+            save();
+            return of(name);
+        }
+        try {
+            return ReservedPorts.reserve(of(name));
+        } catch (BindException taken) {
+            return 0;
+        }
+    }
+
     int of(String name) {
         return Integer.parseInt(ports.getProperty(name));
     }
 
     void save() throws IOException {
+        PrivateFiles.makeDirectories(file.getParent());
         try (Writer writer = Files.newBufferedWriter(file)) {
             ports.store(writer, "The ports of this minicluster's daemons");
         }

@@ -1,5 +1,6 @@
 package io.rondo.minicluster;
 
+import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.disk.DataDirectory;
 import io.rondo.base.error.RondoException;
@@ -12,19 +13,23 @@ import io.rondo.base.rpc.grpc.GrpcNetwork;
 import io.rondo.base.security.Secrets;
 import io.rondo.dfs.client.AddressProbe;
 import io.rondo.dfs.client.SettingsAnnouncer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A minicluster in this JVM that other processes can reach over TCP, with secrets. */
 public final class ThreadCluster implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ThreadCluster.class);
     private static final List<String> ROLES = List.of("client", "worker", "task", "storage", "master");
 
     private final Closer closer = new Closer();
     private final Address master;
     private final MiniCluster cluster;
 
-    private ThreadCluster(MiniClusterSettings shape) {
+    private ThreadCluster(MiniClusterSettings shape, boolean keepsPort, boolean isolatesTasks) {
         if (!Address.isLoopback(shape.settings().text(SettingKey.BIND))) {
             throw RondoException.user(
                     "insecure-bind",
@@ -35,8 +40,9 @@ public final class ThreadCluster implements AutoCloseable {
         Path directory = shape.data().resolve("secrets/all");
         Secrets.generate(directory, ROLES);
         Secrets secrets = Secrets.load(directory);
-        cluster = closer.add(
-                new MiniCluster(shape, data, Networks.tcp(shape.settings().text(SettingKey.BIND), secrets), false));
+        Networks networks = Networks.tcp(
+                shape.settings().text(SettingKey.BIND), secrets, keepsPort ? keptPort(shape) : 0, isolatesTasks);
+        cluster = closer.add(new MiniCluster(shape, data, networks, false));
         master = cluster.master().orElseThrow();
         Path client = shape.data().resolve("secrets/client");
         Secrets.share(directory, client, List.of("client"));
@@ -53,8 +59,28 @@ public final class ThreadCluster implements AutoCloseable {
         }
     }
 
+    /** Starts a cluster on a free port. Its tasks are threads of this JVM. */
     public static ThreadCluster start(MiniClusterSettings shape) {
-        return new ThreadCluster(shape);
+        return new ThreadCluster(shape, false, false);
+    }
+
+    /**
+     * Starts the cluster of {@code bin/minicluster}, on the port that it had before if that is free.
+     *
+     * @param isolatesTasks whether tasks run in other processes, so that none can end the cluster
+     */
+    public static ThreadCluster startOnKeptPort(MiniClusterSettings shape, boolean isolatesTasks) {
+        return new ThreadCluster(shape, true, isolatesTasks);
+    }
+
+    private static int keptPort(MiniClusterSettings shape) {
+        Path file = (shape.temporary() ? RunningMiniclusters.directory() : shape.data()).resolve("ports.properties");
+        try {
+            return new PortAssignments(file).reserve("master-0");
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.warn("The cluster takes any free port, since {} cannot be used: {}", file, e.toString());
+            return 0;
+        }
     }
 
     /** The address for the option {@code --cluster}. */

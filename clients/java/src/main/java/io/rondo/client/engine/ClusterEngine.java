@@ -61,7 +61,7 @@ public final class ClusterEngine implements Engine {
                 remote.store(),
                 new Storages(remote.store()),
                 JobClient.connect(remote.addresses(), remote.rpc()),
-                new PathResolution(false, remote.addresses()),
+                new PathResolution(false, remote.addresses(), remote.isOwnMinicluster()),
                 settings,
                 remote::close);
     }

@@ -1,21 +1,26 @@
 package io.rondo.minicluster.command;
 
 import io.rondo.authority.Authority;
+import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.text.ShellWords;
 import io.rondo.command.DaemonCommand;
 import io.rondo.command.DaemonKind;
 import io.rondo.command.SettingOptions;
+import io.rondo.dfs.client.RemoteStore;
 import io.rondo.minicluster.LogDirectory;
 import io.rondo.minicluster.Machines;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import io.rondo.minicluster.ThreadCluster;
 import io.rondo.web.WebService;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -26,9 +31,12 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** {@code bin/minicluster}: runs a whole cluster on this machine until stopped. */
 public final class MiniClusterCommand extends DaemonCommand {
+    private static final Logger LOG = LoggerFactory.getLogger(MiniClusterCommand.class);
     private static final int MAX = 32;
     private static final int MAX_ZOOKEEPERS = 7;
 
@@ -54,6 +62,10 @@ public final class MiniClusterCommand extends DaemonCommand {
                         "DIR",
                         "the directory for all data, kept between runs: new or empty at first, and not used by others; a temporary one if not given"));
         options.addOption(option("processes", null, "run each daemon in its own process"));
+        options.addOption(option(
+                "threads",
+                null,
+                "run tasks as threads of this process, for a debugger; a task can then end the cluster"));
         options.addOption(
                 option("certificates", null, "use TLS and certificates even on loopback; only with --processes"));
         options.addOption(option("web-port", "PORT", "the port of the pages; a free one if not given"));
@@ -94,6 +106,9 @@ public final class MiniClusterCommand extends DaemonCommand {
         }
         if (line.hasOption("certificates") && !line.hasOption("processes")) {
             throw new UsageException("Daemons with certificates need a process each: add --processes.", null);
+        }
+        if (line.hasOption("threads") && line.hasOption("processes")) {
+            throw new UsageException("Give only one of --threads and --processes.", null);
         }
         int masters = number(line, "masters", 1, 1, MAX);
         int nodes = number(line, "nodes", line.hasOption("data") ? nodesIn(directory(line, "data")) : 1, 1, MAX);
@@ -151,20 +166,39 @@ public final class MiniClusterCommand extends DaemonCommand {
             System.out.println("Logs of the daemons in " + shape.data().resolve("logs"));
             addresses = cluster.addresses();
         } else {
-            ThreadCluster cluster = closer.add(ThreadCluster.start(shape));
+            ThreadCluster cluster = closer.add(ThreadCluster.startOnKeptPort(shape, !line.hasOption("threads")));
             cluster.monitored().forEach(this::monitor);
             addresses = cluster.addresses();
         }
+        makeHomeDirectory(addresses);
         webSettings.put(SettingKey.CLUSTER.key(), addresses);
         System.out.println("Pages at " + new WebService(web, Settings.of(webSettings), closer).urlWithToken());
         if (!metricsUrl().isEmpty()) {
             System.out.println("Metrics at " + metricsUrl());
         }
         logFile.ifPresent(file -> System.out.println("Log in " + file));
+        try {
+            closer.add(RunningMiniclusters.register(addresses));
+        } catch (IOException e) {
+            LOG.warn("Commands will find this cluster only by its address: {}", e.toString());
+        }
         String option = "--cluster " + ShellWords.quoted(addresses);
         System.out.println("The cluster runs. Try:\n  bin/fs " + option + " -ls /\n  bin/submit " + option
-                + " examples pi 4 100000 rondo:/pi\n  bin/jobs " + option + " list"
+                + " examples pi 4 100000 rondo:/pi\n  bin/jobs " + option
+                + " list\nWhile it is your only minicluster, its address is also mini, and bin/fs, bin/jobs and bin/ring need none."
                 + (settings.text(SettingKey.BIND).equals("127.0.0.1") ? "" : "\nIt listens beyond this machine."));
         return addresses;
+    }
+
+    /** Relative paths of {@code bin/fs} begin there. A store that refuses changes must start all the same. */
+    private static void makeHomeDirectory(String addresses) {
+        try (RemoteStore remote = RemoteStore.open(PeerRole.CLIENT, addresses, Settings.of(Map.of()))) {
+            String home = "/user/" + remote.store().user();
+            if (remote.store().status(home).isEmpty()) {
+                remote.store().mkdirs(home);
+            }
+        } catch (RondoException e) {
+            LOG.warn("Your home directory in the store was not made: {}", e.getMessage());
+        }
     }
 }

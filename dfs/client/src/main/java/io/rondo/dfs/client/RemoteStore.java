@@ -1,5 +1,6 @@
 package io.rondo.dfs.client;
 
+import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.config.UserHome;
@@ -81,17 +82,18 @@ public final class RemoteStore implements AutoCloseable {
         return new RemoteStore(role, cluster, settings, user);
     }
 
-    /** Parses addresses with commas between. Throws USER {@code bad-address}. */
+    /** Parses addresses with commas between, or the name of the user's minicluster. Throws USER {@code bad-address}. */
     public static List<Address> addresses(String cluster) {
         try {
-            return Arrays.stream(cluster.split(","))
+            return Arrays.stream(RunningMiniclusters.require(cluster).split(","))
                     .map(String::strip)
                     .map(Address::parse)
                     .toList();
         } catch (IllegalArgumentException e) {
             throw RondoException.user(
                     "bad-address",
-                    "The cluster's address must be host:port, with commas between several, not " + cluster + ".");
+                    "The cluster's address must be host:port, with commas between several, or mini, not " + cluster
+                            + ".");
         }
     }
 
@@ -171,6 +173,13 @@ public final class RemoteStore implements AutoCloseable {
 
     public List<Address> addresses() {
         return addresses;
+    }
+
+    /** Whether this is a minicluster of this user on loopback, all of whose tasks see this machine's files. */
+    public boolean isOwnMinicluster() {
+        return RunningMiniclusters.all().stream()
+                .flatMap(masters -> addresses(masters).stream())
+                .anyMatch(master -> addresses.contains(master) && Address.isLoopback(master.host()));
     }
 
     public RpcNetwork rpc() {

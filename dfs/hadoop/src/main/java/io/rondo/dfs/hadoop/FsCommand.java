@@ -1,7 +1,9 @@
 package io.rondo.dfs.hadoop;
 
+import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.Terminal;
 import java.io.PrintStream;
@@ -32,12 +34,12 @@ public final class FsCommand {
     public static int execute(String... args) {
         return withJson(
                 args,
-                (words, shell) -> withCluster(words, (cluster, rest) -> {
+                (words, shell) -> withCluster(words, RunningMiniclusters.byDefault(), (cluster, rest) -> {
                     if (rest.isEmpty() || rest.get(0).equals("--help")) {
                         System.out.println("""
                         usage: bin/fs [--cluster ADDRESS] [--json] -COMMAND ...
                         Hadoop's shell on the store; a path without a scheme is in the store, a local source of -put needs none.
-                        Paths in buckets, s3://BUCKET/PATH, need no cluster.
+                        Paths in buckets, s3://BUCKET/PATH, need no cluster. The default cluster is rondo.cluster, or else your running minicluster.
                         The commands, by Hadoop's -help:""");
                         return run(shell, cluster, StoreShell.STORE, List.of("-help"));
                     }
@@ -62,7 +64,7 @@ public final class FsCommand {
     }
 
     /** Runs a command without its leading {@code --cluster}, and reports what it throws. */
-    static int withCluster(List<String> words, OnCluster command) {
+    static int withCluster(List<String> words, String byDefault, OnCluster command) {
         try {
             String cluster = Settings.load(Settings.file(), Map.of()).text(SettingKey.CLUSTER);
             if (words.size() >= 2 && words.get(0).equals("--cluster")) {
@@ -70,10 +72,12 @@ public final class FsCommand {
             } else if (!words.isEmpty() && words.get(0).startsWith(CLUSTER_IS)) {
                 return command.run(words.get(0).substring(CLUSTER_IS.length()), words.subList(1, words.size()));
             }
-            return command.run(cluster, words);
+            return command.run(cluster.isEmpty() ? byDefault : cluster, words);
         } catch (RondoException | IllegalArgumentException e) {
             System.err.println(e.getMessage());
-            return StoreShell.BAD_USE;
+            return e instanceof RondoException known && known.is(ErrorCode.NO_CLUSTER)
+                    ? StoreShell.NO_CLUSTER
+                    : StoreShell.BAD_USE;
         } catch (Exception e) {
             System.err.println("Unexpected: " + e);
             return StoreShell.FAILED;
@@ -103,7 +107,7 @@ public final class FsCommand {
     static int run(StoreShell shell, String cluster, String defaults, List<String> words) throws Exception {
         Configuration conf = SiteConfiguration.ofEnvironment();
         URI site = FileSystem.getDefaultUri(conf);
-        conf.set(SettingKey.CLUSTER.key(), cluster);
+        conf.set(SettingKey.CLUSTER.key(), RunningMiniclusters.resolve(cluster));
         conf.set(FileSystem.FS_DEFAULT_NAME_KEY, defaults);
         conf.set(CompositeCrc.HDFS_MODE_KEY, CompositeCrc.HDFS_MODE); // so that -checksum and -cp compare with HDFS
         String root = site.getScheme().equals("hdfs") && site.getAuthority() != null

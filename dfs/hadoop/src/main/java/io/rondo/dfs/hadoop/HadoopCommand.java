@@ -1,5 +1,6 @@
 package io.rondo.dfs.hadoop;
 
+import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.text.ShellWords;
 import io.rondo.base.text.Terminal;
 import java.io.File;
@@ -32,7 +33,9 @@ public final class HadoopCommand {
     /** Runs the command, and returns its exit code. */
     public static int execute(String... args) {
         return FsCommand.withJson(
-                args, (words, shell) -> FsCommand.withCluster(words, (cluster, rest) -> run(shell, cluster, rest)));
+                args,
+                (words, shell) -> FsCommand.withCluster(
+                        words, "", (cluster, rest) -> run(shell, RunningMiniclusters.require(cluster), rest)));
     }
 
     private static int run(StoreShell shell, String cluster, List<String> words) throws Exception {

@@ -6,7 +6,7 @@ public enum SettingKey {
             "rondo.cluster",
             "",
             SettingRule.TEXT,
-            "The cluster that runs jobs if --cluster is not given: host:port of its masters, separated by commas."),
+            "The cluster that runs jobs if --cluster is not given: host:port of its masters, separated by commas, or mini for your running minicluster."),
     SECRETS(
             "rondo.secrets",
             "",

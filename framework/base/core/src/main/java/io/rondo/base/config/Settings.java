@@ -83,7 +83,7 @@ public final class Settings {
         given.put(key, value);
     }
 
-    /** Reads a properties file, if it exists; {@code values} override it. */
+    /** Reads a properties file, if it exists; {@code values} override it. A minicluster's name becomes its addresses. */
     public static Settings load(Path file, Map<String, String> values) {
         Map<String, String> all = new TreeMap<>();
         if (Files.isRegularFile(file)) {
@@ -103,6 +103,7 @@ public final class Settings {
             throw new RondoException(e.kind(), e.code(), e.getMessage() + " It is set in " + file + ".", e);
         }
         given.putAll(of(values).given);
+        given.computeIfPresent(SettingKey.CLUSTER, (key, cluster) -> RunningMiniclusters.resolve(cluster));
         Map<String, String> files = new TreeMap<>();
         for (String key : all.keySet()) {
             files.put(key, file.toString());

@@ -39,8 +39,11 @@ public final class ReservedPorts {
         }
     }
 
-    /** UDP comes first, since a trial of the TCP port could keep its owner's server from starting. */
-    static synchronized int reserve(int port) throws IOException {
+    /**
+     * Reserves this port, or throws BindException. UDP comes first, since a trial of the TCP port could keep its owner's
+     * server from starting.
+     */
+    public static synchronized int reserve(int port) throws IOException {
         DatagramSocket claim = new DatagramSocket(port, InetAddress.getLoopbackAddress());
         try {
             new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();

@@ -15,12 +15,13 @@ import java.util.regex.Pattern;
 
 /**
  * Turns a path of a plan into a URI. A path without a scheme is a file of the client's machine. That is allowed if the
- * job runs in this process, and refused on a cluster, whose workers cannot read it.
+ * job runs on this machine, and refused on other clusters, whose workers cannot read it.
  *
  * @param local whether the job runs in this process
  * @param masters of the cluster: the address in {@code rondo://host:port/path} must be one of them
+ * @param sameMachine whether all tasks run on this machine
  */
-public record PathResolution(boolean local, List<Address> masters) {
+public record PathResolution(boolean local, List<Address> masters, boolean sameMachine) {
     /** All schemes here need a slash after the colon, so a file name such as {@code log:12.txt} is not a URI. */
     private static final Pattern URI =
             Pattern.compile("(rondo|file|hdfs):.*|[a-zA-Z][a-zA-Z0-9+.-]+:/.*", Pattern.DOTALL);
@@ -29,6 +30,10 @@ public record PathResolution(boolean local, List<Address> masters) {
 
     public PathResolution {
         masters = List.copyOf(masters);
+    }
+
+    public PathResolution(boolean local, List<Address> masters) {
+        this(local, masters, local);
     }
 
     /** For a cluster whose address no path contains. */
@@ -44,7 +49,7 @@ public record PathResolution(boolean local, List<Address> masters) {
             int colon = path.indexOf(':');
             return stripSlash(withoutHost(path.substring(0, colon).toLowerCase(Locale.ROOT) + path.substring(colon)));
         }
-        if (!local) {
+        if (!sameMachine) {
             String stored = ShellWords.quoted("rondo:/" + name(path));
             throw RondoException.user(
                     "path-local",
@@ -59,7 +64,7 @@ public record PathResolution(boolean local, List<Address> masters) {
 
     /** Like {@link #uri}, for a path that a job writes. */
     public String outputUri(String path) {
-        if (!local && !path.isEmpty() && !URI.matcher(path).matches()) {
+        if (!sameMachine && !path.isEmpty() && !URI.matcher(path).matches()) {
             String stored = ShellWords.quoted("rondo:/" + name(path));
             throw RondoException.user(
                     "path-local",
