@@ -20,7 +20,7 @@ public final class Utf8 {
     public static String decode(byte[] bytes, int offset, int length) {
         return ByteScan.isAscii(bytes, offset, offset + length)
                 ? decodeAscii(bytes, offset, length)
-                : decodeSlowly(bytes, offset, length);
+                : decodeAny(bytes, offset, length);
     }
 
     /** Decodes bytes that are known to be ASCII. */
@@ -29,73 +29,74 @@ public final class Utf8 {
         return new String(bytes, 0, offset, length);
     }
 
-    private static String decodeSlowly(byte[] bytes, int offset, int length) {
+    private static String decodeAny(byte[] bytes, int offset, int length) {
         char[] chars = new char[length];
         int count = 0;
         int end = offset + length;
-        for (int i = offset; i < end; ) {
-            int size = validSequence(bytes, i, end);
-            if (size == 0) {
-                chars[count++] = (char) (ESCAPE | bytes[i++] & 0xFF);
-                continue;
-            }
-            int point = codePoint(bytes, i, size);
-            if (point < 0x10000) {
-                chars[count++] = (char) point;
+        for (int at = offset; at < end; ) {
+            int first = bytes[at];
+            if (first >= 0) {
+                chars[count++] = (char) first;
+                at++;
+            } else if (isPair(bytes, at, end)) {
+                chars[count++] = (char) ((first & 0x1F) << 6 | bytes[at + 1] & 0x3F);
+                at += 2;
             } else {
-                chars[count++] = Character.highSurrogate(point);
-                chars[count++] = Character.lowSurrogate(point);
+                int point = longCodePoint(bytes, at, end);
+                if (point >= Character.MIN_SUPPLEMENTARY_CODE_POINT) {
+                    chars[count++] = Character.highSurrogate(point);
+                    chars[count++] = Character.lowSurrogate(point);
+                    at += 4;
+                } else {
+                    chars[count++] = (char) (point < 0 ? ESCAPE | first & 0xFF : point);
+                    at += point < 0 ? 1 : 3;
+                }
             }
-            i += size;
         }
         return new String(chars, 0, count);
     }
 
     /** Whether the bytes from {@code from} (inclusive) to {@code to} (exclusive) are valid UTF-8. */
     public static boolean isValid(byte[] bytes, int from, int to) {
-        for (int at = from, size; at < to; at += size) {
-            boolean asciiWord = to - at >= Long.BYTES && (ByteScan.word(bytes, at) & 0x8080808080808080L) == 0;
-            size = asciiWord ? Long.BYTES : bytes[at] >= 0 ? 1 : validSequence(bytes, at, to);
-            if (size == 0) {
-                return false;
+        for (int at = from; at < to; ) {
+            if (bytes[at] >= 0) {
+                long word = to - at >= Long.BYTES ? ByteScan.word(bytes, at) : ByteScan.partialWord(bytes, at, to - at);
+                at += Long.numberOfTrailingZeros(word & 0x8080808080808080L) >>> 3;
+            } else if (isPair(bytes, at, to)) {
+                at += 2;
+            } else {
+                int point = longCodePoint(bytes, at, to);
+                if (point < 0) {
+                    return false;
+                }
+                at += point >= Character.MIN_SUPPLEMENTARY_CODE_POINT ? 4 : 3;
             }
         }
         return true;
     }
 
-    /** The length of the valid UTF-8 sequence at this position, or 0. Overlong forms and surrogates are not valid. */
-    private static int validSequence(byte[] bytes, int at, int end) {
-        int b = bytes[at] & 0xFF;
-        int size = b < 0x80 ? 1 : b < 0xC2 ? 0 : b < 0xE0 ? 2 : b < 0xF0 ? 3 : b < 0xF5 ? 4 : 0;
-        if (size == 0 || at + size > end) {
-            return 0;
-        }
-        for (int i = 1; i < size; i++) {
-            if ((bytes[at + i] & 0xC0) != 0x80) {
-                return 0;
-            }
-        }
-        int point = codePoint(bytes, at, size);
-        boolean wellFormed =
-                switch (size) {
-                    case 3 -> point >= 0x800 && (point < 0xD800 || point > 0xDFFF);
-                    case 4 -> point >= 0x10000 && point <= 0x10FFFF;
-                    default -> true;
-                };
-        return wellFormed ? size : 0;
+    /** Whether a valid sequence of two bytes begins here. */
+    private static boolean isPair(byte[] bytes, int at, int end) {
+        return bytes[at] < (byte) 0xE0 && bytes[at] >= (byte) 0xC2 && at + 1 < end && continues(bytes[at + 1]);
     }
 
-    private static int codePoint(byte[] bytes, int at, int size) {
-        return switch (size) {
-            case 1 -> bytes[at];
-            case 2 -> (bytes[at] & 0x1F) << 6 | bytes[at + 1] & 0x3F;
-            case 3 -> (bytes[at] & 0x0F) << 12 | (bytes[at + 1] & 0x3F) << 6 | bytes[at + 2] & 0x3F;
-            default ->
-                (bytes[at] & 0x07) << 18
-                        | (bytes[at + 1] & 0x3F) << 12
-                        | (bytes[at + 2] & 0x3F) << 6
-                        | bytes[at + 3] & 0x3F;
-        };
+    private static boolean continues(byte next) {
+        return next < (byte) 0xC0;
+    }
+
+    /** The code point of a valid sequence of three or four bytes, or -1. Overlong forms and surrogates are not valid. */
+    private static int longCodePoint(byte[] bytes, int at, int end) {
+        if (end - at < 3 || !continues(bytes[at + 1]) || !continues(bytes[at + 2])) {
+            return -1;
+        }
+        int point = (bytes[at] & 0x0F) << 12 | (bytes[at + 1] & 0x3F) << 6 | bytes[at + 2] & 0x3F;
+        if ((bytes[at] & 0xF0) == 0xE0) {
+            return point >= 0x800 && !Character.isSurrogate((char) point) ? point : -1;
+        } else if ((bytes[at] & 0xF0) != 0xF0 || end - at < 4 || !continues(bytes[at + 3])) {
+            return -1;
+        }
+        point = point << 6 | bytes[at + 3] & 0x3F;
+        return Character.isSupplementaryCodePoint(point) ? point : -1;
     }
 
     public static void encode(String text, ByteOutput out) {

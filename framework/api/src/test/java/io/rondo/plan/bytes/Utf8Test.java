@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,23 @@ class Utf8Test {
                 out.writeByte('>');
                 Utf8.encode(text, out);
                 assertEquals(">" + text, new String(out.bytes, 0, out.position, StandardCharsets.UTF_8));
+            }
+        }
+    }
+
+    @Test
+    void sequencesAreValidWhereTheJdkSaysSoAndAllComeBackWhole() {
+        byte[] edges = HexFormat.of().parseHex("41808f909fa0bfc1c2dfe0edeff0f4f8");
+        for (int choice = 0; choice < 1 << 16; choice++) {
+            byte[] bytes = {edges[choice & 15], edges[choice >> 4 & 15], edges[choice >> 8 & 15], edges[choice >> 12]};
+            for (int length = 3; length <= bytes.length; length++) {
+                String ofJdk = new String(bytes, 0, length, StandardCharsets.UTF_8);
+                String text = Utf8.decode(bytes, 0, length);
+                boolean valid = ofJdk.indexOf(0xFFFD) < 0;
+                assertEquals(List.of(valid, valid), List.of(Utf8.isValid(bytes, 0, length), text.equals(ofJdk)));
+                ByteOutput out = new ByteOutput(4);
+                Utf8.encode(text, out);
+                assertArrayEquals(Arrays.copyOf(bytes, length), Arrays.copyOf(out.bytes, out.position));
             }
         }
     }
