@@ -2,7 +2,10 @@ package io.rondo.engine.executed.table;
 
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
+import io.rondo.engine.data.loop.FoldLoop;
 import io.rondo.engine.data.loop.StateRows;
+import io.rondo.engine.recorded.aggregate.DecimalTotal;
+import java.util.Arrays;
 
 /**
  * Adds compact decimals to their {@link DecimalTotal}s in place, without the {@code BigDecimal} that a {@link FoldLoop}
@@ -14,6 +17,15 @@ final class DecimalSums {
     private static final int UNSCALED = 1;
     private static final int SCALE = 2;
 
+    private static final int FEW_GROUPS = 128;
+
+    /** A subtotal has the count of a batch's rows in its lowest bits. So many more are left for each of their numbers. */
+    private static final int COUNT_BITS = Integer.SIZE - Integer.numberOfLeadingZeros(Column.BATCH_ROWS);
+
+    private static final int NUMBER_BITS = Long.SIZE - 1 - 2 * COUNT_BITS;
+
+    private final long[] subtotals = new long[FEW_GROUPS];
+
     /** The rows that were left, and their groups. */
     final int[] otherRows = new int[Column.BATCH_ROWS];
 
@@ -21,6 +33,12 @@ final class DecimalSums {
 
     /** Returns the number of rows that it has left. */
     int add(Column decimals, int[] rows, int[] groups, int count, StateRows.State totals) {
+        if (count >= FEW_GROUPS
+                && groups[0] < FEW_GROUPS
+                && decimals.nulls == null
+                && addSubtotals(decimals.numbers, rows, groups, count, totals)) {
+            return 0;
+        }
         long[] words = totals.words();
         int others = 0;
         for (int i = 0; i < count; i++) {
@@ -42,5 +60,46 @@ final class DecimalSums {
             }
         }
         return others;
+    }
+
+    /** Few groups take one addition for each row, and are checked once. Returns false, with no change, if a check fails. */
+    private boolean addSubtotals(long[] decimals, int[] rows, int[] groups, int count, StateRows.State totals) {
+        long[] sums = subtotals;
+        Arrays.fill(sums, 0);
+        long first = decimals[rows[0]];
+        long differences = 0;
+        long magnitudes = 0;
+        int lastGroup = 0;
+        for (int i = 0; i < count; i++) {
+            long decimal = decimals[rows[i]];
+            sums[groups[i] & (FEW_GROUPS - 1)] += (Compact.unscaled(decimal) << COUNT_BITS) + 1;
+            differences |= decimal ^ first;
+            magnitudes |= decimal ^ decimal >> (Long.SIZE - 1);
+            lastGroup |= groups[i];
+        }
+        return lastGroup < FEW_GROUPS
+                && Compact.scale(differences) == 0
+                && Compact.unscaled(magnitudes) >> NUMBER_BITS == 0
+                && addToTotals(lastGroup, Compact.scale(first), totals);
+    }
+
+    private boolean addToTotals(int lastGroup, int scale, StateRows.State totals) {
+        long[] words = totals.words();
+        for (int group = 0; group <= lastGroup; group++) {
+            int at = totals.start(group);
+            if (subtotals[group] != 0
+                    && (words[at + COUNT] == 0
+                            || words[at + SCALE] != scale
+                            || Math.abs(words[at + UNSCALED] / 2) > Long.MAX_VALUE / 4)) {
+                return false;
+            }
+        }
+        for (int group = 0; group <= lastGroup; group++) {
+            if (subtotals[group] != 0) {
+                words[totals.start(group) + COUNT] += subtotals[group] & ((1 << COUNT_BITS) - 1);
+                words[totals.start(group) + UNSCALED] += subtotals[group] >> COUNT_BITS;
+            }
+        }
+        return true;
     }
 }

@@ -24,8 +24,7 @@ public record DecimalTotal(long count, long unscaled, int scale, BigDecimal rest
         }
         return switch (aggregate.kind()) {
             case SUM -> Optional.of(statistic(total -> ((DecimalTotal) total).sum(), BigDecimal.class));
-            case MEAN ->
-                Optional.of(statistic(total -> ((DecimalTotal) total).total().mean(), Double.class));
+            case MEAN -> Optional.of(statistic(total -> ((DecimalTotal) total).mean(), Double.class));
             case DECIMAL_MEAN ->
                 Optional.of(statistic(
                         total -> Means.rounded(((DecimalTotal) total).total(), (Integer)
@@ -82,6 +81,17 @@ public record DecimalTotal(long count, long unscaled, int scale, BigDecimal rest
 
     BigDecimal sum() {
         return add(rest, BigDecimal.valueOf(unscaled, scale));
+    }
+
+    /** A quotient of two whole numbers that doubles hold exactly is rounded only once. */
+    private double mean() {
+        long divisor = scale < 0 ? OVERFLOW : withZeros(count, scale);
+        boolean exact = rest == null
+                && divisor > 0
+                && divisor <= Means.EXACT_DOUBLES
+                && -Means.EXACT_DOUBLES <= unscaled
+                && unscaled <= Means.EXACT_DOUBLES;
+        return exact ? (double) unscaled / (double) divisor : total().mean();
     }
 
     private OfDecimals total() {

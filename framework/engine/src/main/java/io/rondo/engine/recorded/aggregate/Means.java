@@ -9,7 +9,7 @@ import java.math.RoundingMode;
 /** Means and deviations. Whole numbers and decimals are added exactly, so their mean is rounded only once. */
 final class Means {
     /** A double holds all whole numbers up to this one. */
-    private static final long EXACT_DOUBLES = 1L << 53;
+    static final long EXACT_DOUBLES = 1L << 53;
 
     /** More bits than a double has, and fewer than a long. */
     private static final int QUOTIENT_BITS = 60;

@@ -17,8 +17,13 @@ public final class NamedResults implements Aggregated {
     }
 
     @Override
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"unchecked", "ReferenceEquality"})
     public <A> A get(Aggregate<?, A> aggregate) {
+        for (int i = 0; i < results.length; i++) {
+            if (aggregates.get(i) == aggregate) { // spares each group the comparison of records
+                return (A) results[i];
+            }
+        }
         int index = aggregates.indexOf(aggregate);
         if (index < 0) {
             throw new IllegalArgumentException("get is asked for an aggregate that is not in the list of its step."
