@@ -10,6 +10,7 @@ import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.RecordWriter;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.AllFormatsTest.Format;
 import io.rondo.formats.file.RowOutput;
 import io.rondo.formats.parquet.LibraryReader;
@@ -50,6 +51,11 @@ class BatchWritingTest {
             for (int row = 0; row < sales.size(); row++) {
                 columns[field].set(row, type.get(sales.get(row), field));
             }
+            if (type.classOf(field) == String.class && (rows.length + field) % 2 == 0) {
+                Column compact = Column.ofCompact(Compact.TEXT, sales.size());
+                Compact.TEXT.convert(columns[field].objects, rows, 0, rows.length, rows, compact);
+                columns[field] = compact;
+            }
         }
         ((BatchWriter) writer).write(columns, rows, rows.length);
     }
@@ -89,6 +95,48 @@ class BatchWritingTest {
         assertTrue(refusal.getMessage().contains("in column note"), refusal.getMessage());
         assertEquals(2, ((BatchWriter) writer).refusedRow());
         assertThrows(IllegalStateException.class, writer::close);
+    }
+
+    @Test
+    void parquetPagesAndRowGroupsEndAtTheSameRowsWhateverTheBatches() throws IOException {
+        long seed = Long.getLong("rondo.seed", System.nanoTime());
+        Random random = new Random(seed);
+        List<Sale> sales = IntStream.range(0, 70_000)
+                .mapToObj(i -> new Sale(
+                        i < 30_000 ? i % 40 - 20 : i % 40 * 1024L,
+                        i % 7 == 0 ? null : i / 4.0,
+                        i % 9 == 0 ? null : "\0".repeat(i % 20) + "é".repeat(i % 3),
+                        i + "ß,".repeat(i > 45_000 ? random.nextInt(60) : 0),
+                        null))
+                .toList();
+        var format = new RowOutput(new ParquetEncoding("none", 3_000_000)).forValues(Sale.class);
+        Bytes singly = new Bytes();
+        try (var batches = format.open(file);
+                var records = format.open(singly)) {
+            for (int from = 0, to; from < sales.size(); from = to) {
+                to = Math.min(sales.size(), from + 1 + random.nextInt(Column.BATCH_ROWS));
+                writeBatch(
+                        batches,
+                        sales.subList(from, to),
+                        IntStream.range(0, to - from).toArray());
+            }
+            for (Sale sale : sales) {
+                records.write(null, sale);
+            }
+        }
+        assertArrayEquals(singly.toByteArray(), file.toByteArray(), "seed " + seed);
+        assertEquals(sales, new MemoryFile("part", file.toByteArray()).rows(Parquet.rows("in", Sale.class)));
+    }
+
+    @Test
+    void plainTextThatIsNoUnicodeIsRefusedAsBytesToo() throws IOException {
+        var writer = open(Format.PARQUET);
+        for (int i = 0; i < 20_000; i++) {
+            writer.write(null, new Sale(i, null, "" + i, null, null));
+        }
+        List<Sale> sales = List.of(new Sale(0, null, "é", null, null), new Sale(1, null, "\uDC80", null, null));
+        assertThrows(IllegalArgumentException.class, () -> writeBatch(writer, sales, 0, 1));
+        assertEquals(1, ((BatchWriter) writer).refusedRow());
     }
 
     @Test

@@ -49,4 +49,10 @@ public record CsvEncoding(CsvOptions options) implements RowEncoding {
                 : head.rows().get(0);
         return new Columns(first, String.join(String.valueOf(head.delimiter()), first));
     }
+
+    /** A record's own text, which is part of each plan's fingerprint and takes the JVM milliseconds to link. */
+    @Override
+    public String toString() {
+        return "CsvEncoding[options=" + options + "]";
+    }
 }

@@ -1,6 +1,7 @@
 package io.rondo.formats.csv;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.file.ValueText;
 import io.rondo.formats.row.BadValue;
@@ -137,19 +138,24 @@ final class CsvLines implements RowEncoding.RowByRow {
         }
     }
 
+    @Override
+    public boolean takesCompact() {
+        return true;
+    }
+
     private void writeFields(Column[] components, int row) {
         for (int i = 0; i < types.length; i++) {
             Column column = components[i];
             if (column.isNull(row)) {
                 lines.write(nullText, 0, nullText.length);
             } else if (printers.get(i) != null) {
-                writeInPattern(
-                        column.numbers == null
-                                ? column.objects[row]
-                                : Column.box(column.numbers[row], types[i].javaClass()),
-                        i);
-            } else if (column.numbers == null) {
-                writeObject(column.objects[row], i);
+                writeInPattern(column.get(row, types[i].javaClass()), i);
+            } else if (column.compact == Compact.TEXT && !forSpreadsheets && encoder == null) {
+                int start = lines.position;
+                lines.write(column.packed.bytes, column.start(row), column.length(row));
+                endValue(start, i, false);
+            } else if (column.numbers == null || column.compact != null) {
+                writeObject(column.get(row, types[i].javaClass()), i);
             } else {
                 writeNumber(column.numbers[row], i);
             }

@@ -49,6 +49,11 @@ record FewerColumns(RowEncoding encoding, List<String> leftOut) implements RowEn
             }
 
             @Override
+            public boolean takesCompact() {
+                return file.takesCompact();
+            }
+
+            @Override
             public void finish() throws IOException {
                 file.finish();
             }

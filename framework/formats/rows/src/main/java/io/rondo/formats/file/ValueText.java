@@ -5,7 +5,10 @@ import io.rondo.formats.row.StoredValues;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.Utf8;
+import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 
 /** Writes the text of {@link ScalarType#format} as UTF-8, for the common values without making a String. */
 public final class ValueText {
@@ -13,8 +16,9 @@ public final class ValueText {
     private static final double MIN_PLAIN = 1e-3;
 
     private static final double MAX_PLAIN = 1e7;
-    private static final int FRACTION_DIGITS = 4;
-    private static final int FRACTION_UNITS = 10_000;
+    private static final int FRACTION_DIGITS = 6;
+    private static final int FRACTION_UNITS = 1_000_000;
+    private static final int NANO_DIGITS = 9;
     private static final int MAX_YEAR = 9999;
     private static final int MAX_LONG_DIGITS = 19;
 
@@ -23,13 +27,51 @@ public final class ValueText {
     /** Writes any value that is not null. Bytes of an input that were not UTF-8 are restored. */
     public static void write(Object value, ByteOutput out) {
         if (value instanceof LocalDate date && date.getYear() >= 0 && date.getYear() <= MAX_YEAR) {
-            digits(date.getYear(), 4, out);
-            out.writeByte('-');
-            digits(date.getMonthValue(), 2, out);
-            out.writeByte('-');
-            digits(date.getDayOfMonth(), 2, out);
+            writeDate(date, out);
+        } else if (value instanceof LocalDateTime time && time.getYear() >= 0 && time.getYear() <= MAX_YEAR) {
+            writeDate(time.toLocalDate(), out);
+            out.writeByte('T');
+            writeTime(time.toLocalTime(), out);
+        } else if (value instanceof BigDecimal number
+                && number.scale() >= 0
+                && Math.max(number.scale(), number.precision()) < MAX_LONG_DIGITS) {
+            writeDecimal(number.scaleByPowerOfTen(number.scale()).longValue(), number.scale(), out);
         } else {
             Utf8.encode(ScalarType.format(value), out);
+        }
+    }
+
+    private static void writeDate(LocalDate date, ByteOutput out) {
+        digits(date.getYear(), 4, out);
+        out.writeByte('-');
+        digits(date.getMonthValue(), 2, out);
+        out.writeByte('-');
+        digits(date.getDayOfMonth(), 2, out);
+    }
+
+    private static void writeTime(LocalTime time, ByteOutput out) {
+        digits(time.getHour(), 2, out);
+        out.writeByte(':');
+        digits(time.getMinute(), 2, out);
+        out.writeByte(':');
+        digits(time.getSecond(), 2, out);
+        if (time.getNano() > 0) {
+            writeFraction(time.getNano(), NANO_DIGITS, out);
+        }
+    }
+
+    private static void writeDecimal(long unscaled, int scale, ByteOutput out) {
+        long unit = 1;
+        for (int i = 0; i < scale; i++) {
+            unit *= 10;
+        }
+        if (unscaled < 0) {
+            out.writeByte('-');
+        }
+        writeLong(Math.abs(unscaled) / unit, out);
+        if (scale > 0) {
+            out.writeByte('.');
+            digits(Math.abs(unscaled), scale, out);
         }
     }
 
@@ -74,9 +116,14 @@ public final class ValueText {
             out.writeByte('-');
         }
         writeLong(units / FRACTION_UNITS, out);
+        writeFraction(units % FRACTION_UNITS, FRACTION_DIGITS, out);
+    }
+
+    /** Writes a point and so many digits, without the zeros at their end, but at least one. */
+    private static void writeFraction(long fraction, int count, ByteOutput out) {
         out.writeByte('.');
         int firstDigitEnd = out.position + 1;
-        digits(units % FRACTION_UNITS, FRACTION_DIGITS, out);
+        digits(fraction, count, out);
         while (out.position > firstDigitEnd && out.bytes[out.position - 1] == '0') {
             out.position--;
         }

@@ -3,6 +3,7 @@ package io.rondo.formats.json;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.file.ValueText;
 import io.rondo.formats.row.BadValue;
@@ -12,6 +13,7 @@ import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.Utf8;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
@@ -39,8 +41,10 @@ final class JsonLines implements RowEncoding.RowByRow {
             Column column = components[i];
             json.writeFieldName(fields[i].name());
             try {
-                if (column.numbers == null) {
-                    value(fields[i].type(), column.objects[row]);
+                if (isUnicodeText(column, row)) {
+                    json.writeUTF8String(column.packed.bytes, column.start(row), column.length(row));
+                } else if (column.numbers == null || column.compact != null) {
+                    value(fields[i].type(), column.get(row, Object.class));
                 } else if (column.isNull(row)) {
                     json.writeNull();
                 } else {
@@ -52,6 +56,17 @@ final class JsonLines implements RowEncoding.RowByRow {
         }
         json.writeEndObject();
         json.writeRaw('\n');
+    }
+
+    private static boolean isUnicodeText(Column column, int row) {
+        return column.compact == Compact.TEXT
+                && !column.isNull(row)
+                && Utf8.isValid(column.packed.bytes, column.start(row), column.start(row) + column.length(row));
+    }
+
+    @Override
+    public boolean takesCompact() {
+        return true;
     }
 
     @Override

@@ -2,8 +2,13 @@ package io.rondo.formats.file;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
+import java.math.BigDecimal;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +20,20 @@ class ValueTextTest {
         for (long power = 1; power > 0; power = power > Long.MAX_VALUE / 10 ? 0 : 10 * power) {
             for (long number : new long[] {power - 1, power, -power, Long.MIN_VALUE, Long.MAX_VALUE}) {
                 assertEquals(Long.toString(number), text(out -> ValueText.writeLong(number, out)));
+            }
+        }
+    }
+
+    @Test
+    void decimalsAndTimesHaveTheTextOfTheirType() {
+        Random random = new Random(Long.getLong("rondo.seed", System.nanoTime()));
+        for (int i = 0; i < 2000; i++) {
+            long number = random.nextLong() >> random.nextInt(Long.SIZE);
+            int nanos = random.nextInt(10) * (int) Math.pow(10, random.nextInt(9));
+            for (Object value : List.of(
+                    BigDecimal.valueOf(number, random.nextInt(-2, 22)),
+                    LocalDateTime.ofEpochSecond(number >> 23, nanos, ZoneOffset.UTC))) {
+                assertEquals(ScalarType.format(value), text(out -> ValueText.write(value, out)));
             }
         }
     }
@@ -37,7 +56,7 @@ class ValueTextTest {
     private static void checkRandomDoubles(int count) {
         Random random = new Random(Long.getLong("rondo.seed", System.nanoTime()));
         for (int i = 0; i < count; i++) {
-            assertWrittenWithNeighbours(random.nextLong(1L << random.nextInt(1, 40)) / Math.pow(10, random.nextInt(6)));
+            assertWrittenWithNeighbours(random.nextLong(1L << random.nextInt(1, 48)) / Math.pow(10, random.nextInt(8)));
         }
     }
 

@@ -21,9 +21,14 @@ import java.util.UUID;
  */
 final class BinaryChunkWriter extends ChunkWriter {
     private static final VarHandle PREFIXES = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final long MAX_CHAR_BYTES = 3;
+
     private final ScalarType type;
     private final boolean text;
     private final int fixedBytes;
+
+    /** Whether the values are strings or enums, of which equal ones are often one object. */
+    private final boolean sharesObjects;
     /** The open page's values, unless it has their ids. */
     private final PageBuffer plain = new PageBuffer();
 
@@ -32,6 +37,8 @@ final class BinaryChunkWriter extends ChunkWriter {
     BinaryChunkWriter(Leaf leaf, PageCompressor compressor) {
         super(leaf, compressor);
         type = leaf.type();
+        sharesObjects =
+                type.kind() == ScalarType.Kind.STRING || type.javaClass().isEnum();
         fixedBytes = leaf.field().fixedBytes();
         text = fixedBytes == 0 && (type.kind() == ScalarType.Kind.STRING || type.kind() == ScalarType.Kind.FORMATTED);
     }
@@ -39,8 +46,83 @@ final class BinaryChunkWriter extends ChunkWriter {
     @Override
     void add(Column column, int[] rows, int from, int to) {
         makeRoom(to - from);
-        boolean asBytes = text && column.compact == Compact.TEXT;
-        boolean mayBeRecent = usesDictionary() && type.kind() == ScalarType.Kind.STRING && column.objects != null;
+        int done = from;
+        if (text && column.compact == Compact.TEXT) {
+            done = usesDictionary() ? addIds(column, rows, from, to) : addPlain(column, rows, from, to);
+        }
+        if (done < to) {
+            addObjects(column, rows, done, to);
+        }
+    }
+
+    @Override
+    long maxBytes(Column column, int[] rows, int from, int to) {
+        long bytes = (long) (to - from) * Integer.BYTES;
+        if (text && column.compact == Compact.TEXT) {
+            for (int i = from; i < to; i++) {
+                bytes += column.isNull(rows[i]) ? 0 : column.length(rows[i]);
+            }
+            return bytes;
+        } else if (column.objects == null || !sharesObjects) {
+            return Integer.MAX_VALUE;
+        }
+        boolean mayBeRecent = usesDictionary() && column.codes != null;
+        for (int i = from; i < to; i++) {
+            Object value = column.objects[rows[i]];
+            if (value != null && !(mayBeRecent && dictionary.isRecent(column, rows[i]))) {
+                bytes += MAX_CHAR_BYTES * ScalarType.format(value).length();
+            }
+        }
+        return bytes;
+    }
+
+    /** Stops at a text that is not UTF-8, and returns where. Only a text that the dictionary lacks is checked and copied. */
+    private int addIds(Column texts, int[] rows, int from, int to) {
+        byte[] bytes = texts.packed.bytes;
+        for (int i = from; i < to; i++) {
+            int row = rows[i];
+            if (texts.isNull(row)) {
+                addNull(0, 0);
+                continue;
+            }
+            int id = dictionary.find(bytes, texts.start(row), texts.length(row));
+            if (id < 0) {
+                if (!isValid(texts, row)) {
+                    return i;
+                }
+                appendText(bytes, texts.start(row), texts.length(row), dictionary.entries);
+                id = dictionary.addLast();
+            }
+            ids[values++] = id;
+        }
+        return to;
+    }
+
+    /** Returns the place of a text that is not UTF-8, which fails the file. Short texts in ASCII are checked all at once. */
+    private int addPlain(Column texts, int[] rows, int from, int to) {
+        byte[] bytes = texts.packed.bytes;
+        int first = plain.position;
+        for (int i = from; i < to; i++) {
+            if (texts.isNull(rows[i])) {
+                addNull(0, 0);
+            } else {
+                appendText(bytes, texts.start(rows[i]), texts.length(rows[i]), plain);
+                values++;
+            }
+        }
+        int valid = ByteScan.isAscii(plain.bytes, first, plain.position) ? to : from;
+        while (valid < to && (texts.isNull(rows[valid]) || isValid(texts, rows[valid]))) {
+            valid++;
+        }
+        return valid;
+    }
+
+    private static boolean isValid(Column texts, int row) {
+        return Utf8.isValid(texts.packed.bytes, texts.start(row), texts.start(row) + texts.length(row));
+    }
+
+    private void addObjects(Column column, int[] rows, int from, int to) {
+        boolean mayBeRecent = usesDictionary() && sharesObjects && column.objects != null;
         for (int i = from; i < to; i++) {
             if (mayBeRecent) {
                 int known = dictionary.findRecent(column, rows, i, to, ids, values);
@@ -52,7 +134,7 @@ final class BinaryChunkWriter extends ChunkWriter {
             }
             if (column.isNull(rows[i])) {
                 addNull(0, 0);
-            } else if (!asBytes || !addText(column.packed.bytes, column.start(rows[i]), column.length(rows[i]))) {
+            } else {
                 try {
                     addValue(column.get(rows[i], Character.class));
                 } catch (RuntimeException e) {
@@ -71,21 +153,11 @@ final class BinaryChunkWriter extends ChunkWriter {
         }
     }
 
-    /** Returns false, and adds nothing, if the bytes are not UTF-8. */
-    private boolean addText(byte[] bytes, int start, int length) {
-        if (!ByteScan.isAscii(bytes, start, start + length) && !Utf8.isValid(bytes, start, start + length)) {
-            return false;
-        }
+    private void appendText(byte[] bytes, int start, int length, ByteOutput out) {
         longest = Math.max(longest, length);
-        ByteOutput out = usesDictionary() ? dictionary.entries : plain;
         int first = beginSized(out);
+        RunsAndBits.INTS.set(out.bytes, first - Integer.BYTES, length);
         out.write(bytes, start, length);
-        endSized(out, first);
-        if (usesDictionary()) {
-            ids[values] = dictionary.idOfLast();
-        }
-        values++;
-        return true;
     }
 
     @Override

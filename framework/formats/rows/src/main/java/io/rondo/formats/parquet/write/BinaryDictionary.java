@@ -11,22 +11,33 @@ final class BinaryDictionary {
     /** The bytes of an entry in the arrays below. */
     private static final int ENTRY_MEMORY = 100;
 
-    private static final int FIRST_SLOTS = 64;
+    private static final int FIRST_ENTRIES = 32;
+
+    /** Slots for each entry at least. A sparse table spares most lookups a mispredicted branch. */
+    private static final int SPREAD = 4;
+
+    /** A shorter value lies wholly in its key. */
+    private static final int KEY_BYTES = 2 * Long.BYTES;
+
+    private static final int MAX_CODES = 1 << 15;
     private static final int GOLDEN_RATIO = 0x9E3779B9;
 
     /** The values in plain form, one after the other. */
     final ByteOutput entries = new PageBuffer();
 
     /** Where each entry begins; the element after the last is the end of the last entry. */
-    private int[] starts = new int[FIRST_SLOTS / 2 + 1];
+    private int[] starts = new int[FIRST_ENTRIES + 1];
 
     private int size;
 
-    /** An entry's hash in the upper half, and its id plus one in the lower; 0 if the slot is free. */
-    private long[] slots = new long[FIRST_SLOTS];
+    /** An id plus one; 0 if the slot is free. */
+    private int[] slots = new int[FIRST_ENTRIES * SPREAD];
 
-    /** Strings and their ids, by their codes or hash codes. Readers give a repeated text as one object, which needs no encoding. */
-    private Object[] recent = new Object[2 * FIRST_SLOTS];
+    /** Two words for each entry: a short value with its length in the last byte, or the hash and the negated length of another. */
+    private long[] keys = new long[2 * FIRST_ENTRIES];
+
+    /** Strings or enums and their ids, by their codes or hash codes. Readers give a repeated text as one object, which needs no encoding. */
+    private Object[] recent = new Object[slots.length];
 
     private int[] recentIds = new int[recent.length];
 
@@ -38,49 +49,88 @@ final class BinaryDictionary {
         return starts[id];
     }
 
-    /** The id of the value that has just been appended to the entries. It is taken off again unless it is new. */
-    int idOfLast() {
-        int start = starts[size];
-        int length = entries.position - start;
-        int hash = (int) TableHash.of(entries.bytes, start, length);
-        int mask = slots.length - 1;
-        int slot = hash & mask;
-        for (; slots[slot] != 0; slot = (slot + 1) & mask) {
-            int id = (int) slots[slot] - 1;
-            if ((int) (slots[slot] >>> Integer.SIZE) == hash
-                    && starts[id + 1] - starts[id] == length
-                    && ByteScan.equal(entries.bytes, starts[id], entries.bytes, start, length)) {
-                entries.position = start;
+    /** The id of a value, or -1. */
+    int find(byte[] bytes, int start, int length) {
+        long first = firstWord(bytes, start, length);
+        long second = secondWord(bytes, start, length);
+        int[] table = slots;
+        for (int slot = hash(first, second); ; slot++) {
+            int id = table[slot & (table.length - 1)] - 1;
+            if (id < 0
+                    || (((keys[2 * id] ^ first) | (keys[2 * id + 1] ^ second)) == 0
+                            && (length < KEY_BYTES
+                                    || ByteScan.equal(
+                                            entries.bytes, starts[id] + Integer.BYTES, bytes, start, length)))) {
                 return id;
             }
         }
-        slots[slot] = (long) hash << Integer.SIZE | ++size;
+    }
+
+    private static long firstWord(byte[] bytes, int start, int length) {
+        return length < Long.BYTES
+                ? ByteScan.partialWord(bytes, start, length)
+                : length < KEY_BYTES ? ByteScan.word(bytes, start) : TableHash.of(bytes, start, length);
+    }
+
+    private static long secondWord(byte[] bytes, int start, int length) {
+        if (length >= KEY_BYTES) {
+            return -length;
+        }
+        long rest = length < Long.BYTES ? 0 : ByteScan.partialWord(bytes, start + Long.BYTES, length - Long.BYTES);
+        return rest | (long) length << (Long.SIZE - Byte.SIZE);
+    }
+
+    private static int hash(long first, long second) {
+        return (int) TableHash.add(TableHash.add(TableHash.SEED, first), second);
+    }
+
+    /** The id of the value that has just been appended to the entries. It is taken off again unless it is new. */
+    int idOfLast() {
+        int start = starts[size] + Integer.BYTES;
+        int known = find(entries.bytes, start, entries.position - start);
+        if (known < 0) {
+            return addLast();
+        }
+        entries.position = starts[size];
+        return known;
+    }
+
+    /** The same for a value that is known to be new. */
+    int addLast() {
+        int start = starts[size] + Integer.BYTES;
+        keys[2 * size] = firstWord(entries.bytes, start, entries.position - start);
+        keys[2 * size + 1] = secondWord(entries.bytes, start, entries.position - start);
+        link(size++);
         starts[size] = entries.position;
-        if (size == slots.length / 2) {
+        if (size * SPREAD == slots.length) {
             grow();
         }
         return size - 1;
     }
 
+    private void link(int id) {
+        int slot = hash(keys[2 * id], keys[2 * id + 1]);
+        while (slots[slot & (slots.length - 1)] != 0) {
+            slot++;
+        }
+        slots[slot & (slots.length - 1)] = id + 1;
+    }
+
     private void grow() {
-        long[] before = slots;
-        slots = new long[2 * before.length];
-        starts = Arrays.copyOf(starts, before.length + 1);
-        for (long entry : before) {
-            if (entry != 0) {
-                int slot = (int) (entry >>> Integer.SIZE) & (slots.length - 1);
-                while (slots[slot] != 0) {
-                    slot = (slot + 1) & (slots.length - 1);
-                }
-                slots[slot] = entry;
-            }
+        slots = new int[2 * slots.length];
+        keys = Arrays.copyOf(keys, 2 * keys.length);
+        starts = Arrays.copyOf(starts, 2 * size + 1);
+        for (int id = 0; id < size; id++) {
+            link(id);
         }
     }
 
     /** Remembers the id of a row's string. */
     void remember(Column strings, int row, int id) {
-        if (recent.length < 2 * slots.length) {
-            recent = new Object[2 * slots.length];
+        // Many codes may stand for few values, as the rows of a join's table do.
+        int codes = strings.codes == null ? 0 : 2 * Integer.highestOneBit((int) strings.codes[row] & (MAX_CODES - 1));
+        if (recent.length < Math.max(slots.length, codes)) {
+            recent = new Object[Math.max(slots.length, codes)];
             recentIds = new int[recent.length];
         }
         recent[recentSlot(strings, row)] = strings.objects[row];
@@ -100,15 +150,23 @@ final class BinaryDictionary {
         return i - from;
     }
 
+    /** Whether a row's object, which is not null, is remembered. With codes, the object is not touched. */
+    boolean isRecent(Column strings, int row) {
+        return recent[recentSlot(strings, row)] == strings.objects[row];
+    }
+
     private int recentSlot(Column strings, int row) {
         return strings.codes != null
                 ? (int) strings.codes[row] & (recent.length - 1)
-                : ((String) strings.objects[row]).hashCode() * GOLDEN_RATIO
-                        >>> Integer.numberOfLeadingZeros(recent.length - 1);
+                : strings.objects[row].hashCode() * GOLDEN_RATIO >>> Integer.numberOfLeadingZeros(recent.length - 1);
     }
 
     /** It follows from the values alone, whatever form they came in. */
     long memory() {
-        return 2L * entries.position + (long) ENTRY_MEMORY * size;
+        return memory(entries.position, size);
+    }
+
+    static long memory(long bytes, int count) {
+        return 2 * bytes + (long) ENTRY_MEMORY * count;
     }
 }

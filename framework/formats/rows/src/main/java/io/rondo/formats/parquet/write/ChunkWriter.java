@@ -69,6 +69,9 @@ abstract class ChunkWriter implements Comparator<byte[]> {
     /** Adds rows of a column that is not nested. Throws {@link RefusedRow}. */
     abstract void add(Column column, int[] rows, int from, int to);
 
+    /** An upper bound on the bytes that such rows add to the open page, and to the dictionary. */
+    abstract long maxBytes(Column column, int[] rows, int from, int to);
+
     /** Adds a value that is not null, and counts it in {@link #values}. */
     abstract void addValue(Object value);
 
@@ -136,6 +139,22 @@ abstract class ChunkWriter implements Comparator<byte[]> {
         return values + nulls >= PAGE_ENTRIES
                 || pendingBytes() >= PAGE_BYTES
                 || (usesDictionary() && dictionaryBytes() >= DICTIONARY_BYTES);
+    }
+
+    final int entriesLeft() {
+        return PAGE_ENTRIES - values - nulls;
+    }
+
+    /** An upper bound on its {@link #memory} with further rows; the greatest long if their bytes may fill the page. */
+    final long memoryWith(Column column, int[] rows, int from, int to) {
+        long bytes = maxBytes(column, rows, from, to);
+        if (pendingBytes() + bytes >= PAGE_BYTES
+                || (usesDictionary() && dictionaryBytes() + bytes >= DICTIONARY_BYTES)) {
+            return Long.MAX_VALUE;
+        }
+        return memory()
+                + bytes
+                + (usesDictionary() && !leaf.physical().isNumber() ? BinaryDictionary.memory(bytes, to - from) : 0);
     }
 
     /** The memory that the chunk takes so far. */

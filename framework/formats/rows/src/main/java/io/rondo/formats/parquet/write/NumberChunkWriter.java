@@ -45,6 +45,9 @@ final class NumberChunkWriter extends ChunkWriter {
         makeRoom(to - from);
         if (column.numbers == null || column.compact == Compact.DECIMAL) {
             addConverted(column, rows, from, to);
+        } else if (column.nulls == null && rows == Column.ALL_ROWS) {
+            System.arraycopy(column.numbers, from, numbers, values, to - from);
+            values += to - from;
         } else if (column.nulls == null) {
             long[] source = column.numbers;
             long[] target = numbers;
@@ -62,6 +65,11 @@ final class NumberChunkWriter extends ChunkWriter {
                 }
             }
         }
+    }
+
+    @Override
+    long maxBytes(Column column, int[] rows, int from, int to) {
+        return (long) (to - from) * Long.BYTES;
     }
 
     private void addConverted(Column column, int[] rows, int from, int to) {
@@ -135,6 +143,7 @@ final class NumberChunkWriter extends ChunkWriter {
             least = Math.min(least, key);
             greatest = Math.max(greatest, key);
         }
+        dictionary.expect(magnitude == 0 ? least : Long.MIN_VALUE, magnitude == 0 ? greatest : Long.MAX_VALUE);
         long min = sortable(least);
         long max = sortable(greatest);
         if (isNaN(min) || isNaN(max)) {

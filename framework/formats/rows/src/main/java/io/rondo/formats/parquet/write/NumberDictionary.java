@@ -18,6 +18,25 @@ final class NumberDictionary {
     /** An id plus one, or {@link #EMPTY}. */
     private int[] slots = new int[entries.length * SPREAD];
 
+    private long least = Long.MAX_VALUE;
+    private long greatest = Long.MIN_VALUE;
+
+    /** Whether the values lie so close together that their lowest bits give each a slot of its own. */
+    private boolean direct;
+
+    /** Takes the bounds of the values that come next. */
+    void expect(long min, long max) {
+        least = Math.min(least, min);
+        greatest = Math.max(greatest, max);
+        if (direct != isDense()) {
+            rehash();
+        }
+    }
+
+    private boolean isDense() {
+        return Long.compareUnsigned(greatest - least, slots.length) < 0;
+    }
+
     /** Finds the id of each value, and adds those that are new. */
     void findIds(long[] values, int count, int[] ids) {
         int at = 0;
@@ -25,8 +44,24 @@ final class NumberDictionary {
             if (size == entries.length) {
                 grow();
             }
-            at = findIdsUntilFull(values, at, count, ids);
+            at = direct ? findDirectly(values, at, count, ids) : findIdsUntilFull(values, at, count, ids);
         }
+    }
+
+    private int findDirectly(long[] values, int from, int to, int[] ids) {
+        int[] table = slots;
+        for (int i = from; i < to; i++) {
+            int slot = (int) values[i] & (table.length - 1);
+            if (table[slot] == EMPTY) {
+                if (size == entries.length) {
+                    return i;
+                }
+                entries[size++] = values[i];
+                table[slot] = size;
+            }
+            ids[i] = table[slot] - 1;
+        }
+        return to;
     }
 
     private int findIdsUntilFull(long[] values, int from, int to, int[] ids) {
@@ -57,10 +92,15 @@ final class NumberDictionary {
 
     private void grow() {
         entries = Arrays.copyOf(entries, 2 * size);
+        rehash();
+    }
+
+    private void rehash() {
         slots = new int[entries.length * SPREAD];
+        direct = isDense();
         int shift = Long.numberOfLeadingZeros(slots.length - 1L);
         for (int id = 0; id < size; id++) {
-            int slot = hash(entries[id], shift);
+            int slot = direct ? (int) entries[id] & (slots.length - 1) : hash(entries[id], shift);
             while (slots[slot] != EMPTY) {
                 slot = (slot + 1) & (slots.length - 1);
             }

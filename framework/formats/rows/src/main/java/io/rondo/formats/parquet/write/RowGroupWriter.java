@@ -78,16 +78,36 @@ public final class RowGroupWriter implements RowEncoding.Rows {
     }
 
     private void addAll(Column[] components, int[] rows, int count) throws IOException {
-        int from = 0;
-        while (from < count) {
-            int to = Math.min(count, from + ROWS_BETWEEN_CHECKS - groupRows % ROWS_BETWEEN_CHECKS);
-            add(components, rows, from, to);
-            groupRows += to - from;
-            if (groupRows % ROWS_BETWEEN_CHECKS == 0) {
-                settle();
+        for (int from = 0, end; from < count; from = end) {
+            end = count < ROWS_BETWEEN_CHECKS ? count : Math.min(count, from + rowsUntilFull());
+            boolean atOnce = end - from > ROWS_BETWEEN_CHECKS && hasRoom(components, rows, from, end);
+            for (int at = from, to; at < end; at = to) {
+                to = atOnce ? end : Math.min(end, at + ROWS_BETWEEN_CHECKS - groupRows % ROWS_BETWEEN_CHECKS);
+                add(components, rows, at, to);
+                groupRows += to - at;
+                if (groupRows % ROWS_BETWEEN_CHECKS == 0) {
+                    settle();
+                }
             }
-            from = to;
         }
+    }
+
+    /** The rows after which their number alone ends a page or the row group, or else at least one. */
+    private int rowsUntilFull() {
+        int rows = MAX_GROUP_ROWS - groupRows;
+        for (ChunkWriter column : columns) {
+            rows = Math.min(rows, column.entriesLeft());
+        }
+        return Math.max(1, rows);
+    }
+
+    /** Whether the bytes of these rows are certain to fill no page and no row group, so that they need no checks. */
+    private boolean hasRoom(Column[] components, int[] rows, int from, int to) {
+        long room = groupBytes;
+        for (int i = 0; i < fields.length && room > 0; i++) {
+            room -= fields[i].column == null ? room : fields[i].column.memoryWith(components[i], rows, from, to);
+        }
+        return room > 0;
     }
 
     @Override
