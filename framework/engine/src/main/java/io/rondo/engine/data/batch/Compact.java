@@ -111,6 +111,17 @@ public enum Compact {
         return fits ? unscaled << SCALE_BITS | scale : UNFIT;
     }
 
+    /** The same for a part of a list of rows, without a branch for each. Returns false if one may not fit. */
+    public static boolean decimals(long[] unscaled, int scale, int[] rows, int from, int to, long[] numbers) {
+        long magnitudes = 0;
+        for (int i = from; i < to; i++) {
+            long digits = unscaled[rows[i]];
+            numbers[rows[i]] = digits << SCALE_BITS | scale;
+            magnitudes |= Math.abs(digits);
+        }
+        return magnitudes >= 0 && decimal(magnitudes, scale) != UNFIT;
+    }
+
     /**
      * Puts the objects of a part of a list of rows into the listed places of a column of this form.
      *

@@ -1,8 +1,10 @@
 package io.rondo.formats.parquet;
 
+import io.rondo.engine.data.loop.Shape;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -68,6 +70,11 @@ abstract class Assembler {
      */
     abstract Object read(int repetition);
 
+    /** Reads many rows of this value at once, if that is a flat record, or a list of those or of single values. Else null. */
+    RunAssembler inRuns() {
+        return null;
+    }
+
     final void passEmpty(int repetition) {
         for (LeafEntries leaf : leaves) {
             leaf.take(repetition);
@@ -109,6 +116,13 @@ abstract class Assembler {
                 count(width > 0 ? width : Integer.BYTES); // a further reference to the same object
             }
             return value;
+        }
+
+        /** Null unless a column can hold its values. */
+        RunAssembler.Leaf asColumn(int field) {
+            return conversion.type().kind() == ScalarType.Kind.BYTES
+                    ? null
+                    : new RunAssembler.Leaf(first, conversion, field);
         }
 
         private Object convert(long raw, byte[] bytes) {
@@ -195,6 +209,27 @@ abstract class Assembler {
         }
 
         @Override
+        RunAssembler inRuns() {
+            return inRuns(null);
+        }
+
+        private RunAssembler inRuns(Repetition list) {
+            if (!type.javaClass().isRecord()
+                    || type.converts()
+                    || members.length < blank.length
+                    || !Shape.of(type.javaClass()).isRecord()) {
+                return null;
+            }
+            List<RunAssembler.Leaf> columns = new ArrayList<>();
+            for (int i = 0; i < members.length; i++) {
+                columns.add(members[i] instanceof Scalar scalar ? scalar.asColumn(fields[i]) : null);
+            }
+            return columns.contains(null)
+                    ? null
+                    : new RunAssembler(columns, Shape.of(type.javaClass()), present, list, row);
+        }
+
+        @Override
         Object read(int repetition) {
             if (first.definition() < present) {
                 passEmpty(repetition);
@@ -253,6 +288,21 @@ abstract class Assembler {
                 level = further;
             } while (first.repetition() == further);
             return create(elements);
+        }
+
+        @Override
+        RunAssembler inRuns() {
+            if (type.javaClass() != List.class || levels.further != 1) {
+                return null;
+            } else if (element instanceof Scalar scalar && scalar.asColumn(0) != null) {
+                return new RunAssembler(
+                        List.of(scalar.asColumn(0)),
+                        Shape.of(scalar.conversion.type().javaClass()),
+                        levels.filled,
+                        levels,
+                        row);
+            }
+            return element instanceof Struct struct ? struct.inRuns(levels) : null;
         }
 
         private Object create(List<Object> elements) {

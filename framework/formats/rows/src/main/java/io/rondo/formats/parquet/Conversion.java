@@ -128,6 +128,10 @@ final class Conversion implements Risk {
         return !takesAll;
     }
 
+    ScalarType type() {
+        return type;
+    }
+
     /** Whether it pays to keep the results for a dictionary's entries. Arrays can be changed, so rows must not share them. */
     boolean isWorthSharing() {
         return type.kind() != Kind.BYTES && (shortcut == Shortcut.NONE || !Column.holdsNumbers(type.javaClass()));
@@ -195,16 +199,20 @@ final class Conversion implements Risk {
      * Turns the raw values of the listed rows into the numbers of a {@link #compact} column. Returns false if one has no
      * such number, or may be too long.
      */
-    boolean toCompact(long[] raw, byte[] bytes, int[] rows, int count, long[] numbers) {
-        if (column.holdsBytes() && mayHoldLongValue(bytes)) {
+    boolean toCompact(long[] raw, byte[] bytes, int[] rows, int from, int to, long[] numbers) {
+        if (from == to) {
+            return true;
+        } else if (column.holdsBytes() && mayHoldLongValue(bytes)) {
             return false;
         } else if (compact == Compact.TEXT
                 || (compact != Compact.DECIMAL && column.perSecond == StoredValues.MICROS_PER_SECOND)) {
-            System.arraycopy(raw, 0, numbers, 0, count == 0 ? 0 : rows[count - 1] + 1);
+            System.arraycopy(raw, rows[from], numbers, rows[from], rows[to - 1] + 1 - rows[from]);
             return true;
+        } else if (compact == Compact.DECIMAL && !column.holdsBytes()) {
+            return Compact.decimals(raw, column.scale, rows, from, to, numbers);
         }
         boolean fit = true;
-        for (int i = 0; i < count; i++) {
+        for (int i = from; i < to; i++) {
             long number = compact == Compact.DECIMAL ? decimal(raw[rows[i]], bytes) : micros(raw[rows[i]]);
             numbers[rows[i]] = number;
             fit &= number != Compact.UNFIT;
@@ -213,9 +221,7 @@ final class Conversion implements Risk {
     }
 
     private long decimal(long raw, byte[] bytes) {
-        return Compact.decimal(
-                column.holdsBytes() ? LogicalValues.digits(bytes, Values.start(raw), Values.length(raw)) : raw,
-                column.scale);
+        return Compact.decimal(LogicalValues.digits(bytes, Values.start(raw), Values.length(raw)), column.scale);
     }
 
     private long micros(long ticks) {

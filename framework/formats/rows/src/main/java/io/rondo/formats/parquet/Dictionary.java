@@ -125,9 +125,13 @@ final class Dictionary {
 
     private Object entry(Conversion conversion, int index, int row) {
         if (objects[index] == null) {
-            Object value = conversion.value(row, raw[index], bytes);
-            objects[index] = raw.length <= MAX_INTERNED && value instanceof String text ? text.intern() : value;
+            objects[index] = convert(conversion, index, row);
         }
         return objects[index];
+    }
+
+    Object convert(Conversion conversion, int index, int row) {
+        Object value = conversion.value(row, raw[index], bytes);
+        return raw.length <= MAX_INTERNED && value instanceof String text ? text.intern() : value;
     }
 }

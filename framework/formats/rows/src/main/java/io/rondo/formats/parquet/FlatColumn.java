@@ -47,10 +47,11 @@ final class FlatColumn implements ColumnReader {
     private long[] spareNumbers;
 
     private Object[] spareObjects;
-    /** Whether the rows that are being read lie in one page, which stays until the next batch, and need no objects. */
-    private boolean mayBeCompact;
+    /** Whether all rows of the batch so far need no objects. They are then in {@link #compact}, and not yet in the target. */
+    private boolean isCompact;
 
-    private long[] compactNumbers;
+    private Column compact;
+
     private Gaps gaps;
 
     FlatColumn(InputFile file, SchemaNode column, Conversion conversion) {
@@ -82,6 +83,11 @@ final class FlatColumn implements ColumnReader {
             target.numbers = null;
             target.objects = spareObjects;
         }
+        isCompact = conversion.compact != null;
+        if (isCompact) {
+            compact = compact != null ? compact : Column.ofCompact(conversion.compact, Column.BATCH_ROWS);
+            compact.nulls = null;
+        }
         int from = 0;
         try {
             while (from < count) {
@@ -93,15 +99,41 @@ final class FlatColumn implements ColumnReader {
                     int found = Arrays.binarySearch(rows, from, count, (int) (pageEnd - first));
                     to = found < 0 ? -found - 1 : found;
                 }
-                mayBeCompact = conversion.compact != null && !sharing && to - from == count;
+
                 readInPage(rows, from, to, (int) (first - pageStart), target);
+                if (isCompact && conversion.compact == Compact.TEXT) {
+                    compact.packed =
+                            to - from == count ? new ByteOutput(values.bytes, 0, 0) : keepTexts(rows, from, to);
+                }
                 from = to;
             }
         } catch (BadRow e) {
             throw e;
         } catch (IOException | RuntimeException e) {
             throw new BadRow(rows[from], Pages.damaged(e, column.name));
+        } finally {
+            if (isCompact) {
+                spareObjects = target.objects;
+                target.objects = null;
+                target.numbers = compact.numbers;
+                target.nulls = compact.nulls;
+                target.compact = compact.compact;
+                target.packed = compact.packed;
+            }
         }
+    }
+
+    /** Copies the texts of a batch that crosses pages, since the next page takes the place of this one. */
+    private ByteOutput keepTexts(int[] rows, int from, int to) {
+        ByteOutput texts = from == 0 ? new ByteOutput(Column.BATCH_ROWS) : compact.packed;
+        for (int i = from; i < to; i++) {
+            if (!compact.isNull(rows[i])) {
+                int start = texts.position;
+                texts.write(values.bytes, compact.start(rows[i]), compact.length(rows[i]));
+                compact.numbers[rows[i]] = Column.span(start, texts.position);
+            }
+        }
+        return texts;
     }
 
     /** @param shift what is added to a row of the batch to get that of the page */
@@ -119,11 +151,13 @@ final class FlatColumn implements ColumnReader {
             if (!levels.isRunOfOnes(start, end)) {
                 gaps = gaps != null ? gaps : new Gaps();
                 int present = gaps.read(rows, from, to, shift, raw);
-                boolean compact = becomesCompact(raw, gaps.rowsWithValues, present, target);
-                if (present < to - from) {
-                    gaps.markNulls(rows[from], rows[to - 1] + 1, target);
+                if (!staysCompact(raw, gaps.rowsWithValues, 0, present)) {
+                    expand(rows, from, target);
                 }
-                if (!compact) {
+                if (present < to - from) {
+                    gaps.markNulls(rows[from], rows[to - 1] + 1, isCompact ? compact : target);
+                }
+                if (!isCompact) {
                     convert(raw, gaps.rowsWithValues, 0, present, target);
                 }
                 return;
@@ -132,25 +166,22 @@ final class FlatColumn implements ColumnReader {
             valuesPassed += end - start;
         }
         values.read(rows, from, to, valueShift, raw);
-        if (!becomesCompact(raw, rows, to, target)) {
+        if (!staysCompact(raw, rows, from, to)) {
+            expand(rows, from, target);
             convert(raw, rows, from, to, target);
         }
     }
 
-    private boolean becomesCompact(long[] raw, int[] rows, int count, Column target) {
-        if (!mayBeCompact) {
-            return false;
+    private boolean staysCompact(long[] raw, int[] rows, int from, int to) {
+        return isCompact && !sharing && conversion.toCompact(raw, values.bytes, rows, from, to, compact.numbers);
+    }
+
+    /** Makes objects of the batch's first rows, if they are compact. */
+    private void expand(int[] rows, int count, Column target) {
+        for (int i = 0; isCompact && i < count; i++) {
+            target.objects[rows[i]] = compact.get(rows[i], Object.class);
         }
-        compactNumbers = compactNumbers != null ? compactNumbers : new long[Column.BATCH_ROWS];
-        if (!conversion.toCompact(raw, values.bytes, rows, count, compactNumbers)) {
-            return false;
-        }
-        spareObjects = target.objects;
-        target.objects = null;
-        target.numbers = compactNumbers;
-        target.compact = conversion.compact;
-        target.packed = target.compact == Compact.TEXT ? new ByteOutput(values.bytes, 0, 0) : null;
-        return true;
+        isCompact = false;
     }
 
     private void convert(long[] raw, int[] rows, int from, int to, Column target) {

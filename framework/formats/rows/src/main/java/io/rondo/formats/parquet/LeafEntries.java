@@ -1,6 +1,7 @@
 package io.rondo.formats.parquet;
 
 import io.rondo.api.io.InputFile;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.BadValue;
 import java.io.IOException;
 import org.apache.parquet.CorruptDeltaByteArrays;
@@ -13,7 +14,7 @@ import org.apache.parquet.format.PageType;
  * {@link BadValue}.
  */
 final class LeafEntries {
-    private static final int RUN = 1024;
+    private static final int RUN = Column.BATCH_ROWS;
 
     /** Values that share their beginnings can be far longer together than their page. */
     private static final int RUN_OF_PREFIXES = 32;
@@ -32,7 +33,7 @@ final class LeafEntries {
     private final Footer footer;
     private final SchemaNode column;
     private final String path;
-    private final int maxDefinition;
+    final int maxDefinition;
     private final int maxRepetition;
     private final boolean needsValues;
     private final boolean worthSharing;
@@ -56,11 +57,11 @@ final class LeafEntries {
     private int valuesDecoded;
 
     /** Of the current run, whose entries from {@code next} up to {@code end} have not been taken. */
-    private long[] repetitions;
+    long[] repetitions;
 
-    private long[] definitions;
-    private int next;
-    private int end;
+    long[] definitions;
+    int next;
+    int end;
 
     /**
      * @param path names the column in messages
@@ -222,17 +223,31 @@ final class LeafEntries {
         values.range(valuesDecoded, present, out, 0);
         valuesDecoded += present;
         bytes = indexed ? dictionary.bytes : values.bytes;
-        for (int i = 0; indexed && i < present; i++) {
-            if (out[i] >= dictionary.size()) {
-                throw new IOException("it names an entry that its dictionary lacks");
-            } else if (shared == null) {
-                out[i] = dictionary.raw((int) out[i]);
-            }
+        if (indexed) {
+            lookUp(out, present);
         }
         // Each value moves to its entry, the last first. What an entry without a value gets is never read.
+        long[] levelsOfRun = definitions;
+        long highest = maxDefinition;
         for (int entry = count - 1, value = present - 1; value >= 0 && value < entry; entry--) {
             out[entry] = out[value];
-            value -= hasValue(entry) ? 1 : 0;
+            value += (int) ((levelsOfRun[entry] - highest) >>> (Long.SIZE - 1))
+                    - 1; // a branch would often be mispredicted
+        }
+    }
+
+    private void lookUp(long[] indexes, int count) throws IOException {
+        long last = dictionary.size() - 1L;
+        long signs = 0;
+        for (int i = 0; i < count; i++) {
+            signs |= last - indexes[i];
+        }
+        if (signs < 0) {
+            throw new IOException("it names an entry that its dictionary lacks");
+        } else if (shared == null) {
+            for (int i = 0; i < count; i++) {
+                indexes[i] = dictionary.raw((int) indexes[i]);
+            }
         }
     }
 

@@ -82,6 +82,8 @@ final class ParquetBatches implements SliceBatches {
     private BadRows badRows;
     private int nextGroup;
     private RowGroup group;
+    private long groupOffset;
+    private double storedRowBytes;
     private int batchRows;
 
     /** Numbers of rows in the file. */
@@ -397,6 +399,8 @@ final class ParquetBatches implements SliceBatches {
 
     private void open(RowGroup next, BitSet checked) {
         group = next;
+        groupOffset = next.start();
+        storedRowBytes = (double) next.bytes() / (double) next.rows();
         groupStart = batchStart;
         long bytes = 0;
         for (int field = 0; field < readers.length; field++) {
@@ -459,8 +463,7 @@ final class ParquetBatches implements SliceBatches {
     /** A row has no one place in the file, so progress is estimated from its share of the row group. */
     @Override
     public long offset(int row) {
-        long estimate =
-                group.start() + (long) ((double) group.bytes() * (key(row) - groupStart) / (double) group.rows());
+        long estimate = groupOffset + (long) (storedRowBytes * (double) (key(row) - groupStart));
         return Math.max(slice.start(), Math.min(estimate, slice.start() + slice.length()));
     }
 

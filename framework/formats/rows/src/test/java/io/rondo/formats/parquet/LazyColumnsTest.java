@@ -38,7 +38,7 @@ class LazyColumnsTest {
             bytes[new String(bytes, StandardCharsets.ISO_8859_1).indexOf("149\t") + 7] ^= 1;
         });
         try (var reader = open(file, Texts.class, Where.ALL)) {
-            assertEquals("250", first(reader).column(1, new int[] {5, 250}, 2).objects[250]);
+            assertEquals("250", first(reader).column(1, new int[] {5, 250}, 2).get(250, String.class));
         }
         try (var reader = open(file, Texts.class, Where.ALL)) {
             assertRefused(

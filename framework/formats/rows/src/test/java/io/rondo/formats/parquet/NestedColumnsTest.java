@@ -1,6 +1,8 @@
 package io.rondo.formats.parquet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.engine.data.batch.BatchReader;
@@ -10,15 +12,19 @@ import io.rondo.formats.Parquet;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.parquet.bytes.HeapByteBufferAllocator;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.ParquetProperties;
@@ -71,6 +77,56 @@ class NestedColumnsTest {
             } catch (Exception | AssertionError e) {
                 throw new AssertionError("-Drondo.seed=" + seed, e);
             }
+        }
+    }
+
+    record Line(String name, int count, Double price, LocalDate day) {}
+
+    record Basket(List<Line> lines, List<Long> numbers, Line first) {}
+
+    @Test
+    void listsOfFlatRecordsCrossRunsAndPages() throws Exception {
+        Random random = new Random(SEED);
+        Supplier<Line> line = () -> random.nextInt(9) == 0
+                ? null
+                : new Line(
+                        random.nextBoolean() ? null : "n" + random.nextInt(50),
+                        random.nextInt(),
+                        random.nextBoolean() ? null : random.nextDouble(),
+                        LocalDate.ofEpochDay(random.nextInt(9)));
+        List<Basket> baskets = new ArrayList<>();
+        for (int i = 0; i < 9000; i++) {
+            baskets.add(new Basket(
+                    random.nextInt(9) == 0
+                            ? null
+                            : Stream.generate(line)
+                                    .limit(i == 77 ? 3000 : random.nextInt(7))
+                                    .toList(),
+                    Stream.generate(() -> random.nextBoolean() ? null : (Long) random.nextLong())
+                            .limit(random.nextInt(3))
+                            .toList(),
+                    line.get()));
+        }
+        MemoryFile file = MemoryFile.of(Parquet.rows("out"), Basket.class, baskets);
+        for (double share : new double[] {0.3, 0.7, 1}) {
+            assertSomeRows(file, Basket.class, baskets, share, random);
+        }
+    }
+
+    @Test
+    void aBadElementAmongManyListsNamesItsRow() throws Exception {
+        record Wide(Long count) {}
+        record Narrow(int count) {}
+        record Stored(List<Wide> lines) {}
+        record Wanted(List<Narrow> lines) {}
+        for (Long bad : Arrays.asList(null, Long.MAX_VALUE)) {
+            List<Stored> rows =
+                    new ArrayList<>(Collections.nCopies(100, new Stored(List.of(new Wide(1L), new Wide(2L)))));
+            rows.set(41, new Stored(List.of(new Wide(1L), new Wide(bad))));
+            MemoryFile file = MemoryFile.of(Parquet.rows("out"), Stored.class, rows);
+            String message = assertThrows(IOException.class, () -> file.rows(Parquet.rows("in", Wanted.class)))
+                    .getMessage();
+            assertTrue(message.contains("row 42") && message.contains("lines.count"), message);
         }
     }
 
