@@ -167,6 +167,11 @@ public final class Worker implements AutoCloseable {
         start("worker-report", reports::send);
     }
 
+    /** Says, before the first job, that this worker is the only one, so that its map outputs need no files. */
+    public void workAlone() {
+        mapOutputs.keepInProcess();
+    }
+
     /** The storages with which the worker itself acts for the owner of a job. */
     private static Function<String, Storages> storagesByUser(WorkerSettings settings, Storages own) {
         Optional<BucketFile> buckets = settings.processes().flatMap(TaskProcesses::buckets);
@@ -220,7 +225,7 @@ public final class Worker implements AutoCloseable {
         long epoch = 0;
         boolean register = true;
         TaskMemory memory = settings.taskMemory();
-MachineSampler machine = new MachineSampler(settings.scratch());
+        MachineSampler machine = new MachineSampler(settings.scratch());
         while (!closed) {
             WorkerProtocol.Poll poll = new WorkerProtocol.Poll(
                     settings.id(),
@@ -230,12 +235,15 @@ MachineSampler machine = new MachineSampler(settings.scratch());
                     register,
                     settings.slots(),
                     List.copyOf(running.keySet()),
-                    Stream.concat(jobsHere().stream(), jobs.all().stream()).distinct().toList(),
+                    Stream.concat(jobsHere().stream(), jobs.all().stream())
+                            .distinct()
+                            .toList(),
                     register ? HeldOutputs.of(mapOutputs.held()) : List.of(),
                     leaving,
                     settings.taskUsers().isPresent(),
                     machine.health(),
-                    Release.VERSION, memory);
+                    Release.VERSION,
+                    memory);
             try {
                 Work work = pollCall.run(
                         () -> polled.call(WorkerProtocol.POLL, poll, poll.leaving() ? LEAVE_TIMEOUT : TIMEOUT));
@@ -403,7 +411,7 @@ MachineSampler machine = new MachineSampler(settings.scratch());
         jobs.remove(job);
         CompletableFuture<Void> cleaned = new CompletableFuture<>();
         if (cleaning.putIfAbsent(job, cleaned) == null) {
-runner.ended(job);
+            runner.ended(job);
             threads.execute(() -> {
                 try {
                     clean(job);

@@ -491,7 +491,8 @@ public final class MiniCluster implements AutoCloseable {
         return new ClusterEngine(store, storages, jobs, new PathResolution(true), shape.settings(), () -> {});
     }
 
-    private void startWorker(int number) {
+    /** Starts a worker, or starts it again after it was stopped. */
+    public void startWorker(int number) {
         WorkerSettings settings = WorkerSettings.of(
                         shape.settings(),
                         "worker-" + number,
@@ -512,6 +513,9 @@ public final class MiniCluster implements AutoCloseable {
                 store,
                 storages,
                 supervisor));
+        if (embedded && shape.workers() == 1) {
+            worker.workAlone();
+        }
         workers.put(number, worker);
     }
 

@@ -95,7 +95,7 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     <R> Dataset<K, R> mapGroups(Function1<Iterable<V>, R> function);
 
     /**
-     * A result for each value of a sorted group and its place there, from 1. Like the next four steps, it follows
+     * A result for each value of a sorted group and its place there, from 1. Like the next five steps, it follows
      * {@link #sortedBy}, starts afresh where {@link #splitWhen} cuts, and takes groups that do not fit into memory.
      *
      * <p>As in SQL, values that tie have no promised order: after a join or another shuffle, it can depend on the number
@@ -119,13 +119,17 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     }
 
     /**
-     * A result for each value of a sorted group and an earlier one, or null if there is none. For a later one, as with
-     * {@code lead} in SQL, sort the other way.
+     * A result for each value of a sorted group and an earlier one, or null if there is none.
      *
      * @param distance 1 for the value just before, or more; this many values must fit into a task's memory
      */
     default <R> Dataset<K, R> lag(int distance, Function2<? super V, ? super V, R> result) {
         throw LaterSteps.missing(this, "lag");
+    }
+
+    /** Like {@link #lag}, with a later value: a distance of 1 gives the next one. */
+    default <R> Dataset<K, R> lead(int distance, Function2<? super V, ? super V, R> result) {
+        throw LaterSteps.missing(this, "lead");
     }
 
     /**
@@ -136,6 +140,32 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      */
     default <A, R> Dataset<K, R> running(Aggregate<V, A> aggregate, Function2<? super V, ? super A, R> result) {
         throw LaterSteps.missing(this, "running");
+    }
+
+    /**
+     * A result for each value of a group and one of the {@link Windows}.
+     *
+     * <pre>{@code
+     * sales.groupBy(Sale::shop).window(total(sum(Sale::amount)), (sale, all) -> sale.amount() / all);
+     * }</pre>
+     */
+    default <A, R> Dataset<K, R> window(Window<V, A> window, Function2<? super V, ? super A, R> result) {
+        throw LaterSteps.missing(this, "window");
+    }
+
+    /**
+     * A result for each value of a group and any number of {@link Windows}, which are found in one pass.
+     *
+     * <pre>{@code
+     * var week = moving(mean(Sale::amount), 6, 0);
+     * var next = lead(Sale::day, 1);
+     * sales.groupBy(Sale::shop).sortedBy(Sale::day)
+     *         .window(List.of(week, next), (sale, of) -> new Trend(sale.day(), of.get(week), of.get(next)));
+     * }</pre>
+     */
+    default <R> Dataset<K, R> window(
+            List<? extends Window<? super V, ?>> windows, Function2<? super V, Windowed, R> result) {
+        throw LaterSteps.missing(this, "window");
     }
 
     /** One record for each key, whose value is all values of the key folded into one. No value may be null. */

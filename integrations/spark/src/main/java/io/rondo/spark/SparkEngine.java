@@ -98,20 +98,11 @@ public final class SparkEngine implements Engine {
         return new PreparedJob(submission.outputs(), () -> start(planned, submission, start));
     }
 
-    private static JobRequest withSlots(JobRequest request, int slots) {
-        ReducerCount reducers = new ReducerCount(
-                request.reducers().given(), Math.max(slots, request.reducers().slots()));
-        return new JobRequest(
-                request.program(),
-                request.jars(),
-                request.arguments(),
-                request.libraries(),
-                request.files(),
-                request.settings(),
-                request.mode(),
-                request.splitBytes(),
-                reducers,
-                request.user());
+    /** The memory of executors in other processes is not known. */
+    private JobRequest withSlots(JobRequest request, int parallelism) {
+        ReducerCount here = request.reducers();
+        int slots = Math.max(parallelism, here.slots());
+        return request.on(slots, driver.onOneMachine() ? here.taskMemory() * here.slots() / slots : 0);
     }
 
     private PlannedJob plan(JobRequest request, RunStart start) {

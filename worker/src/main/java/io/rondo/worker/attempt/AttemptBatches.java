@@ -2,10 +2,11 @@ package io.rondo.worker.attempt;
 
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.planned.physical.Shuffle;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** What an attempt gives its steps that work on batches, and what these have counted. For one thread. */
@@ -14,9 +15,9 @@ final class AttemptBatches implements BatchHost {
     private final RunningAttempt attempt;
     private final ShuffleInputs shuffles;
     private final BroadcastTables tables;
-    private final Map<Integer, Long> travelling = new HashMap<>();
+
     private long offered;
-    private long records = -1;
+
     private long groups;
 
     AttemptBatches(TaskAttempt task, ShuffleInputs shuffles, BroadcastTables tables) {
@@ -67,8 +68,8 @@ final class AttemptBatches implements BatchHost {
     }
 
     @Override
-    public void readAll(Shuffle shuffle, Visitor visitor) throws Exception {
-        shuffles.readAll(shuffle, visitor);
+    public List<SegmentSource> allSegments(Shuffle shuffle) throws Exception {
+        return shuffles.allSegments(shuffle);
     }
 
     @Override
@@ -77,20 +78,13 @@ final class AttemptBatches implements BatchHost {
     }
 
     @Override
-    public void sent(Shuffle shuffle, long moreOffered, long moreTravelling) {
-        offered += moreOffered;
-        travelling.merge(shuffle.id(), moreTravelling, Long::sum);
+    public void sent(long records) {
+        offered += records;
     }
 
     @Override
-    public void endRun(Shuffle shuffle) {
-        task.spill(shuffle);
-    }
-
-    @Override
-    public void received(long recordsSoFar, long groupsSoFar) {
-        records = recordsSoFar;
-        groups = groupsSoFar;
+    public void grouped(long more) {
+        groups += more;
     }
 
     /** The records that the task has left for shuffles, beyond those that their emitters have counted. */
@@ -98,15 +92,9 @@ final class AttemptBatches implements BatchHost {
         return offered;
     }
 
-    /** The records of a shuffle's segments, beyond those that these have counted. */
-    long travelling(Shuffle shuffle) {
-        return travelling.getOrDefault(shuffle.id(), 0L);
-    }
-
-    /** Replaces the counts of chunks and buckets by those of records and groups. */
+    /** Gives the groups of a partition that has come as chunks. */
     void countInput(Map<String, Long> counters) {
-        if (records >= 0) {
-            counters.put(PartitionInput.RECORDS, records);
+        if (groups > 0) {
             counters.put(PartitionInput.GROUPS, groups);
         }
     }

@@ -2,11 +2,11 @@ package io.rondo.worker.attempt;
 
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.shuffle.RawPartition;
-import io.rondo.engine.executed.merge.MultiPassMerge;
 import io.rondo.engine.executed.operator.SourceOperator;
-import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
-import io.rondo.engine.executed.segment.SegmentCursor;
+import io.rondo.engine.executed.shuffle.Partition;
+import io.rondo.engine.executed.shuffle.RowCursor;
+import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.planned.physical.Shuffle;
 import java.io.IOException;
 import java.util.Map;
@@ -16,72 +16,44 @@ final class RawPartitionInput implements TaskInput, RawPartition {
     private final TaskAttempt task;
     private final RunningAttempt attempt;
     private final ReadProgress read;
-    private final MultiPassMerge merged;
+    private final Partition partition;
+    private final RowCursor<Object, Object> rows;
     private final ByteView key = new ByteView();
     private final ByteView value = new ByteView();
     private long records;
-    private boolean ended;
-    /** It has passed through user code, which may have caught or wrapped it, but is not that code's failure. */
-    private IOException failure;
 
     /** Fetches the segments, and blocks until all are there. */
     RawPartitionInput(TaskAttempt task, Shuffle shuffle, ShuffleInputs shuffles)
             throws IOException, InterruptedException {
         this.task = task;
         this.attempt = task.attempt();
-        DataSettings settings = task.reserveMerge(shuffle);
+        DataSettings settings = task.settings(true);
         this.read = new ReadProgress(shuffles.partition(shuffle));
-        this.merged = new MultiPassMerge(read.sources(), shuffle.receiving(task.plan()), settings, attempt.timer());
+        this.partition = shuffles.open(read.sources(), shuffle, settings);
+        this.rows = new RowCursor<>(partition, shuffle.receiving(task.plan()));
     }
 
     @Override
     public void feed(SourceOperator first) throws Exception {
-        try (merged) {
-            try {
-                first.emit(attempt.id().task(), this);
-            } catch (Exception | Error e) {
-                check();
-                throw task.failure(e);
-            }
-            check();
+        try {
+            first.emit(attempt.id().task(), this);
+        } catch (Exception | Error e) {
+            throw task.failure(e);
         }
-    }
-
-    private void check() throws IOException {
-        if (failure != null) {
-            throw failure;
-        }
+        partition.check();
     }
 
     @Override
     public boolean next() throws IOException {
-        check();
-        if (ended) {
-            return false;
-        }
-        SegmentCursor record;
-        try {
-            record = records % AttemptTimer.SAMPLE == 1 ? timedNext() : merged.next();
-        } catch (IOException e) {
-            failure = e;
-            throw e;
-        }
-        if (record == null) {
-            ended = true;
+        if (!rows.hasRow()) {
             return false;
         }
         attempt.checkCancelled();
         records++;
-        key.set(record.key, 0, record.keyLength);
-        value.set(record.valueBytes(), record.valueOffset, record.valueLength);
+        rows.view(FlatRows.KEYS, key);
+        rows.view(FlatRows.VALUES, value);
+        rows.advance();
         return true;
-    }
-
-    private SegmentCursor timedNext() throws IOException {
-        long before = attempt.timer().spent();
-        SegmentCursor record = merged.next();
-        attempt.timer().addSample(AttemptTimer.Work.MERGING, before);
-        return record;
     }
 
     @Override
@@ -96,7 +68,7 @@ final class RawPartitionInput implements TaskInput, RawPartition {
 
     @Override
     public double fraction() {
-        return read.fraction();
+        return read.fraction() * partition.passedOn();
     }
 
     @Override

@@ -1,16 +1,13 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.api.codec.ByteView;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.shuffle.LookupTable;
-import io.rondo.engine.data.shuffle.ShuffleShape;
-import io.rondo.engine.executed.merge.ReduceInput;
-import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.resources.DataSettings;
-import io.rondo.engine.executed.segment.SegmentCursor;
 import io.rondo.engine.executed.segment.SegmentSource;
+import io.rondo.engine.executed.shuffle.Partition;
+import io.rondo.engine.executed.shuffle.PartitionRecords;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
@@ -21,7 +18,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
-import java.util.function.LongConsumer;
 
 /** Gets what an attempt needs of earlier stages: partitions, tables and choices. For one thread. */
 final class ShuffleInputs implements AutoCloseable {
@@ -30,7 +26,7 @@ final class ShuffleInputs implements AutoCloseable {
     private final StageGraph graph;
     private final StageNumbers numbers;
     private final ShuffleReader reader;
-    private final List<ReduceInput<?, ?>> opened = new ArrayList<>();
+    private final List<Partition> opened = new ArrayList<>();
     /** The tasks of the stages that the attempt's stage reads. */
     private final int senders;
 
@@ -77,68 +73,43 @@ final class ShuffleInputs implements AutoCloseable {
                 Progress.FETCHING * ((double) Math.min(tasks, senders) / Math.max(1, senders)), attempt::times);
     }
 
-    /** Merges segments into groups, which stay open as long as the attempt. */
-    <K, V> ReduceInput<K, V> groups(List<SegmentSource> sources, ShuffleShape<K, V> shape, DataSettings settings)
-            throws IOException {
-        ReduceInput<K, V> groups = new ReduceInput<>(sources, shape, settings, attempt.timer());
-        opened.add(groups);
-        return groups;
+    /** A partition, which stays open as long as the attempt. */
+    Partition open(List<SegmentSource> sources, Shuffle shuffle, DataSettings settings) {
+        opened.add(Partition.of(sources, shuffle, graph.plan(), settings));
+        return opened.get(opened.size() - 1);
     }
 
     /** Loads all partitions of a shuffle. Throws {@link LookupTable.TooLarge} as soon as they are known not to fit. */
     LookupTable table(Shuffle shuffle, long maxBytes) throws Exception {
         LookupTable.Builder table = new LookupTable.Builder(maxBytes);
-        readAll(
-                shuffle,
-                table::requireRoom,
-                (key, value) -> table.add(key.bytes, key.length, value.bytes, value.offset, value.length));
+        List<SegmentSource> segments = allSegments(shuffle);
+        table.requireRoom(segments.stream().mapToLong(SegmentSource::length).sum());
+        PartitionRecords.readEncoded(segments, (key, value) -> {
+            attempt.checkCancelled();
+            table.add(key, value);
+        });
         return table.build();
     }
 
-    /** Reads all partitions of a shuffle. Each key begins at index 0 of its array. */
-    void readAll(Shuffle shuffle, BatchHost.Visitor visitor) throws Exception {
-        readAll(shuffle, bytes -> {}, visitor);
-    }
-
-    /** @param coming is told the bytes of segments before they are read */
-    private void readAll(Shuffle shuffle, LongConsumer coming, BatchHost.Visitor visitor) throws Exception {
+    /** The segments of all partitions of a shuffle. */
+    List<SegmentSource> allSegments(Shuffle shuffle) throws IOException, InterruptedException {
+        List<SegmentSource> sources = new ArrayList<>();
         for (Stage sender : graph.senders(shuffle)) {
             for (int partition = 0; partition < shuffle.partitions(); partition++) {
-                List<SegmentSource> sources = fetch(sender, shuffle, partition, more -> reportFetched(fetched));
-                coming.accept(sources.stream().mapToLong(SegmentSource::length).sum());
-                for (SegmentSource source : sources) {
-                    read(source, visitor);
-                }
+                sources.addAll(fetch(sender, shuffle, partition, more -> reportFetched(fetched)));
             }
         }
-    }
-
-    private void read(SegmentSource source, BatchHost.Visitor visitor) throws Exception {
-        ByteView key = new ByteView();
-        ByteView value = new ByteView();
-        try (SegmentCursor record = new SegmentCursor(source)) {
-            while (record.next()) {
-                attempt.checkCancelled();
-                visitor.accept(
-                        key.set(record.key, 0, record.keyLength),
-                        value.set(record.valueBytes(), record.valueOffset, record.valueLength));
-            }
-        }
+        return sources;
     }
 
     byte[] choice(Stage planning) {
         return reader.choice(attempt.id().job(), numbers.of(planning));
     }
 
-    /** See {@link ShuffleReader#share}. */
-    double share() {
-        return reader.share();
-    }
-
-    /** Throws an earlier failure to read groups. It has passed through user code, but is not that code's failure. */
+    /** Throws an earlier failure to read a partition. It has passed through user code, but is not that code's failure. */
     void check() throws IOException {
-        for (ReduceInput<?, ?> groups : opened) {
-            groups.check();
+        for (Partition partition : opened) {
+            partition.check();
         }
     }
 
@@ -158,8 +129,8 @@ final class ShuffleInputs implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (reader) {
-            for (ReduceInput<?, ?> groups : opened) {
-                groups.close();
+            for (Partition partition : opened) {
+                partition.close();
             }
         }
     }

@@ -1,15 +1,12 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.api.Emitter;
-import io.rondo.api.codec.ByteView;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.log.Warnings;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.data.batch.BatchWriter;
-import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.LookupTable;
-import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.operator.TaskHost;
@@ -17,12 +14,12 @@ import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.MapOutput;
-import io.rondo.engine.executed.sort.MapOutputBuilder;
-import io.rondo.engine.executed.sort.MapOutputFile;
+import io.rondo.engine.executed.shuffle.MapOutputBuilder;
+import io.rondo.engine.executed.shuffle.Partition;
+import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.RecordLimits;
 import io.rondo.engine.planned.job.ReplacedInput;
-import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
@@ -39,6 +36,7 @@ import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.format.RecordLimit;
+import io.rondo.worker.shuffle.KeptOutputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +75,7 @@ final class TaskAttempt implements TaskHost {
     private final Map<String, Long> countedBySteps = new HashMap<>();
     private TaskInput input;
     private byte[] chosen;
-    private MapOutputFile mapOutput;
+    private MapOutputBuilder mapOutput;
     private Warnings.Watch warnings;
 
     TaskAttempt(RunningAttempt attempt, JobCode code, TaskClasses.Lease classes, AttemptServices services) {
@@ -176,7 +174,7 @@ final class TaskAttempt implements TaskHost {
             Shuffle shuffle = graph.physical().shuffle(head.shuffle());
             return shuffle.format(plan()).isRaw()
                     ? new RawPartitionInput(this, shuffle, shuffles)
-                    : new PartitionInput(this, shuffle, head.operator() == OperatorKind.REDUCE, shuffles);
+                    : new PartitionInput(this, shuffle, head.operator(), shuffles);
         }
         InputSplit split = split(id.task());
         return new SplitInput(this, graph.plan(), split, services.storages());
@@ -188,7 +186,7 @@ final class TaskAttempt implements TaskHost {
 
     private Report runOperators() throws Exception {
         mapOutput = openMapOutput();
-        try (MapOutputFile file = mapOutput;
+        try (MapOutputBuilder file = mapOutput;
                 Driver driver = new Driver(graph, stage, id.task(), this)) {
             UserCode.call(this::check, driver::open);
             input.feed(driver.source());
@@ -202,24 +200,11 @@ final class TaskAttempt implements TaskHost {
         }
     }
 
-    private MapOutputFile openMapOutput() throws IOException {
-        List<ShuffleShape<Object, Object>> shapes = new ArrayList<>();
-        for (Shuffle shuffle : stage.sends()) {
-            ShuffleShape<Object, Object> shape = shuffle.sending(plan(), planner -> choice(graph.stageOf(planner)));
-            shapes.add(views ? shape.ofViews() : shape);
-        }
-        if (!shapes.isEmpty()) {
-            Files.deleteIfExists(scratch().resolve(id.name()));
-        }
-        DataSettings settings = new DataSettings(services.memory().equalShare(), scratch, memory)
-                .fixedBy(graph.physical().buffers())
-                .atLevel(code.submission().level());
-        if (stage.kind() == Stage.Kind.MAP) {
-            // A short last split takes the buffer that an earlier task has left.
-            settings = settings.forSplitOf(
-                    Math.max(split(0).length(), split(id.task()).length()));
-        }
-        return new MapOutputFile(shapes, settings, scratch.resolve(id.name()), attempt.timer());
+    private MapOutputBuilder openMapOutput() {
+        boolean sorts = stage.sends().stream().anyMatch(Shuffle::presorted);
+        WorkerMemory.Share pages =
+                services.mapOutputs().kept().isPresent() ? services.memory().ofKeptOutputs() : memory;
+        return new MapOutputBuilder(plan(), stage.sends(), settings(sorts), pages);
     }
 
     private Report planned(byte[] choice) {
@@ -231,8 +216,36 @@ final class TaskAttempt implements TaskHost {
                         graph.skipped(stage, choice).stream().map(numbers::of).toList()));
     }
 
-    private Report finish(MapOutputFile file) throws IOException {
-        MapOutput output = stage.sends().isEmpty() ? null : file.finish();
+    /** Makes the map output readable: where it lies if only this process reads it, and otherwise as one file. */
+    private MapOutput store(MapOutputBuilder builder) throws IOException {
+        Path file = scratch.resolve(id.name());
+        MapOutputBuilder.Finished output = builder.finish();
+        Optional<KeptOutputs> kept = services.mapOutputs().kept();
+        if (kept.isPresent()) {
+            kept.get().add(id, output);
+        } else {
+            attempt.timer().switchTo(Work.SPILLING);
+            try (output) {
+                output.writeTo(scratch().resolve(id.name()));
+            }
+            if (output.bytes().inFile() > 0) {
+                attempt.timer().spilled(output.bytes().inFile());
+            }
+        }
+        return output.in(file);
+    }
+
+    private Report finish(MapOutputBuilder builder) throws IOException {
+        try {
+            return report(stage.sends().isEmpty() ? null : store(builder));
+        } catch (IOException | RuntimeException | Error e) {
+            services.mapOutputs().kept().ifPresent(kept -> kept.drop(id));
+            throw e;
+        }
+    }
+
+    /** @param output null if the task sends nothing */
+    private Report report(MapOutput output) throws IOException {
         Map<String, Long> counters = counters();
         if (output != null) {
             counters.put("rondo.map-output-records", records(sent) + batches.offered());
@@ -259,7 +272,7 @@ final class TaskAttempt implements TaskHost {
         for (int i = 0; i < Math.min(stage.sends().size(), ShuffleCounters.MAX_SHUFFLES); i++) {
             Shuffle shuffle = stage.sends().get(i);
             int first = stage.firstSegment(shuffle);
-            long records = batches.travelling(shuffle);
+            long records = 0;
             long bytes = 0;
             for (MapOutput.Segment segment : output.segments().subList(first, first + shuffle.partitions())) {
                 records += segment.records();
@@ -301,6 +314,7 @@ final class TaskAttempt implements TaskHost {
     /** Throws an earlier failure to read or write a record, even if user code caught it. */
     void check() throws IOException {
         shuffles.check();
+        mapOutput.check();
         sent.forEach(CheckedEmitter::check);
         written.forEach(CheckedEmitter::check);
     }
@@ -313,7 +327,8 @@ final class TaskAttempt implements TaskHost {
         return graph.plan();
     }
 
-    boolean passesViews() {
+    @Override
+    public boolean passesViews() {
         return views;
     }
 
@@ -331,32 +346,11 @@ final class TaskAttempt implements TaskHost {
         memory.need(bytes);
     }
 
-    /**
-     * Takes the memory for merging a partition. A task with a map output must give the same bytes on any worker, so it
-     * folds in the order that the submission has fixed.
-     */
-    DataSettings reserveMerge(Shuffle shuffle) {
-        DataSettings settings = new DataSettings(services.memory().equalShare() / 2, scratch, memory);
-        if (shuffle.format(plan()).fold().isPresent() && !stage.sends().isEmpty()) {
-            settings = settings.fixedBy(graph.physical().buffers());
-        }
-        memory.need(settings.mergeMemory());
-        return settings;
-    }
-
-    /**
-     * How many threads may fold the task's partition. It is one if the task has a map output, whose bytes must be
-     * repeatable, or if the plan has counters or lookups, which work only on the task's thread.
-     */
-    int mergeThreads() {
-        return stage.sends().isEmpty() && !graph.plan().binding().used()
-                ? services.memory().slots()
-                : 1;
-    }
-
-    /** The shape of the task's partition with a fold of its own, since the user's is for one thread. */
-    ShuffleShape<?, ?> shapeForAnotherThread() {
-        return graph.physical().shuffle(head.shuffle()).receiving(code.plan(classes.loader()));
+    /** @param sorts whether to take the least memory of a sort now, before segments take all that there is */
+    DataSettings settings(boolean sorts) {
+        long least = services.memory().equalShare() / 4;
+        memory.need(sorts ? least : 0);
+        return new DataSettings(least, scratch, memory, attempt.timer(), attempt::checkCancelled);
     }
 
     @Override
@@ -370,19 +364,15 @@ final class TaskAttempt implements TaskHost {
     }
 
     @Override
-    public Emitter<Object, Object> send(Shuffle shuffle) {
+    public Scatter.Buckets send(Shuffle shuffle) {
+        return mapOutput.buckets(shuffle);
+    }
+
+    @Override
+    public Emitter<Object, Object> guard(Shuffle shuffle, Emitter<Object, Object> encoding) {
         sent.add(new CheckedEmitter<>(
-                attempt, builder(shuffle), Work.SORTING, shuffle.format(plan()).isRaw()));
+                attempt, encoding, Work.SORTING, shuffle.format(plan()).isRaw()));
         return sent.get(sent.size() - 1);
-    }
-
-    void spill(Shuffle shuffle) {
-        builder(shuffle).spill();
-    }
-
-    private MapOutputBuilder<Object, Object> builder(Shuffle shuffle) {
-        return mapOutput.shuffle(
-                stage.sends().stream().map(Shuffle::id).toList().indexOf(shuffle.id()));
     }
 
     @Override
@@ -401,8 +391,9 @@ final class TaskAttempt implements TaskHost {
     }
 
     @Override
-    public Groups<ByteView, ByteView> partition(Shuffle shuffle) throws IOException, InterruptedException {
-        return shuffles.groups(shuffles.partition(shuffle), shuffle.encoded(), reserveMerge(shuffle));
+    public Partition partition(Shuffle shuffle) throws IOException, InterruptedException {
+        DataSettings settings = settings(!shuffle.isReadInChunks());
+        return shuffles.open(shuffles.partition(shuffle), shuffle, settings);
     }
 
     @Override

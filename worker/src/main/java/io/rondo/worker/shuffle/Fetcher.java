@@ -79,11 +79,6 @@ public final class Fetcher implements ShuffleReader {
     /** Segments that are read from other attempts' files instead of being copied. */
     private final Queue<Map.Entry<SegmentSource, MapLocation>> inPlace = new ConcurrentLinkedQueue<>();
 
-    /** Bytes of this partition, and of all, in map outputs on this worker. */
-    private long partitionBytes;
-
-    private long allBytes;
-
     private ExecutorService threads;
 
     /**
@@ -180,11 +175,10 @@ public final class Fetcher implements ShuffleReader {
             Optional<MapOutput> here =
                     location.worker().equals(worker) ? local.find(location.attempt()) : Optional.empty();
             if (here.isPresent()) {
-                partitionBytes += here.get().segments().get(wanted.segment()).length();
-                allBytes += here.get().length();
-                fetched.put(
-                        location.attempt().task(),
-                        readInPlace(location, here.get().source(wanted.segment())));
+                SegmentSource segment = local.kept()
+                        .flatMap(kept -> kept.find(location.attempt(), wanted.segment()))
+                        .orElseGet(() -> here.get().source(wanted.segment()));
+                fetched.put(location.attempt().task(), readInPlace(location, segment));
             } else {
                 elsewhere
                         .computeIfAbsent(location.worker(), key -> new ArrayList<>())
@@ -230,14 +224,6 @@ public final class Fetcher implements ShuffleReader {
             }
             throw new IOException("a fetch failed: " + e.getCause(), e.getCause());
         }
-    }
-
-    /**
-     * This partition's part of all map outputs, 0 to 1, estimated from the maps that ran on this worker. 0 if none did.
-     */
-    @Override
-    public double share() {
-        return allBytes == 0 ? 0 : (double) partitionBytes / allBytes;
     }
 
     private SegmentSource readInPlace(MapLocation map, SegmentSource source) {

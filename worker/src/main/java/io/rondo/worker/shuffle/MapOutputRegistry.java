@@ -14,4 +14,9 @@ public interface MapOutputRegistry {
 
     /** Empty if this worker does not hold it. */
     Optional<MapOutput> find(AttemptId map);
+
+    /** Empty if other processes may read the outputs, so that each must be one file. */
+    default Optional<KeptOutputs> kept() {
+        return Optional.empty();
+    }
 }

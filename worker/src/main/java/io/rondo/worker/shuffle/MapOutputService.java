@@ -29,6 +29,18 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class MapOutputService implements BulkHandler, MapOutputRegistry {
     private final Map<String, Map<AttemptId, MapOutput>> byJob = new ConcurrentHashMap<>();
 
+    private volatile Optional<KeptOutputs> kept = Optional.empty();
+
+    /** Says, before the first job, that no other worker will ever ask for an output. */
+    public void keepInProcess() {
+        kept = Optional.of(new KeptOutputs());
+    }
+
+    @Override
+    public Optional<KeptOutputs> kept() {
+        return kept;
+    }
+
     @Override
     public void add(AttemptId map, MapOutput output) {
         byJob.computeIfAbsent(map.job(), job -> new ConcurrentHashMap<>()).put(map, output);
@@ -62,6 +74,7 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry {
     /** Removes the job's outputs. The files are deleted with the job's directory. */
     public void forget(String job) {
         byJob.remove(job);
+        kept.ifPresent(outputs -> outputs.forget(job));
     }
 
     @Override

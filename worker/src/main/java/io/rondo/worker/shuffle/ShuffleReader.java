@@ -31,9 +31,6 @@ public interface ShuffleReader extends Closeable {
     /** The choice of a planning stage that is done. */
     byte[] choice(String job, int stage);
 
-    /** The fetched partition's part of all map outputs, 0 to 1; 0 if it is not known. */
-    double share();
-
     /**
      * Reports the map outputs that a failed merge may be due to, so that their tasks run again. Returns their number.
      */

@@ -16,13 +16,18 @@ import io.rondo.base.transfer.InProcessBulkNetwork;
 import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.shuffle.ShuffleShape;
-import io.rondo.engine.executed.merge.ReduceInput;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.MapOutput;
+import io.rondo.engine.executed.segment.PagedBytes;
 import io.rondo.engine.executed.segment.SegmentSource;
-import io.rondo.engine.executed.sort.MapOutputBuilder;
+import io.rondo.engine.executed.segment.SegmentWriter;
+import io.rondo.engine.executed.shuffle.MapOutputBuilder;
+import io.rondo.engine.executed.shuffle.Partition;
+import io.rondo.engine.executed.shuffle.ReduceInput;
+import io.rondo.engine.executed.shuffle.RowSender;
+import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
@@ -94,14 +99,26 @@ class FetcherTest {
             this.name = name;
             this.map = new AttemptId("j1-1", StageKind.MAP.stage(), task, attempt);
             Path file = directory.resolve(name + "-" + task + "-" + attempt);
-            DataSettings settings =
-                    new DataSettings(1 << 20, directory.resolve("spills"), new WorkerMemory(1 << 20, 1).open());
-            try (MapOutputBuilder<String, Long> builder =
-                    new MapOutputBuilder<>(shape, settings, file, new AttemptTimer())) {
+            try (PagedBytes bytes = new PagedBytes(new WorkerMemory(1 << 20, 1).open(), directory.resolve("spills"))) {
+                List<SegmentWriter> writers = Stream.generate(() -> new SegmentWriter(bytes))
+                        .limit(shape.partitions())
+                        .toList();
+                var sender = new RowSender<>(
+                        shape,
+                        FlatRows.ofEncodings(null),
+                        (partition, chunk) -> writers.get(partition).write(0, chunk));
                 for (long i = 0; i < RECORDS; i++) {
-                    builder.emit("key " + i * 7919 % RECORDS, i);
+                    sender.emit("key " + i * 7919 % RECORDS, i);
                 }
-                output = builder.finish();
+                sender.flush();
+                List<SegmentWriter.Written> segments = new ArrayList<>();
+                for (SegmentWriter writer : writers) {
+                    segments.add(writer.end());
+                }
+                bytes.seal();
+                MapOutputBuilder.Finished finished = new MapOutputBuilder.Finished(bytes, segments);
+                finished.writeTo(file);
+                output = finished.in(file);
             }
             outputs.add(map, output);
         }
@@ -133,11 +150,11 @@ class FetcherTest {
         List<SegmentSource> sources = fetcher.fetch(wanted(maps), reports::add, fetched -> {});
         assertEquals(maps, sources.size());
         long records = 0;
-        try (ReduceInput<String, Long> input = new ReduceInput<>(
-                sources,
-                shape,
-                new DataSettings(1 << 20, directory.resolve("merge"), new WorkerMemory(1 << 20, 1).open()),
-                new AttemptTimer())) {
+        DataSettings settings = new DataSettings(
+                1 << 20, directory.resolve("merge"), new WorkerMemory(1 << 20, 1).open(), new AttemptTimer(), () -> {});
+        try (Partition sorted =
+                new Partition(sources, Partition.Order.SORT, FlatRows.ofEncodings(null), shape.keys(), settings)) {
+            ReduceInput<String, Long> input = new ReduceInput<>(sorted, shape);
             while (input.nextGroup()) {
                 for (Long value : input.values()) {
                     records += value >= 0 ? 1 : 0;

@@ -2,6 +2,7 @@ package io.rondo.client.engine;
 
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RemoteStore;
@@ -11,10 +12,14 @@ import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.jobmaster.client.JobClient;
+import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
+import io.rondo.jobmaster.client.protocol.TaskRequests;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Rondo's own engine: masters and a store, in other processes or in this one. */
@@ -98,8 +103,35 @@ public final class ClusterEngine implements Engine {
 
     @Override
     public PreparedJob prepare(JobRequest request) {
-        JobSubmission submission = new JobPreparation(store, storages::of, paths).prepare(request);
+        JobSubmission submission = new JobPreparation(store, storages::of, paths).prepare(onWorkers(request));
         return new PreparedJob(submission.outputs(), () -> submit(submission));
+    }
+
+    /**
+     * The request with the slots of the workers that can run it, and the memory of the smallest. While there are
+     * none, it keeps the submitter's slots.
+     */
+    public JobRequest onWorkers(JobRequest request) {
+        TaskRequests asked = new TaskRequests(request.settings());
+        List<TaskMemory.ProcessSize> processes = workers().stream()
+                .filter(worker -> worker.memory() != null && worker.memory().suffices(asked))
+                .map(worker -> worker.memory().processFor(asked, worker.slots(), false))
+                .toList();
+        int slots = processes.stream().mapToInt(TaskMemory.ProcessSize::tasks).sum();
+        return request.on(
+                slots > 0 ? slots : request.reducers().slots(),
+                processes.stream()
+                        .mapToLong(TaskMemory.ProcessSize::enginePerTask)
+                        .min()
+                        .orElse(0));
+    }
+
+    private List<ClientProtocol.WorkerInfo> workers() {
+        try {
+            return jobs.workers();
+        } catch (RondoException noLeader) {
+            return List.of(); // the submission waits for one, or reports it
+        }
     }
 
     /** The first job learns soon that no master leads. Later ones wait longer, since a workflow would lose its work. */

@@ -23,8 +23,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,33 @@ class RandomGraphsTest {
                     (arguments, settings, out) ->
                             Found.in(out, cluster.run(job(arguments, settings)).counters()));
         }
+    }
+
+    /** Programs run side by side, so a worker that dies between two jobs of one dies under the job of another. */
+    @Test
+    @Timeout(value = 6, unit = TimeUnit.HOURS)
+    void programsSurviveWorkersThatHaveNoMemoryAndDie() throws Exception {
+        Settings starved = Settings.of(Map.of("rondo.durability", "none", "rondo.worker-memory", "1k"));
+        AtomicInteger jobs = new AtomicInteger();
+        AtomicLong spills = new AtomicLong();
+        try (MiniCluster cluster =
+                MiniCluster.start(MiniClusterSettings.small().with(1, 1, 2).with(starved))) {
+            check(Integer.getInteger("rondo.programs", Rounds.of(2, 6)), (arguments, settings, out) -> {
+                synchronized (jobs) {
+                    if (jobs.incrementAndGet() % 3 == 0) {
+                        cluster.stopWorker(1);
+                        cluster.startWorker(1);
+                    }
+                }
+                Map<String, String> patient = new TreeMap<>(settings);
+                patient.put("rondo.max-attempts", "10");
+                Map<String, Long> counters =
+                        cluster.run(job(arguments, patient)).counters();
+                spills.addAndGet(counters.getOrDefault("rondo.spills", 0L));
+                return Found.in(out, counters);
+            });
+        }
+        System.out.println(jobs + " jobs have spilled " + spills + " times");
     }
 
     /** Only a cluster counts the skipped rows. A filter may well skip none, so it draws until programs do. */

@@ -61,7 +61,7 @@ record AggregateSteps(
             Serializable function,
             Function2<Object, Aggregated, Object> result) {
         List<Aggregate<?, ?>> names = checked(aggregates);
-        return byPosition(names, function, (key, all) -> result.apply(key, new NamedResults(names, all)));
+        return byPosition(names, function, (key, all) -> result.apply(key, new NamedResults(names, all.clone())));
     }
 
     private static List<Aggregate<?, ?>> checked(List<? extends Aggregate<?, ?>> aggregates) {

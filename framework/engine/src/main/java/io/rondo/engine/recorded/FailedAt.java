@@ -28,9 +28,13 @@ public final class FailedAt extends Exception {
         try {
             return function.apply(row, other);
         } catch (Exception | Error e) {
-            e.addSuppressed(new FailedAt("the row " + textOf(row)));
+            e.addSuppressed(row(row));
             throw e;
         }
+    }
+
+    public static FailedAt row(Object row) {
+        return new FailedAt("the row " + textOf(row));
     }
 
     /** A user's {@code toString} may fail too, and must not hide the original failure. */

@@ -1,6 +1,5 @@
 package io.rondo.engine.recorded;
 
-import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
 import io.rondo.api.Partitioner;
 import io.rondo.api.codec.Descending;
@@ -9,14 +8,14 @@ import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.codec.ResultTypes;
+import io.rondo.engine.recorded.graph.Form;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Sorts the values of each group in the shuffle, by a composite key: the record's own key, then the value's rank.
- *
- * @param tiesApart whether a reducer is called for each rank within a group
  */
-record GroupOrder(Function1<Object, Object> rank, boolean descending, boolean tiesApart) {
+record GroupOrder(Function1<Object, Object> rank, boolean descending) {
     private sealed interface CompositeKey {
         Object key();
     }
@@ -39,10 +38,13 @@ record GroupOrder(Function1<Object, Object> rank, boolean descending, boolean ti
         return sorted || !Codecs.key(rankType).ordered() ? Codecs.sortKey(composite) : Codecs.key(composite);
     }
 
-    /** Emits a record under its composite key. */
-    void compose(Object key, Object value, Emitter<Object, Object> out) throws Exception {
+    Form.SortKey form() {
+        return new Form.SortKey(this::compose, OrderRanks.readersOf(rank), Optional.of(GroupOrder::ownKey));
+    }
+
+    Object compose(Object key, Object value) throws Exception {
         Object found = rank.apply(value);
-        out.emit(descending ? new DescendingKey<>(key, found) : new AscendingKey<>(key, found), value);
+        return descending ? new DescendingKey<>(key, found) : new AscendingKey<>(key, found);
     }
 
     static Object ownKey(Object composite) {

@@ -14,6 +14,8 @@ import io.rondo.engine.recorded.graph.Action.Code;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.StepTypes;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -73,7 +75,13 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
         if (grouping.order() != null) {
             Reducer<Object, Object, Object, Object> all =
                     (key, values, out) -> values.forEach(value -> out.emit(key, value));
-            Flow ordered = reduce(verb, () -> all, Code.KEEPS_KEYS, input.types(), null)
+            Flow ordered = reduce(
+                            verb,
+                            () -> all,
+                            Code.KEEPS_KEYS,
+                            input.types(),
+                            null,
+                            grouping.split() == null ? new Form.InOrder() : Form.OPAQUE)
                     .repeatingKeys();
             return new RecordedDataset<>(
                     ordered, grouping.totalOrder() ? new LastShuffle.OfGroups(input, grouping) : null);
@@ -112,7 +120,7 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
             return merged().aggregate(verb, aggregation, types, functions);
         }
         if (grouping.sortsGroups() || grouping.combiner() != null) {
-            return reduce(verb, aggregation::reducer, Code.KEEPS_KEYS, types, functions);
+            return reduce(verb, aggregation::reducer, Code.KEEPS_KEYS, types, functions, formOf(aggregation));
         }
         Function1<Object, Object> start = aggregation.start();
         ShuffleFormat format =
@@ -138,6 +146,26 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
             Code code,
             StepTypes types,
             Object functions) {
+        return reduce(verb, reducer, code, types, functions, Form.OPAQUE);
+    }
+
+    private Form formOf(Aggregation aggregation) {
+        if (aggregation.readers().isEmpty()) {
+            return Form.OPAQUE;
+        }
+        List<Form.Reader> readers =
+                new ArrayList<>(Form.readersOf(aggregation.readers().get()));
+        readers.addAll(Form.readersOf(Optional.ofNullable(grouping.split())));
+        return new Form.ReadsGroups(readers);
+    }
+
+    private Flow reduce(
+            String verb,
+            Supplier<Reducer<Object, Object, Object, Object>> reducer,
+            Code code,
+            StepTypes types,
+            Object functions,
+            Form form) {
         Keys keys = code != Code.KEEPS_KEYS ? Keys.SCATTERED : grouping.split() == null ? Keys.UNIQUE : Keys.ADJACENT;
         if (isAlreadyGrouped() && input.keys() == Keys.UNIQUE) {
             return input.then(
@@ -145,15 +173,41 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
                     .with(keys);
         }
         if (last != null) {
-            return merged().reduce(verb, reducer, code, types, functions);
+            return merged().reduce(verb, reducer, code, types, functions, form);
         }
-        Flow sent = grouping.order() == null
-                ? input
-                : input.mapKeys("sortedBy", Flow.INTERNAL, grouping, grouping.order()::compose);
+
         Supplier<Reducer<Object, Object, Object, Object>> adapted = grouping.order() == null && grouping.split() == null
                 ? reducer
                 : () -> new SortedGroupReducer(reducer.get(), grouping, input.valueType());
-        return sent.then(verb, new Action.Gather(format(), Optional.of(adapted), code), types, functions, grouping)
+        return underSortKeys()
+                .then(verb, new Action.Gather(format(), Optional.of(adapted), code, form), types, functions, grouping)
                 .with(keys);
+    }
+
+    /** Adds the steps of windows. */
+    Flow windows(String verb, Form.Windows form, StepTypes types, Object functions) {
+        if (last != null) {
+            return merged().windows(verb, form, types, functions);
+        }
+        return underSortKeys()
+                .then(
+                        verb,
+                        new Action.Gather(format(), Optional.empty(), Code.KEEPS_KEYS, form),
+                        types,
+                        functions,
+                        grouping)
+                .with(Keys.ADJACENT);
+    }
+
+    private Flow underSortKeys() {
+        GroupOrder order = grouping.order();
+        return order == null
+                ? input
+                : input.mapKeys(
+                        "sortedBy",
+                        Flow.INTERNAL,
+                        grouping,
+                        order.form(),
+                        (key, value, out) -> out.emit(order.compose(key, value), value));
     }
 }

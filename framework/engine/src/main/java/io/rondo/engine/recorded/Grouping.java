@@ -92,12 +92,6 @@ record Grouping(
         return new Grouping(combiner, partitioner, totalOrder, reducers, components, order, between);
     }
 
-    /** The reducer then finds the groups and their parts itself. */
-    Grouping withTiesApart() {
-        GroupOrder apart = new GroupOrder(order.rank(), order.descending(), true);
-        return new Grouping(combiner, partitioner, totalOrder, reducers, components, apart, null);
-    }
-
     Grouping ofWholeKeys() {
         return new Grouping(combiner, partitioner, totalOrder, reducers, List.of(), order, split);
     }
@@ -152,8 +146,6 @@ record Grouping(
                         order == null || partitioner == null ? partitioner : GroupOrder.ofOwnKeys(partitioner)),
                 totalOrder,
                 reducers,
-                order != null && order.tiesApart()
-                        ? Optional.of(order.wholeKeys(keyType, totalOrder))
-                        : Optional.empty());
+                Optional.empty());
     }
 }

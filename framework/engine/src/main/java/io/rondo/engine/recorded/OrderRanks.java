@@ -8,6 +8,7 @@ import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.codec.ResultTypes;
+import io.rondo.engine.recorded.graph.Form;
 import io.rondo.plan.bytes.ByteOutput;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -47,6 +48,14 @@ final class OrderRanks implements Function1<Object, OrderRanks.Rank> {
             Orders.codec(type, VERB);
             codecs.add(Codecs.sortKey(new DataType(term.descending() ? Down.class : Up.class, List.of(type))));
         }
+    }
+
+    /** The user's functions to which a function to sort by gives the values. */
+    static List<Form.Reader> readersOf(Object rank) {
+        return Form.readersOf(
+                rank instanceof OrderRanks ranks
+                        ? ranks.terms.stream().map(SortOrder.Term::of).toList()
+                        : List.of(rank));
     }
 
     @Override

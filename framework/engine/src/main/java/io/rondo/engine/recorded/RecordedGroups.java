@@ -13,6 +13,9 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.Partitioner;
 import io.rondo.api.Reducer;
 import io.rondo.api.SortOrder;
+import io.rondo.api.Window;
+import io.rondo.api.Windowed;
+import io.rondo.api.Windows;
 import io.rondo.api.io.Destination;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.Copies;
@@ -81,7 +84,7 @@ final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> 
     }
 
     private Grouped<K, V> sortedBy(Function1<? super V, ?> order, boolean descending) {
-        GroupOrder sort = new GroupOrder((Function1<Object, Object>) order, descending, false);
+        GroupOrder sort = new GroupOrder((Function1<Object, Object>) order, descending);
         Refusals.requireArgument(order, sort.verb());
         return choose(sort.verb(), grouping.sortedBy(sort));
     }
@@ -94,7 +97,7 @@ final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> 
     @Override
     public Grouped<K, V> orderBy(SortOrder<? super V> order) {
         Function1<?, ?> ranks = new OrderRanks(order);
-        return choose("orderBy", grouping.sortedBy(new GroupOrder((Function1<Object, Object>) ranks, false, false)));
+        return choose("orderBy", grouping.sortedBy(new GroupOrder((Function1<Object, Object>) ranks, false)));
     }
 
     @Override
@@ -211,27 +214,43 @@ final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> 
 
     @Override
     public <R> Dataset<K, R> rowNumber(Function2<? super V, Long, R> result) {
-        return new WindowSteps("rowNumber", use(), result).rowNumber();
+        return new WindowSteps("rowNumber", use(), result).of(Windows.rowNumber());
     }
 
     @Override
     public <R> Dataset<K, R> rank(Function2<? super V, Long, R> result) {
-        return new WindowSteps("rank", use(), result).rank(false);
+        return new WindowSteps("rank", use(), result).of(Windows.rank());
     }
 
     @Override
     public <R> Dataset<K, R> denseRank(Function2<? super V, Long, R> result) {
-        return new WindowSteps("denseRank", use(), result).rank(true);
+        return new WindowSteps("denseRank", use(), result).of(Windows.denseRank());
     }
 
     @Override
     public <R> Dataset<K, R> lag(int distance, Function2<? super V, ? super V, R> result) {
-        return new WindowSteps("lag", use(), result).lag(distance);
+        return new WindowSteps("lag", use(), result).ofNeighbour(Windows.lag(value -> value, distance));
+    }
+
+    @Override
+    public <R> Dataset<K, R> lead(int distance, Function2<? super V, ? super V, R> result) {
+        return new WindowSteps("lead", use(), result).ofNeighbour(Windows.lead(value -> value, distance));
     }
 
     @Override
     public <A, R> Dataset<K, R> running(Aggregate<V, A> aggregate, Function2<? super V, ? super A, R> result) {
-        return new WindowSteps("running", use(), result).running(aggregate);
+        return new WindowSteps("running", use(), result).of(Windows.running(aggregate));
+    }
+
+    @Override
+    public <A, R> Dataset<K, R> window(Window<V, A> window, Function2<? super V, ? super A, R> result) {
+        return new WindowSteps("window", use(), result).of(window);
+    }
+
+    @Override
+    public <R> Dataset<K, R> window(
+            List<? extends Window<? super V, ?>> windows, Function2<? super V, Windowed, R> result) {
+        return new WindowSteps("window", use(), result).named(windows);
     }
 
     @Override

@@ -94,9 +94,10 @@ final class WholeDatasetSteps {
                         verb,
                         Flow.INTERNAL,
                         order.function(),
+                        new Form.SortKey(rank, OrderRanks.readersOf(order.function()), Optional.empty()),
                         (key, value, out) -> out.emit(rank.apply(key, value), new Pair(key, value)))
                 .gather(verb, format, Flow.INTERNAL)
-                .mapKeys(verb, flow.types(), null, Pair::unpack)
+                .mapKeys(verb, flow.types(), null, new Form.Unpair(), Pair::unpack)
                 .withSorted(true);
     }
 

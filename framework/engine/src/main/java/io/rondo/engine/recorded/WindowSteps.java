@@ -4,96 +4,118 @@ import io.rondo.api.Aggregate;
 import io.rondo.api.Dataset;
 import io.rondo.api.Function2;
 import io.rondo.api.IllegalPlan;
-import io.rondo.api.Reducer;
-import io.rondo.engine.data.codec.Copies;
+import io.rondo.api.Window;
 import io.rondo.engine.data.codec.ResultTypes;
-import io.rondo.engine.recorded.aggregate.Aggregation;
 import io.rondo.engine.recorded.aggregate.Extractions;
 import io.rondo.engine.recorded.aggregate.Statistics;
-import io.rondo.engine.recorded.graph.Action.Code;
+import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * Records a step that gives each value of a sorted group a result, which depends on the values before it.
+ * Records a step that gives each value of a group a result, which depends on the values around it.
  *
- * @param result the user's function of a value and what its {@link Window} says
+ * @param result the user's function of a value and the results of its windows
  */
 record WindowSteps(String verb, GroupSteps groups, Function2<?, ?, ?> result) {
     WindowSteps {
         Refusals.requireArgument(result, verb);
         groups.input().refusePositions(verb);
-        if (!groups.grouping().sortsGroups()) {
+    }
+
+    <K, R> Dataset<K, R> of(Window<?, ?> window) {
+        check(window);
+        return over(List.of(window), List.of(readersOf(window)), false, window);
+    }
+
+    /** For a window that gives the function another value as it is. */
+    <K, R> Dataset<K, R> ofNeighbour(Window<?, ?> window) {
+        check(window);
+        return over(List.of(window), List.of(List.of(new Form.Reader(result, 1))), false, null);
+    }
+
+    <K, R> Dataset<K, R> named(List<? extends Window<?, ?>> windows) {
+        Refusals.requireArgument(windows, verb);
+        if (windows.isEmpty()) {
+            throw new IllegalPlan("window is given an empty list. Put at least one window into it.");
+        }
+        windows.forEach(this::check);
+        List<Window<?, ?>> all = List.copyOf(windows);
+        return over(all, all.stream().map(WindowSteps::readersOf).toList(), true, all);
+    }
+
+    private static List<Form.Reader> readersOf(Window<?, ?> window) {
+        return Form.readersOf(
+                window.aggregate() != null
+                        ? Extractions.readers(window.aggregate())
+                        : Stream.ofNullable(window.of()).toList());
+    }
+
+    private void check(Window<?, ?> window) {
+        Refusals.requireArgument(window, verb);
+        String name =
+                switch (window.kind()) {
+                    case ROW_NUMBER -> "rowNumber";
+                    case DENSE_RANK -> "denseRank";
+                    default -> window.kind().name().toLowerCase(Locale.ROOT);
+                };
+        if (window.kind() != Window.Kind.TOTAL && !groups.grouping().sortsGroups()) {
             throw new IllegalPlan(
-                    verb + " takes the values of a group in their order, and these have none. Put sortedBy before it.");
+                    name + " takes the values of a group in their order, and these have none. Put sortedBy before it.");
+        }
+        switch (window.kind()) {
+            case ROW_NUMBER -> {}
+            case RANK, DENSE_RANK -> requireTies(name);
+            case LAG, LEAD -> checkNeighbour(window, name);
+            case RUNNING, MOVING, TOTAL -> checkFrame(window, name);
         }
     }
 
-    <K, R> Dataset<K, R> rowNumber() {
-        return over(Window.RowNumber::new, null);
-    }
-
-    /** @param dense whether equal values leave no gap after them */
-    <K, R> Dataset<K, R> rank(boolean dense) {
+    private void requireTies(String name) {
         if (groups.grouping().order() == null) {
-            throw new IllegalPlan(verb + " must know which values sort alike, and cannot see the components of their"
+            throw new IllegalPlan(name + " must know which values sort alike, and cannot see the components of their"
                     + " keys. Form the groups with groupBy(function).sortedBy(function).");
         }
-        Function2<Object, Object, Boolean> split = groups.grouping().split();
-        return reduced(
-                groups.with(groups.grouping().withTiesApart()),
-                () -> new RankReducer(function(), split, groups.input(), dense),
-                split);
     }
 
-    <K, R> Dataset<K, R> lag(int distance) {
+    private static void checkNeighbour(Window<?, ?> window, String name) {
+        Refusals.requireArgument(window.of(), name);
+        boolean earlier = window.kind() == Window.Kind.LAG;
+        int distance = earlier ? window.preceding() : window.following();
         if (distance < 1) {
-            throw new IllegalPlan("lag(" + distance + ", …): the distance must be at least 1."
-                    + " For a later value, sort the other way.");
+            throw new IllegalPlan(name + " is given " + distance + ": the distance must be at least 1. "
+                    + (earlier ? "For a later value, use lead." : "For an earlier value, use lag."));
         }
-        UnaryOperator<Object> copy = Copies.of(groups.input().valueType());
-        return over(() -> new Window.Lag(distance, copy), null);
     }
 
-    <K, R> Dataset<K, R> running(Aggregate<?, ?> aggregate) {
-        Refusals.requireArgument(aggregate == null ? null : aggregate.of(), verb);
-        if (Extractions.keepsValues(aggregate)) {
+    private static void checkFrame(Window<?, ?> window, String name) {
+        Aggregate<?, ?> aggregate = window.aggregate();
+        Refusals.requireArgument(aggregate == null ? null : aggregate.of(), name);
+        if (window.preceding() < 0 || window.following() < 0) {
+            throw new IllegalPlan("moving is given " + window.preceding() + " preceding and " + window.following()
+                    + " following values. Both count from 0: the last seven values are moving(aggregate, 6, 0).");
+        }
+        if (window.kind() == Window.Kind.RUNNING && Extractions.keepsValues(aggregate)) {
             throw new IllegalPlan("running takes no percentile and no exact distinct count, which keep a whole group"
                     + " in memory. Use approximateDistinct, or a reducer.");
         }
-        Aggregation aggregation = new Statistics(List.of(aggregate), Optional.empty()).aggregation();
-        UnaryOperator<Object> copy = Copies.of(Statistics.typeOf(aggregate));
-        return over(() -> new Window.Running(aggregation, copy), aggregate);
+        Statistics.typeOf(aggregate); // refuses results that cannot be aggregated so
     }
 
-    /**
-     * @param windows makes a window for each group
-     * @param functions the user's objects that the windows call
-     */
-    private <K, R> Dataset<K, R> over(Supplier<Window> windows, Object functions) {
-        Function2<Object, Object, Object> function = function();
-        Reducer<Object, Object, Object, Object> reducer = (key, values, out) -> {
-            Window window = windows.get();
-            for (Object value : values) {
-                out.emit(key, FailedAt.call(function, value, window.next(value)));
-            }
-        };
-        return reduced(groups, () -> reducer, functions);
-    }
-
+    /** @param functions the user's objects that the windows call */
     @SuppressWarnings("unchecked") // the API's signatures have checked the types
-    private Function2<Object, Object, Object> function() {
-        return (Function2<Object, Object, Object>) result;
-    }
-
-    private <K, R> Dataset<K, R> reduced(
-            GroupSteps steps, Supplier<Reducer<Object, Object, Object, Object>> reducer, Object functions) {
+    private <K, R> Dataset<K, R> over(
+            List<Window<?, ?>> windows, List<List<Form.Reader>> readers, boolean named, Object functions) {
+        Form.Windows form = new Form.Windows(
+                windows,
+                readers,
+                Optional.ofNullable(groups.grouping().split()),
+                (Function2<Object, Object, Object>) result,
+                named);
         StepTypes types = groups.input().types().withValues(() -> ResultTypes.of(result, verb));
-        return new RecordedDataset<>(
-                steps.reduce(verb, reducer, Code.KEEPS_KEYS, types, new Object[] {result, functions})
-                        .repeatingKeys());
+        return new RecordedDataset<>(groups.windows(verb, form, types, new Object[] {result, functions}));
     }
 }

@@ -89,7 +89,7 @@ class PlansTest {
                                 + " Form the groups with groupBy(function).sortedBy(function)."),
                 refused(
                         rows -> rows.groupBy("city").lag(0, Long::sum),
-                        "lag(0, …): the distance must be at least 1. For a later value, sort the other way."),
+                        "lag is given 0: the distance must be at least 1. For a later value, use lead."),
                 refused(
                         rows -> rows.groupBy("city")
                                 .running(Aggregates.median(count -> count), (count, median) -> median),

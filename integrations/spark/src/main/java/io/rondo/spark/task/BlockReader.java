@@ -113,11 +113,6 @@ final class BlockReader implements ShuffleReader {
         return choices.get(stage);
     }
 
-    @Override
-    public double share() {
-        return 0;
-    }
-
     /** Spark notices by itself that a fetch has failed, and computes again what is lost. */
     @Override
     public int reportDamagedOutputs(AttemptId reader, Consumer<Report> reports) {

@@ -94,12 +94,20 @@ public final class Trial {
         int bits = new SplittableRandom(3 * graph.seed() + scale.ordinal()).nextInt() ^ -run;
         boolean severalTasks = (bits & 1) == 0;
         return new TreeMap<>(Map.of(
-                "rondo.split-size", !severalTasks ? "64m" : scale == Scale.FEW_ROWS ? "1" : "32k",
-                "rondo.reducers", severalTasks ? "3" : "1",
-                "rondo.batch-threshold", (bits & 2) == 0 ? "0" : "2m",
-                "rondo.fold-buffer", (bits & 4) == 0 ? "1k" : "0",
-                "rondo.broadcast-limit", BROADCAST_LIMITS.get(Math.floorMod(graph.seed() + scale.ordinal() + run, 3)),
-                "rondo.max-attempts", "1"));
+                "rondo.split-size",
+                !severalTasks ? "64m" : scale == Scale.FEW_ROWS ? "1" : "32k",
+                "rondo.reducers",
+                severalTasks ? "3" : "1",
+                "rondo.batch-threshold",
+                (bits & 2) == 0 ? "0" : "2m",
+                "rondo.fold-buffer",
+                (bits & 4) == 0 ? "1k" : "0",
+                "rondo.broadcast-limit",
+                BROADCAST_LIMITS.get(Math.floorMod(graph.seed() + scale.ordinal() + run, 3)),
+                "rondo.worker-memory",
+                (bits & 8) == 0 ? "1k" : "0", // with so little, the senders sort
+                "rondo.max-attempts",
+                "1"));
     }
 
     /** From another process, only the text of an exception arrives. */

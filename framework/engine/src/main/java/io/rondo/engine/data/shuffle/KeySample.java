@@ -1,5 +1,6 @@
 package io.rondo.engine.data.shuffle;
 
+import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +31,10 @@ public final class KeySample {
 
     /** Offers a key. Only the beginning that names its group is kept, since a range never divides a group. */
     public <K> void add(K key, Codec<K> codec) {
+        addEncoded(new ByteView(codec.encode(key)), codec);
+    }
+
+    public void addEncoded(ByteView key, Codec<?> codec) {
         seen++;
         if (seen <= size) {
             kept.add(beginning(key, codec));
@@ -41,9 +46,9 @@ public final class KeySample {
         }
     }
 
-    private <K> byte[] beginning(K key, Codec<K> codec) {
-        byte[] encoded = codec.encode(key);
-        return Arrays.copyOf(encoded, Math.min(maxKeyBytes, codec.groupLength(encoded, 0, encoded.length)));
+    private byte[] beginning(ByteView key, Codec<?> codec) {
+        int length = Math.min(maxKeyBytes, codec.groupLength(key.bytes, key.offset, key.length));
+        return Arrays.copyOfRange(key.bytes, key.offset, key.offset + length);
     }
 
     /** The keys that were kept, each with the number of records that it stands for. */

@@ -1,5 +1,6 @@
 package io.rondo.engine.data.shuffle;
 
+import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.ImmutableTypes;
@@ -79,15 +80,15 @@ public final class LookupTable {
             }
         }
 
-        /** Adds a copy of a record. Its key begins at index 0. */
-        public void add(byte[] key, int keyLength, byte[] value, int valueOffset, int valueLength) {
-            int address = allocate(MAX_HEADER + keyLength + valueLength);
-
-            tail.writeLength(keyLength);
-            tail.writeLength(valueLength);
-            tail.write(key, 0, keyLength);
-            tail.write(value, valueOffset, valueLength);
-            slots.add(TableHash.of(key, 0, keyLength) << Integer.SIZE | Integer.toUnsignedLong(address));
+        /** Adds a copy of a record. */
+        public void add(ByteView key, ByteView value) {
+            int address = allocate(MAX_HEADER + key.length + value.length);
+            tail.writeLength(key.length);
+            tail.writeLength(value.length);
+            tail.write(key.bytes, key.offset, key.length);
+            tail.write(value.bytes, value.offset, value.length);
+            slots.add(
+                    TableHash.of(key.bytes, key.offset, key.length) << Integer.SIZE | Integer.toUnsignedLong(address));
             records++;
         }
 

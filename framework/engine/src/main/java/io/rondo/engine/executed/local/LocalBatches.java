@@ -3,13 +3,15 @@ package io.rondo.engine.executed.local;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.engine.planned.physical.Shuffle;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 
 /** What a local run gives the operators of a task. It counts nothing, and each task loads its own tables. */
-record LocalBatches(InputPosition position, Path scratch, Function<Shuffle, LocalShuffle<Object, Object>> shuffles)
+record LocalBatches(InputPosition position, Path scratch, Function<Shuffle, List<SegmentSource>> shuffles)
         implements BatchHost {
     @Override
     public Cursor cursor() {
@@ -27,8 +29,8 @@ record LocalBatches(InputPosition position, Path scratch, Function<Shuffle, Loca
     }
 
     @Override
-    public void readAll(Shuffle shuffle, Visitor visitor) throws Exception {
-        shuffles.apply(shuffle).readAll(visitor);
+    public List<SegmentSource> allSegments(Shuffle shuffle) {
+        return shuffles.apply(shuffle);
     }
 
     @Override

@@ -2,15 +2,13 @@ package io.rondo.engine.executed.local;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
-import io.rondo.api.codec.ByteView;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.base.lifecycle.Closer;
 import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
-import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.LookupTable;
-import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.executed.io.DirectCommit;
@@ -22,10 +20,19 @@ import io.rondo.engine.executed.operator.BatchSource;
 import io.rondo.engine.executed.operator.SourceOperator;
 import io.rondo.engine.executed.operator.StrictEmitter;
 import io.rondo.engine.executed.operator.TaskHost;
+import io.rondo.engine.executed.resources.DataSettings;
+import io.rondo.engine.executed.segment.SegmentSource;
+import io.rondo.engine.executed.shuffle.MapOutputBuilder;
+import io.rondo.engine.executed.shuffle.Partition;
+import io.rondo.engine.executed.shuffle.PartitionRecords;
+import io.rondo.engine.executed.shuffle.Received;
+import io.rondo.engine.executed.shuffle.ReduceInput;
+import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
@@ -59,8 +66,8 @@ final class LocalRun {
     private final KeptCounters counters = new KeptCounters();
     private final LocalOutputs results;
     private final List<Map<Integer, String>> receipts = new ArrayList<>();
-    /** By the shuffles' ids. */
-    private final Map<Integer, LocalShuffle<Object, Object>> shuffles = new HashMap<>();
+    /** By the indexes of their stages, in the order of their tasks. */
+    private final Map<Integer, List<MapOutputBuilder.Finished>> mapOutputs = new HashMap<>();
     /** By the indexes of the planning stages. */
     private final Map<Integer, byte[]> choices = new HashMap<>();
 
@@ -98,8 +105,23 @@ final class LocalRun {
         }
     }
 
-    private LocalShuffle<Object, Object> records(Shuffle shuffle) {
-        return shuffles.computeIfAbsent(shuffle.id(), id -> new LocalShuffle<>(shuffle.receiving(planned.plan())));
+    /** The segments of a range of partitions. */
+    private List<SegmentSource> segments(Shuffle shuffle, int from, int to) {
+        List<SegmentSource> found = new ArrayList<>();
+        for (Stage sender : planned.graph().senders(shuffle)) {
+            for (int partition = from; partition < to; partition++) {
+                for (MapOutputBuilder.Finished output : mapOutputs.getOrDefault(sender.index(), List.of())) {
+                    found.add(output.segments()
+                            .get(sender.firstSegment(shuffle) + partition)
+                            .source());
+                }
+            }
+        }
+        return found;
+    }
+
+    private List<SegmentSource> allSegments(Shuffle shuffle) {
+        return segments(shuffle, 0, shuffle.partitions());
     }
 
     private InputFile open(FileSlice slice) throws IOException {
@@ -117,6 +139,9 @@ final class LocalRun {
         private final TaskOutputs outputs;
         private final LocalContext context;
         private final InputPosition position;
+        private final DataSettings settings = LocalShuffle.inMemory(results.scratch());
+        private final MapOutputBuilder mapOutput;
+        private final Closer partitions = new Closer();
         private final List<StrictEmitter<Object, Object>> emitters = new ArrayList<>();
 
         LocalTask(StageGraph graph, int stageIndex, int task) {
@@ -128,10 +153,13 @@ final class LocalRun {
             this.context =
                     new LocalContext(attempt, task, job.files(), planned.settings(), outputs, counters, storages);
             this.position = context.position();
+            this.mapOutput = new MapOutputBuilder(graph.plan(), stage.sends(), settings, settings.share());
         }
 
         void run() throws Exception {
             try (outputs;
+                    mapOutput;
+                    partitions;
                     Driver driver = new Driver(graph, stage, task, this)) {
                 driver.open();
                 if (stage.kind() == Stage.Kind.MAP) {
@@ -144,6 +172,9 @@ final class LocalRun {
                 emitters.forEach(StrictEmitter::check);
                 context.check();
                 receipts.add(outputs.prepare());
+                mapOutputs
+                        .computeIfAbsent(stage.index(), first -> new ArrayList<>())
+                        .add(mapOutput.finish());
             }
         }
 
@@ -182,15 +213,36 @@ final class LocalRun {
         }
 
         private void receive(Shuffle shuffle, SourceOperator first) throws Exception {
-            records(shuffle)
-                    .reduce(
-                            task,
-                            shuffle.receiving(graph.plan()),
-                            (key, values, none) -> {
-                                position.group(shuffle.inChunks() ? null : key);
-                                callSteps(() -> first.reduce(key, values));
-                            },
-                            null);
+            OperatorKind head = graph.head(stage, task).operator();
+            Received input = Received.of(
+                    partition(shuffle), head.leavesViews() ? OperatorKind.RECEIVE : head, shuffle, graph.plan());
+            if (input instanceof ReduceInput<?, ?> groups) {
+                LocalShuffle.reduce(
+                        groups,
+                        (key, values, none) -> {
+                            position.group(key);
+                            callSteps(() -> first.receive(key, values));
+                        },
+                        null);
+                return;
+            }
+            callSteps(() -> {
+                while (next(input)) {
+                    BorrowedView<?> key = BorrowedView.of(input.key());
+                    BorrowedView<?> value = BorrowedView.of(input.value());
+                    first.receive(key.value(), value.value());
+                    key.end();
+                    value.end();
+                }
+            });
+        }
+
+        private boolean next(Received input) throws IOException {
+            try {
+                return input.next();
+            } finally {
+                position.group(input.hasKeys() ? input.key() : null);
+            }
         }
 
         private void callSteps(Work steps) throws Exception {
@@ -228,11 +280,13 @@ final class LocalRun {
         }
 
         @Override
-        public Emitter<Object, Object> send(Shuffle shuffle) {
-            ShuffleShape<Object, Object> shape =
-                    shuffle.sending(graph.plan(), planner -> choice(graph.stageOf(planner)));
-            LocalShuffle<Object, Object> records = records(shuffle);
-            return strict((key, value) -> records.add(shape, key, value));
+        public Scatter.Buckets send(Shuffle shuffle) {
+            return mapOutput.buckets(shuffle);
+        }
+
+        @Override
+        public Emitter<Object, Object> guard(Shuffle shuffle, Emitter<Object, Object> encoding) {
+            return strict(encoding);
         }
 
         @Override
@@ -247,7 +301,7 @@ final class LocalRun {
 
         @Override
         public BatchHost batchHost() {
-            return new LocalBatches(position, scratch(), LocalRun.this::records);
+            return new LocalBatches(position, scratch(), LocalRun.this::allSegments);
         }
 
         @Override
@@ -257,15 +311,14 @@ final class LocalRun {
         }
 
         @Override
-        public Groups<ByteView, ByteView> partition(Shuffle shuffle) throws IOException {
-            return records(shuffle).groups(task, shuffle.encoded());
+        public Partition partition(Shuffle shuffle) {
+            return partitions.add(Partition.of(segments(shuffle, task, task + 1), shuffle, graph.plan(), settings));
         }
 
         @Override
         public LookupTable table(Shuffle shuffle) throws Exception {
             LookupTable.Builder table = new LookupTable.Builder();
-            records(shuffle)
-                    .readAll((key, value) -> table.add(key.bytes, key.length, value.bytes, value.offset, value.length));
+            PartitionRecords.readEncoded(allSegments(shuffle), table::add);
             return table.build();
         }
 

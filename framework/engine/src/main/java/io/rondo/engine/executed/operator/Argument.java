@@ -9,6 +9,8 @@ import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.planned.usage.Accessors;
 import io.rondo.engine.planned.usage.FormulaTracer;
 import io.rondo.engine.planned.usage.NeededComponents;
+import io.rondo.engine.recorded.graph.Form;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -59,5 +61,10 @@ record Argument(Function1<Object, Object> function, Shape shape, OptionalInt com
             }
         }
         return new Column[] {columns[component.getAsInt()]};
+    }
+
+    /** The values with only the components that some functions read. */
+    static Shape readBy(List<Form.Reader> readers, Shape values) {
+        return values.isRecord() ? values.with(NeededComponents.readByAll(readers, values.type())) : values;
     }
 }

@@ -1,18 +1,15 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.engine.planned.physical.Shuffle;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** What an engine gives the steps of an attempt that work on batches. All methods are called on the task's thread. */
 public interface BatchHost {
-    /** Takes encoded records. The views are valid during the call. */
-    interface Visitor {
-        void accept(ByteView key, ByteView value) throws Exception;
-    }
 
     /** Makes a table that attempts share. */
     interface Load<T> {
@@ -45,23 +42,15 @@ public interface BatchHost {
     /** Takes memory for a table until the attempt ends. */
     default void reserve(long bytes) {}
 
-    /** Reads all partitions of a shuffle, in an order that is the same for each attempt. */
-    void readAll(Shuffle shuffle, Visitor visitor) throws Exception;
+    /** The segments of all partitions of a shuffle, in an order that is the same for each attempt. */
+    List<SegmentSource> allSegments(Shuffle shuffle) throws Exception;
 
     /** The table of an operator, which one attempt of the process loads for all. */
     <T> T shared(int operator, Class<T> type, Load<T> load) throws Exception;
 
-    /**
-     * Corrects the counters of a shuffle whose emitter has been given chunks or folded records.
-     *
-     * @param offered how many more records than these the steps before have left
-     * @param travelling how many more records the map output holds than it seems to
-     */
-    default void sent(Shuffle shuffle, long offered, long travelling) {}
+    /** Counts records that the steps have left for a shuffle, and that have passed no guarded emitter. */
+    default void sent(long records) {}
 
-    /** Says that a table has been emptied into a sorted shuffle, and more will follow. Its keys are best sorted alone. */
-    default void endRun(Shuffle shuffle) {}
-
-    /** Gives the counts of a task whose input is chunks. A join has no groups. */
-    default void received(long records, long groups) {}
+    /** Counts groups that a table has found in chunks. */
+    default void grouped(long groups) {}
 }

@@ -2,7 +2,7 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
-import io.rondo.engine.data.shuffle.Groups;
+import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.JoinTable;
@@ -10,7 +10,6 @@ import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.physical.JoinLayout;
 import io.rondo.engine.planned.physical.Layout;
-import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
 import java.io.IOException;
@@ -27,20 +26,22 @@ import java.util.BitSet;
 final class BucketJoin extends ChunkReceiver {
     private final JoinType type;
     private final long maxBytes;
-    private final Groups<ByteView, ByteView> rightBuckets;
+    private final Partition rightBuckets;
     private final Side left;
     private final Side right;
     private final KeyOrigins origins;
     private final JoinProbe probe;
     private final Bucket bucket = new Bucket(1);
-    private boolean hasRight;
+
+    /** The next chunk of the right side, or null. */
+    private ByteView nextRight;
 
     BucketJoin(
             Action.Join join,
             JoinLayout layout,
             long maxBytes,
             BatchHost host,
-            Groups<ByteView, ByteView> rightBuckets,
+            Partition rightBuckets,
             BatchOperator next)
             throws IOException {
         super(host);
@@ -51,19 +52,15 @@ final class BucketJoin extends ChunkReceiver {
         this.right = new Side(layout.right());
         this.origins = new KeyOrigins(layout.left().keys());
         this.probe = new JoinProbe(join, layout, host, next);
-        this.hasRight = rightBuckets.nextGroup();
+        this.nextRight = rightBuckets.nextChunk();
         host.reserve(maxBytes);
-        host.received(0, 0);
     }
 
     @Override
     void begin(int number) throws Exception {
-        while (hasRight && Shuffle.bucketOf(rightBuckets.key()) < number) {
-            hasRight = rightBuckets.nextGroup();
-        }
-        if (hasRight && Shuffle.bucketOf(rightBuckets.key()) == number) {
-            for (ByteView chunk : rightBuckets.values()) {
-                bucket.addRight(chunk);
+        for (; nextRight != null && rightBuckets.bucket() <= number; nextRight = rightBuckets.nextChunk()) {
+            if (rightBuckets.bucket() == number) {
+                bucket.addRight(nextRight);
             }
         }
         bucket.endRight();
@@ -78,7 +75,6 @@ final class BucketJoin extends ChunkReceiver {
     @Override
     void end() throws Exception {
         bucket.endLeft();
-        host.received(rows, 0);
     }
 
     @Override

@@ -3,6 +3,9 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.executed.segment.SegmentCursor;
+import io.rondo.engine.executed.segment.SegmentSource;
+import io.rondo.engine.executed.shuffle.PartitionRecords;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.JoinTable;
@@ -16,6 +19,7 @@ import io.rondo.plan.bytes.ByteInput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Loads the whole right side of a join into a table. */
 final class BuildSide {
@@ -32,11 +36,24 @@ final class BuildSide {
         return new JoinTable(layout.keys(), layout.values(), rows, type.filters(), work);
     }
 
+    /** Reads all partitions of a hashed shuffle. */
+    static void readChunks(Shuffle shuffle, BatchHost host, Consumer<ByteView> visitor) throws Exception {
+        ByteView chunk = new ByteView();
+        for (SegmentSource segment : host.allSegments(shuffle)) {
+            try (SegmentCursor cursor = new SegmentCursor(segment)) {
+                while (cursor.next(chunk)) {
+                    host.progress();
+                    visitor.accept(chunk);
+                }
+            }
+        }
+    }
+
     /** Chunks are smaller than columns, so they are kept until the number of rows is known. */
     private static ColumnBuffer ofChunks(Layout layout, Shuffle shuffle, BatchHost host, ParallelWork work)
             throws Exception {
         List<ByteView> all = new ArrayList<>();
-        host.readAll(shuffle, (bucket, chunk) -> all.add(new ByteView(chunk.copy())));
+        readChunks(shuffle, host, chunk -> all.add(new ByteView(chunk.copy())));
         int[] starts = new int[all.size() + 1];
         for (int i = 0; i < all.size(); i++) {
             starts[i + 1] = Math.addExact(starts[i], Chunks.rowsOf(all.get(i)));
@@ -63,7 +80,7 @@ final class BuildSide {
         Emitter<Object, Object> out = collector.input();
 
         ByteInput in = new ByteInput();
-        host.readAll(shuffle, (key, value) -> {
+        PartitionRecords.readEncoded(host.allSegments(shuffle), (key, value) -> {
             Object decoded = format.keys().read(in.reset(key.bytes, key.offset, key.length));
             out.emit(decoded, format.values().read(in.reset(value.bytes, value.offset, value.length)));
         });

@@ -8,11 +8,10 @@ import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.physical.Shuffle;
 import java.io.IOException;
 
-/** Gives rows to a shuffle that is {@linkplain Shuffle#inChunks in chunks}, each chunk as one record. */
+/** Gives rows to a shuffle that is {@linkplain Shuffle#inChunks hashed}, each chunk under the number of its bucket. */
 final class ChunkEmitter {
     private final Scatter scatter;
     private final Emitter<Object, Object> out;
-    private long chunks;
 
     ChunkEmitter(Shape keys, Schema schema, Shuffle shuffle, Emitter<Object, Object> out) {
         this.scatter = Scatter.ofShuffle(keys, schema, shuffle.partitions() * shuffle.buckets());
@@ -20,17 +19,10 @@ final class ChunkEmitter {
     }
 
     void emit(Column[] columns, int rows) throws IOException {
-        scatter.write(columns, rows, (bucket, chunk) -> {
-            out.emit(bucket, chunk);
-            chunks++;
-        });
+        scatter.write(columns, rows, out::emit);
     }
 
     long tableBytes() {
         return scatter.tableBytes();
-    }
-
-    long chunks() {
-        return chunks;
     }
 }

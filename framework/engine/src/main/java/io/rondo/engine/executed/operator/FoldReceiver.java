@@ -29,7 +29,6 @@ final class FoldReceiver extends ChunkReceiver {
     private final FoldedRows results;
     private final Bucket bucket = new Bucket(1);
 
-    private long groups;
     private long unweighed;
 
     /** @param next takes the groups as {@link FoldedRows} gives them */
@@ -45,7 +44,6 @@ final class FoldReceiver extends ChunkReceiver {
         this.origins = new KeyOrigins(keys);
         this.results = new FoldedRows(table);
         host.reserve(maxBytes);
-        host.received(0, 0);
     }
 
     @Override
@@ -56,7 +54,6 @@ final class FoldReceiver extends ChunkReceiver {
     @Override
     void end() throws Exception {
         bucket.end();
-        host.received(rows, groups);
     }
 
     @Override
@@ -101,7 +98,7 @@ final class FoldReceiver extends ChunkReceiver {
 
         void end() throws Exception {
             if (overflow == null) {
-                groups += table.size();
+                host.grouped(table.size());
                 results.drain(host, next);
                 return;
             }

@@ -30,8 +30,7 @@ import java.util.List;
 final class FoldSender implements BatchOperator {
     private static final int CACHED_GROUPS = 1 << 16;
     private static final int SHARED_CACHE_GROUPS = 320_000;
-    /** A table with this many groups is worth a spill of its own. */
-    private static final int LONG_RUN = 1 << 14;
+
     /** With more rows than this for each group, a table has folded well. */
     private static final int GOOD_FOLDING = 2;
 
@@ -155,12 +154,10 @@ final class FoldSender implements BatchOperator {
         boolean full = enough || table.bytes() > maxBytes;
         if (full || (large && runs < REPETITION * table.size())) {
             boolean useless = rows < REPETITION * table.size();
-            boolean isRun = full && chunks == null && shuffle != null && !useless && table.size() >= LONG_RUN;
+
             unsearched = unsearched > 0 ? unsearched - 1 : useless ? UNSEARCHED_TABLES : 0;
             flush();
-            if (isRun) {
-                host.endRun(shuffle);
-            }
+
         } else {
             growing |= large;
         }
@@ -210,10 +207,8 @@ final class FoldSender implements BatchOperator {
     public void finish() throws Exception {
         flush();
         host.cursor().leave();
-        if (chunks != null) {
-            host.sent(shuffle, offered - chunks.chunks(), emitted - chunks.chunks());
-        } else if (shuffle != null) {
-            host.sent(shuffle, offered - emitted, 0);
+        if (shuffle != null) {
+            host.sent(chunks != null ? offered : offered - emitted);
         }
     }
 }

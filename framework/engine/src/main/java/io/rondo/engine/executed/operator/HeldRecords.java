@@ -27,7 +27,7 @@ final class HeldRecords {
         return batch -> {
             Column[] columns = Schema.concat(batch.keys(layout.keys()), batch.values(layout.values()));
             out.emit(partition * shuffle.buckets(), chunks.encode(columns, batch.rows(), 0, batch.count()));
-            host.sent(shuffle, batch.count() - 1, batch.count() - 1);
+            host.sent(batch.count());
         };
     }
 
@@ -42,7 +42,6 @@ final class HeldRecords {
                 decoded.clear();
                 chunks.decode(chunk, decoded);
 
-                host.received(rows, 1);
                 next.accept(origins.batch(decoded.columns(), decoded.size()));
             }
         };

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.engine.executed.shuffle.ReduceInput;
 import io.rondo.engine.executed.table.JoinTable;
 import io.rondo.engine.executed.table.KeyFilter;
 import io.rondo.engine.planned.physical.JoinLayout;
@@ -50,8 +51,7 @@ final class JoinOperators {
         BatchHost host = context.batchHost();
         return Optional.of(host.shared(context.node().id(), KeyFilter.class, threads -> {
             KeyFilter.Builder keys = new KeyFilter.Builder(context.table().keys());
-            host.readAll(
-                    context.task().graph().physical().shuffle(filter.shuffle()), (bucket, chunk) -> keys.add(chunk));
+            BuildSide.readChunks(context.task().graph().physical().shuffle(filter.shuffle()), host, keys::add);
             return keys.build();
         }));
     }
@@ -87,6 +87,11 @@ final class JoinOperators {
 
     static Operator mergeJoin(OperatorContext context) throws Exception {
         return new MergeJoin(
-                join(context), context.host().partition(context.shuffle()), context.host(), context.objects());
+                join(context),
+                new ReduceInput<>(
+                        context.host().partition(context.shuffle()),
+                        context.shuffle().encoded()),
+                context.host(),
+                context.objects());
     }
 }

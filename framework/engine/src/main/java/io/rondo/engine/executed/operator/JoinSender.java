@@ -23,7 +23,7 @@ final class JoinSender implements BatchOperator {
     private final Schema schema;
     private final ColumnBuffer buffer;
     private final BatchHost host;
-    private final Shuffle shuffle;
+
     private final ChunkEmitter out;
     private final boolean onlyKeys;
     private final Optional<KeyFilter> filter;
@@ -31,7 +31,7 @@ final class JoinSender implements BatchOperator {
     private final int[] kept = new int[Column.BATCH_ROWS];
     private Emitter<Object, Object> size = (key, bytes) -> {};
     private long offered;
-    private long sent;
+
     private long waiting;
 
     /**
@@ -49,7 +49,7 @@ final class JoinSender implements BatchOperator {
         this.schema = Schema.of(layout);
         this.buffer = new ColumnBuffer(schema.width(), Column.BATCH_ROWS);
         this.host = host;
-        this.shuffle = shuffle;
+
         this.out = new ChunkEmitter(layout.keys(), schema, shuffle, out);
         this.onlyKeys = onlyKeys;
         this.filter = filter;
@@ -95,7 +95,6 @@ final class JoinSender implements BatchOperator {
 
     private void flush() throws IOException {
         out.emit(buffer.columns(), buffer.size());
-        sent += buffer.size();
 
         waiting = 0;
         buffer.clear();
@@ -104,7 +103,7 @@ final class JoinSender implements BatchOperator {
     @Override
     public void finish() throws IOException {
         flush();
-        host.sent(shuffle, offered - out.chunks(), sent - out.chunks());
+        host.sent(offered);
         size.emit(TableWeight.CONTENT.key(), (double) out.tableBytes());
     }
 

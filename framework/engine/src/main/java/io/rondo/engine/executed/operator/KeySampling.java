@@ -1,8 +1,13 @@
 package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Emitter;
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.shuffle.KeySample;
+import io.rondo.engine.executed.table.Chunks;
+import io.rondo.engine.executed.table.ColumnBuffer;
+import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.recorded.graph.Action;
 
 /**
@@ -18,6 +23,8 @@ final class KeySampling extends ObjectOperator {
     /** The samples of all tasks must fit into the memory of the planning task. */
     private static final int MAX_KEY_BYTES = 512;
 
+    private final Chunks chunks = new Chunks(FlatRows.schemaOfKeys());
+    private final ColumnBuffer decoded = new ColumnBuffer(1, Column.BATCH_ROWS);
     private final KeySample sample;
     private final Emitter<Object, Object> out;
 
@@ -32,9 +39,15 @@ final class KeySampling extends ObjectOperator {
     }
 
     @Override
-    public void emit(Object key, Object value) {
-        rows++;
-        sample.add(key, keys);
+    public void emit(Object partition, Object chunk) {
+        decoded.clear();
+        chunks.decode((ByteView) chunk, decoded);
+        rows += decoded.size();
+        Column all = decoded.columns()[FlatRows.KEYS];
+        ByteView key = new ByteView();
+        for (int row = 0; row < decoded.size(); row++) {
+            sample.addEncoded(key.set(all.packed.bytes, all.start(row), all.length(row)), keys);
+        }
     }
 
     @Override

@@ -58,7 +58,7 @@ public final class OperatorContext {
         return operator;
     }
 
-    /** The rows that the operator has taken. On its way to and from a shuffle, a chunk counts as one row. */
+    /** The rows that the operator has taken. On its way from a shuffle, a chunk or a batch counts as one row. */
     public long rows() {
         return rowsInBatches + (operator instanceof ObjectOperator objects ? objects.rows : 0);
     }

@@ -15,7 +15,8 @@ public final class Operators {
 
     static Operator create(OperatorContext context) throws Exception {
         return switch (context.node().operator()) {
-            case SCAN, SCAN_BYTES, RECEIVE, RECEIVE_BYTES -> new SourceOperator(context, Optional.empty());
+            case SCAN, SCAN_BYTES, RECEIVE, RECEIVE_BYTES, RECEIVE_SORTED ->
+                new SourceOperator(context, Optional.empty());
             case REDUCE ->
                 new SourceOperator(context, context.action(Action.Gather.class).reducer());
             case REJECTS -> rejects(context);
@@ -64,10 +65,15 @@ public final class Operators {
             case CHOOSE_JOIN -> Planning.ofJoin(context);
             case CHOOSE_RANGES -> Planning.ofRanges(context);
 
-            case SEND -> new SinkOperator(context.host().send(context.shuffle()));
+            case ENCODE -> Senders.encode(context);
+            case SCATTER -> Senders.scatter(context);
+            case RESCATTER -> Senders.rescatter(context);
+            case SEND -> Senders.send(context);
+            case RESTORE_COLUMNS -> SortedRows.restoring(context);
+            case WINDOW -> new WindowOperator(context);
             case WRITE ->
                 new SinkOperator(
-                        context.host().write(context.action(Action.Write.class).output()));
+                        context.host().write(context.action(Action.Write.class).output()), () -> {});
             case WRITE_COLUMNS -> SinkOperator.writingColumns(context);
         };
     }

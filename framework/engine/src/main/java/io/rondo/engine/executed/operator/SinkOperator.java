@@ -12,8 +12,16 @@ import java.util.Arrays;
 final class SinkOperator extends ObjectOperator {
     private final Emitter<Object, Object> out;
 
-    SinkOperator(Emitter<Object, Object> out) {
+    private final Runnable flush;
+
+    SinkOperator(Emitter<Object, Object> out, Runnable flush) {
         this.out = out;
+        this.flush = flush;
+    }
+
+    @Override
+    public void finish() {
+        flush.run();
     }
 
     @Override

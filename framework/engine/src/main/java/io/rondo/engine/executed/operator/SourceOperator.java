@@ -3,6 +3,7 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.Emitter;
 import io.rondo.api.Reducer;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.shuffle.Received;
 import io.rondo.engine.recorded.graph.Action;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -54,22 +55,21 @@ public final class SourceOperator extends ObjectOperator {
         return limited && context.hasShownEnough();
     }
 
-    /** Takes a record of a split, or of a shuffle that has no reducer. */
+    /** Takes a record of a split. */
     @Override
     public void emit(Object key, Object value) {
         rows++;
         out.emit(key, value);
     }
 
-    /** Takes a group of a shuffle. For a reducer, the group counts as one row. */
-    public void reduce(Object key, Iterable<Object> values) throws Exception {
+    /** Takes a pair of a {@link Received} partition. For a reducer, a group counts as one row. */
+    @SuppressWarnings("unchecked") // a reducer is given groups
+    public void receive(Object key, Object value) throws Exception {
+        rows++;
         if (reducer != null) {
-            rows++;
-            reducer.reduce(key, values, out);
+            reducer.reduce(key, (Iterable<Object>) value, out);
         } else {
-            for (Object value : values) {
-                emit(key, value);
-            }
+            out.emit(key, value);
         }
     }
 

@@ -2,10 +2,10 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
-import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.BatchWriter;
-import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.LookupTable;
+import io.rondo.engine.executed.shuffle.Partition;
+import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import java.io.IOException;
@@ -17,13 +17,18 @@ import java.util.Optional;
 public interface TaskHost {
     TaskContext context();
 
-    /**
-     * Takes the task's records for a shuffle. Asked at most once for each. The emitter encodes a record before it
-     * returns, refuses other threads, and keeps its first failure.
-     */
-    Emitter<Object, Object> send(Shuffle shuffle) throws Exception;
+    /** Takes the task's chunks for a shuffle. */
+    Scatter.Buckets send(Shuffle shuffle);
 
-    /** The same for an output, in which the task leaves a file even if it emits nothing. */
+    /** The emitter of a shuffle's records as user code may get it: it refuses other threads, and keeps its first failure. */
+    Emitter<Object, Object> guard(Shuffle shuffle, Emitter<Object, Object> encoding);
+
+    /** Whether the task's records are views of their bytes, which its plan allows and does not demand. */
+    default boolean passesViews() {
+        return false;
+    }
+
+    /** Such an emitter for an output, in which the task leaves a file even if it emits nothing. */
     Emitter<Object, Object> write(int output) throws Exception;
 
     /**
@@ -34,8 +39,8 @@ public interface TaskHost {
         return Optional.empty();
     }
 
-    /** The task's partition of a shuffle, as {@link Shuffle#encoded} groups it. The host closes it. */
-    Groups<ByteView, ByteView> partition(Shuffle shuffle) throws Exception;
+    /** The task's partition of a shuffle. The host closes it. */
+    Partition partition(Shuffle shuffle) throws Exception;
 
     /** The table of a lookup. */
     LookupTable table(Shuffle shuffle) throws Exception;

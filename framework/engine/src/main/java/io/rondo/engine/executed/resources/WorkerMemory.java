@@ -2,7 +2,7 @@ package io.rondo.engine.executed.resources;
 
 /**
  * Shares a worker's memory for data among its attempts. Half of it is guaranteed, in equal parts for each slot. The
- * other half is lent for spills and for fetched segments, so that an attempt that is alone, or whose neighbours need
+ * other half is lent for sorts and for segments, so that an attempt that is alone, or whose neighbours need
  * little, writes fewer scratch files. An attempt never waits for memory: what it is not granted, it writes to a file.
  *
  * <p>An attempt may borrow at most two thirds of what it has borrowed and what is free, so that later attempts find
@@ -12,6 +12,7 @@ public final class WorkerMemory {
     private final int slots;
     private final long share;
     private final long guarantee;
+    private final Share keptOutputs = new Share(0);
     private long free;
 
     /** @param bytes for all slots together */
@@ -34,18 +35,25 @@ public final class WorkerMemory {
 
     /** Opens the share of one attempt, to be closed at its end. */
     public Share open() {
-        return new Share();
+        return new Share(guarantee);
+    }
+
+    /** The share of the map outputs that stay in memory after their attempts. It has no guarantee. */
+    public Share ofKeptOutputs() {
+        return keptOutputs;
     }
 
     /** The memory of one attempt. */
     public final class Share implements AutoCloseable {
         /** Unused bytes of the guarantee. */
-        private long own = guarantee;
+        private long own;
 
         private long borrowed;
         private boolean closed;
 
-        private Share() {}
+        private Share(long own) {
+            this.own = own;
+        }
 
         /** Takes memory that the attempt must have, even if none is free. */
         public void need(long bytes) {
@@ -60,13 +68,25 @@ public final class WorkerMemory {
         /** Takes memory, first from the guarantee. Returns false, and takes none, if there is not enough. */
         public boolean acquire(long bytes) {
             synchronized (WorkerMemory.this) {
-                long borrow = bytes - Math.min(bytes, own);
-                if (closed || borrow > 0 && borrowed + borrow > (borrowed + free) / 3 * 2) {
+                if (closed || bytes > available()) {
                     return false;
                 }
                 need(bytes);
                 return true;
             }
+        }
+
+        /** Takes as much as there is, up to this many bytes, and returns how much that is. */
+        public long acquireUpTo(long bytes) {
+            synchronized (WorkerMemory.this) {
+                long granted = closed ? 0 : Math.min(bytes, available());
+                need(granted);
+                return granted;
+            }
+        }
+
+        private long available() {
+            return own + Math.max(0, (borrowed + free) / 3 * 2 - borrowed);
         }
 
         /** Returns memory, borrowed memory first. */

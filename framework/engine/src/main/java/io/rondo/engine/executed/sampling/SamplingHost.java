@@ -2,14 +2,14 @@ package io.rondo.engine.executed.sampling;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
-import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
-import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.KeySample;
 import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.operator.StrictEmitter;
 import io.rondo.engine.executed.operator.TaskHost;
+import io.rondo.engine.executed.shuffle.Partition;
+import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -20,7 +20,13 @@ import java.nio.file.Path;
  */
 record SamplingHost(JobPlan plan, TaskContext context, KeySample sample) implements TaskHost {
     @Override
-    public Emitter<Object, Object> send(Shuffle shuffle) {
+    public Scatter.Buckets send(Shuffle shuffle) {
+        throw notSampled();
+    }
+
+    /** Takes the keys itself, so no record is encoded. */
+    @Override
+    public Emitter<Object, Object> guard(Shuffle shuffle, Emitter<Object, Object> encoding) {
         Codec<Object> keys = shuffle.format(plan).keys();
         return new StrictEmitter<>((key, value) -> sample.add(key, keys));
     }
@@ -31,7 +37,7 @@ record SamplingHost(JobPlan plan, TaskContext context, KeySample sample) impleme
     }
 
     @Override
-    public Groups<ByteView, ByteView> partition(Shuffle shuffle) {
+    public Partition partition(Shuffle shuffle) {
         throw notSampled();
     }
 

@@ -47,6 +47,14 @@ public final class FileSegmentStream extends InputStream {
     }
 
     @Override
+    public long skip(long count) {
+        long skipped = Math.max(0, Math.min(count, left));
+        position += skipped;
+        left -= skipped;
+        return skipped;
+    }
+
+    @Override
     public void close() throws IOException {
         channel.close();
     }

@@ -1,12 +1,11 @@
 package io.rondo.engine.executed.segment;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The output of a finished map: one file with a segment for each partition. */
 public record MapOutput(Path file, List<Segment> segments) {
-    /** @param digest CRC32C over the checksums of the segment's blocks; the same for the same records */
+    /** @param digest made of the checksums of the segment's blocks; the same for the same records */
     public record Segment(long offset, long length, long records, int digest) {}
 
     /** Reads the segment of a partition. */
@@ -26,15 +25,5 @@ public record MapOutput(Path file, List<Segment> segments) {
             digest = 31 * digest + segment.digest();
         }
         return digest;
-    }
-
-    /** This output with the segments that were appended to its file. */
-    public MapOutput followedBy(MapOutput appended) {
-        long shift = length();
-        List<Segment> all = new ArrayList<>(segments);
-        for (Segment next : appended.segments) {
-            all.add(new Segment(shift + next.offset, next.length, next.records, next.digest));
-        }
-        return new MapOutput(file, all);
     }
 }

@@ -2,6 +2,7 @@ package io.rondo.engine.executed.segment;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 
 /** A stream over one array of bytes after the other. */
 public abstract class RefilledStream extends InputStream {
@@ -38,6 +39,21 @@ public abstract class RefilledStream extends InputStream {
         int count = Math.min(length, end - at);
         System.arraycopy(bytes, at, target, offset, count);
         at += count;
+        return count;
+    }
+
+    @Override
+    public final int available() {
+        return end - at;
+    }
+
+    @Override
+    public final long transferTo(OutputStream out) throws IOException {
+        long count = 0;
+        for (; at < end || refill(); at = end) {
+            out.write(bytes, at, end - at);
+            count += end - at;
+        }
         return count;
     }
 }

@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.zip.CRC32C;
 
 /**
  * Copies an encoded segment and verifies the checksums of its blocks, without decoding them. So damage is found while
@@ -21,7 +20,7 @@ public final class SegmentCheck {
     private final OutputStream out;
     private final SegmentHeader header = new SegmentHeader();
     private final byte[] buffer = new byte[STEP];
-    private final CRC32C digest = new CRC32C();
+    private int digest;
 
     private SegmentCheck(InputStream in, OutputStream out) {
         this.in = in;
@@ -82,10 +81,10 @@ public final class SegmentCheck {
         }
         header.check();
         if (length > 0) {
-            header.addTo(digest);
+            digest = SegmentHeader.digest(digest, header.checksum());
             return true;
         }
-        if (SegmentHeader.getInt(buffer, DIGEST_AT) != (int) digest.getValue() || in.read() >= 0) {
+        if (SegmentHeader.getInt(buffer, DIGEST_AT) != digest || in.read() >= 0) {
             throw new CorruptSegment("its end does not match its content");
         }
         return false;

@@ -1,6 +1,6 @@
 package io.rondo.engine.executed.segment;
 
-import io.rondo.base.wire.FeatureLevels;
+import io.rondo.api.codec.ByteView;
 import io.rondo.engine.planned.stage.JobLevel;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,9 +8,10 @@ import java.util.zip.CRC32C;
 
 /** The header of each block of a segment and of its end mark; see {@link SegmentWriter} for the format. */
 final class SegmentHeader {
-    static final int BYTES = 12;
-    private static final int CHECK_AT = 4;
-    private static final int CRC_AT = 8;
+    static final int BYTES = 16;
+    private static final int BUCKET_AT = 4;
+    private static final int CHECK_AT = 8;
+    private static final int CRC_AT = 12;
 
     /** Repeats a format in each byte of an int, so that damage does not pass for a format. */
     private static final int EACH_BYTE = 0x0101_0101;
@@ -22,15 +23,15 @@ final class SegmentHeader {
      * Makes the header for {@code content}.
      *
      * @param length the length to store, or 0 for the end mark
-     * @param level the {@link JobLevel} of the segment's job
+     * @param format the feature level of the writer
      */
-    byte[] of(int length, byte[] content, int contentLength, int level) {
-        int format = level > JobLevel.LAST_UNSTATED ? level : 0;
+    byte[] of(int length, int bucket, ByteView content, int format) {
         putInt(bytes, 0, length);
+        putInt(bytes, BUCKET_AT, bucket);
         crc.reset();
         crc.update(bytes, 0, CHECK_AT);
         putInt(bytes, CHECK_AT, (int) crc.getValue() ^ (format * EACH_BYTE));
-        crc.update(content, 0, contentLength);
+        crc.update(content.bytes, content.offset, content.length);
         putInt(bytes, CRC_AT, (int) crc.getValue());
         return bytes;
     }
@@ -48,7 +49,7 @@ final class SegmentHeader {
         if (length < 0 || mark != format * EACH_BYTE) {
             throw new CorruptSegment("the length of a block is wrong");
         }
-        if (format != 0 && !FeatureLevels.SUPPORTED.has(format)) {
+        if (format != JobLevel.CURRENT) {
             throw new CorruptSegment(format);
         }
         return length;
@@ -71,8 +72,17 @@ final class SegmentHeader {
         return bytes;
     }
 
-    void addTo(CRC32C digest) {
-        digest.update(bytes, CRC_AT, BYTES - CRC_AT);
+    int bucket() {
+        return getInt(bytes, BUCKET_AT);
+    }
+
+    int checksum() {
+        return getInt(bytes, CRC_AT);
+    }
+
+    /** The digest of a segment's blocks so far, after one more block with this checksum. */
+    static int digest(int before, int checksum) {
+        return 31 * before + checksum;
     }
 
     static void putInt(byte[] bytes, int at, int value) {

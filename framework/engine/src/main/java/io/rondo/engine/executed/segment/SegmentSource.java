@@ -1,18 +1,15 @@
 package io.rondo.engine.executed.segment;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 
 /** The bytes of one encoded segment, in a file, in memory or on the network. */
 public interface SegmentSource {
-    /** The length of a source that is known only after reading it. */
-    long UNKNOWN = -1;
-
-    /** In bytes, or {@link #UNKNOWN}. */
+    /** In bytes. */
     long length();
 
+    /** May be called several times. The stream skips without reading. */
     InputStream open() throws IOException;
 
     /** Whether it was fetched into a scratch file, since memory was too small. */
@@ -23,13 +20,6 @@ public interface SegmentSource {
     /** A segment of a file. */
     static SegmentSource inFile(Path file, MapOutput.Segment segment) {
         return new Opened(segment.length(), () -> new FileSegmentStream(file, segment.offset(), segment.length()));
-    }
-
-    /** A segment of an array. */
-    static SegmentSource inMemory(byte[] bytes, MapOutput.Segment segment) {
-        return new Opened(
-                segment.length(),
-                () -> new ByteArrayInputStream(bytes, (int) segment.offset(), (int) segment.length()));
     }
 
     /** Gives a segment's bytes. */

@@ -1,6 +1,5 @@
 package io.rondo.engine.executed.sort;
 
-import io.rondo.engine.executed.segment.KeyOrder;
 import java.util.Arrays;
 
 /**
@@ -31,11 +30,14 @@ final class PointerSort implements KeySort {
 
     @Override
     public void sort(int[] all, int from, int to) {
+        if (to - from < 2) {
+            return;
+        }
         pointers = all;
         if (prefixes == null || prefixes.length < to) {
-            prefixes = new long[all.length]; // once for all partitions, which are ranges of one array
+            prefixes = new long[all.length]; // once for all ranges of one array
         }
-        sort(from, to, 0);
+        sort(from, to, commonPrefix(from, to, 0));
         while (pending > 0) {
             pending -= RANGE;
             sort(ranges[pending], ranges[pending + 1], ranges[pending + 2]);
@@ -108,7 +110,7 @@ final class PointerSort implements KeySort {
         byte[] bytes = keys.bytes();
         int first = keys.offset(pointers[from]);
         int common = keys.length(pointers[from]);
-        for (int i = from + 1; i < to; i++) {
+        for (int i = from + 1; i < to && common > depth; i++) {
             int other = keys.offset(pointers[i]);
             int most = Math.min(common, keys.length(pointers[i]));
             int mismatch = Arrays.mismatch(bytes, first + depth, first + most, bytes, other + depth, other + most);

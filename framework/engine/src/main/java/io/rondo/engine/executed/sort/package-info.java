@@ -1,5 +1,2 @@
-/**
- * Sorts what a task sends to a shuffle, in a buffer that spills when it is full. Start with {@link
- * io.rondo.engine.executed.sort.MapOutputBuilder}.
- */
+/** Brings the rows of a partition into the order of their keys: in memory, or by merging sorted runs. */
 package io.rondo.engine.executed.sort;

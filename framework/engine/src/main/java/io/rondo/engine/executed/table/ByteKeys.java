@@ -25,7 +25,7 @@ import java.util.Arrays;
  *
  * The slots of a batch are first read in one short loop, so that the processor waits for all cache misses at once.
  */
-final class ByteKeys implements KeyTable {
+public final class ByteKeys implements KeyTable {
     /** Longs in a slot, and their indexes. */
     private static final int SLOT = 3;
 
@@ -71,8 +71,9 @@ final class ByteKeys implements KeyTable {
     @SuppressWarnings("unused")
     private long touched;
 
-    ByteKeys(Shape shape) {
-        this.strings = !shape.isPacked();
+    /** @param strings false for packed keys */
+    public ByteKeys(boolean strings) {
+        this.strings = strings;
         texts.packed = new ByteOutput(256);
     }
 

@@ -15,7 +15,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Encodes up to a batch of rows, column after column, to travel or to spill where their order does not matter. The
+ * Encodes up to a batch of rows, column after column, to travel or to spill. The
  * bytes follow from the values and from the forms of their columns, so a task that runs again writes the same. For one thread.
  *
  * <pre>
@@ -28,9 +28,6 @@ import java.util.Map;
  * </pre>
  *
  * The padding lets a number of any width be read as eight bytes.
- *
- * <p>Encoding and sorting each record would cost more than the rest of a typical query. Chunks are records of the
- * sorted shuffle, keyed by bucket, so that fetching, checksums and recovery need no second path, on Spark either.
  */
 public final class Chunks {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -45,15 +42,6 @@ public final class Chunks {
 
     private static final int NOT_KEPT = 2 * SLOTS;
     private static final int SHORT_STRING = 32;
-
-    private static final int DAY_BITS = 5;
-    private static final int MONTH_BITS = 4;
-
-    /** No date has day 0. */
-    private static final long NO_DATE = 0;
-
-    /** The dates of this many packed numbers, 16 years, are kept to be shared between rows. */
-    private static final int KEPT_DATES = 1 << 13;
 
     /** This many short strings are kept to be shared between the rows of all chunks. */
     private static final int KEPT_STRINGS = 1 << 10;
@@ -71,7 +59,7 @@ public final class Chunks {
     private final ByteInput in = new ByteInput();
     private final long[] numbers = new long[Column.BATCH_ROWS];
     private final String[] strings = new String[SLOTS];
-    private LocalDate[] dates;
+    private final DateNumbers dates = new DateNumbers();
     private String[] shared;
     private long objectBytes;
     /** The sum of the lengths that were read ahead. Without it, the compiler would not read them. */
@@ -223,7 +211,7 @@ public final class Chunks {
     private void writeObjects(int column, Object[] objects, int[] rows, int from, int count) {
         if (schema.type(column) == LocalDate.class) {
             for (int i = 0; i < count; i++) {
-                numbers[i] = packed((LocalDate) objects[rows[from + i]]);
+                numbers[i] = DateNumbers.of((LocalDate) objects[rows[from + i]]);
             }
             pack(count);
         } else if (schema.type(column) == String.class) {
@@ -236,12 +224,6 @@ public final class Chunks {
             }
             objectBytes += schema.type(column).isEnum() ? 0 : Schema.weighEncoded(count, out.position - before);
         }
-    }
-
-    static long packed(LocalDate date) {
-        return date == null
-                ? NO_DATE
-                : ((long) date.getYear() << MONTH_BITS | date.getMonthValue()) << DAY_BITS | date.getDayOfMonth();
     }
 
     /** Strings are no longer kept to be repeated if hardly any of the first ones was. */
@@ -312,7 +294,7 @@ public final class Chunks {
                 readNulls(target.nulls(i, form == NULLABLE), at, count, form == NULLABLE);
                 unpack(target.column(i, true).numbers, at, count);
             } else if (form == COMPACT && appends) {
-                target.append(i, readCompact(schema.compact(i), count), Column.ALL_ROWS, count, at);
+                target.appendAdjacent(i, readCompact(schema.compact(i), count), count, at);
             } else if (form == COMPACT) {
                 Column objects = readCompact(schema.compact(i), count).asObjects(Column.ALL_ROWS, count);
                 System.arraycopy(objects.objects, 0, target.column(i, false).objects, at, count);
@@ -365,10 +347,10 @@ public final class Chunks {
 
     private void readObjects(int column, Object[] objects, int at, int count) {
         if (schema.type(column) == LocalDate.class) {
-            dates = dates == null ? new LocalDate[KEPT_DATES] : dates;
+
             unpack(numbers, 0, count);
             for (int i = 0; i < count; i++) {
-                objects[at + i] = numbers[i] == NO_DATE ? null : date(numbers[i]);
+                objects[at + i] = dates.date(numbers[i]);
             }
         } else if (schema.type(column) == String.class) {
             Delimited<Object> codec = schema.codec(column);
@@ -381,17 +363,6 @@ public final class Chunks {
                 objects[at + i] = codec.read(in);
             }
         }
-    }
-
-    private LocalDate date(long packed) {
-        int slot = (int) packed & (KEPT_DATES - 1);
-        if (packed(dates[slot]) != packed) {
-            dates[slot] = LocalDate.of(
-                    (int) (packed >> (MONTH_BITS + DAY_BITS)),
-                    (int) (packed >> DAY_BITS) & ((1 << MONTH_BITS) - 1),
-                    (int) packed & ((1 << DAY_BITS) - 1));
-        }
-        return dates[slot];
     }
 
     private String readString(Delimited<Object> codec) {

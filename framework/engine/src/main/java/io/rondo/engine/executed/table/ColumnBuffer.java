@@ -13,6 +13,9 @@ import java.util.stream.IntStream;
 public final class ColumnBuffer {
     private static final int MIN_REPACKED_BYTES = 1 << 16;
 
+    /** Room after the last text, since short texts are read as whole words. */
+    private static final int SPARE_BYTES = 16;
+
     final Column[] columns;
     private int size;
     private int capacity;
@@ -109,6 +112,62 @@ public final class ColumnBuffer {
         if (target.compact == Compact.TEXT) {
             adoptText(source.packed.bytes, target, at, at + count);
         }
+    }
+
+    /** The same for the first rows of a compact column. Its texts follow each other, so they are copied in one piece. */
+    void appendAdjacent(int index, Column given, int count, int at) {
+        if (given.compact != Compact.TEXT || count == 0 || columns[index] == null || columns[index].compact == null) {
+            append(index, given, Column.ALL_ROWS, count, at);
+            return;
+        }
+        Column target = columns[index];
+        ByteOutput out = target.packed;
+        int length = given.start(count - 1) + given.length(count - 1) - given.start(0);
+        long shift = (long) (out.position - given.start(0)) << Integer.SIZE;
+        for (int row = 0; row < count; row++) {
+            target.numbers[at + row] = given.numbers[row] + shift;
+        }
+        gatherNulls(given.nulls, Column.ALL_ROWS, count, target, at);
+        if (out.limit - out.position - SPARE_BYTES < length) {
+            reserve(out, (long) out.position + Math.max(length, out.position / 4));
+        }
+        out.write(given.packed.bytes, given.start(0), length);
+    }
+
+    /** Makes room at once for a multiple of its present rows and texts, since each growth leaves large arrays behind. */
+    public void reserveTimes(double factor) {
+        capacity = Math.max(capacity, (int) (size * factor) + Column.BATCH_ROWS);
+        for (Column column : columns) {
+            if (column != null) {
+                column.resize(capacity);
+                if (column.packed != null) {
+                    reserve(column.packed, (long) (column.packed.position * factor));
+                }
+            }
+        }
+    }
+
+    private static void reserve(ByteOutput out, long bytes) {
+        if (bytes + SPARE_BYTES > out.limit) {
+            out.bytes = Arrays.copyOf(out.bytes, Math.toIntExact(bytes + SPARE_BYTES));
+            out.limit = out.bytes.length;
+        }
+    }
+
+    /** The rows that it has room for. */
+    public int capacity() {
+        return capacity;
+    }
+
+    /** The bytes that its rows take in the arrays. Objects do not count. */
+    public long bytes() {
+        long bytes = 0;
+        for (Column column : columns) {
+            if (column != null) {
+                bytes += (long) Long.BYTES * size + (column.packed == null ? 0 : column.packed.position);
+            }
+        }
+        return bytes;
     }
 
     void settle() {

@@ -22,7 +22,9 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
     private final Schema schema;
 
     GroupTable(Shape keyShape, List<Shape> states) {
-        this.keys = ByteKeys.holds(keyShape) ? new ByteKeys(keyShape) : new ColumnKeys(keyShape, Column.BATCH_ROWS);
+        this.keys = ByteKeys.holds(keyShape)
+                ? new ByteKeys(!keyShape.isPacked())
+                : new ColumnKeys(keyShape, Column.BATCH_ROWS);
         shapes.add(keyShape);
         shapes.addAll(states);
         this.schema = Schema.ofGroups(shapes);

@@ -128,7 +128,7 @@ public final class KeyHashes {
     /** Java does not specify the hash codes of these classes. */
     private static long bitsOf(Object key) {
         if (key instanceof LocalDate date) {
-            return Chunks.packed(date);
+            return DateNumbers.of(date);
         } else if (key instanceof Enum<?> constant) {
             return ordinalOf(constant);
         } else if (key instanceof Instant time) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Cuts rows into chunks by the hashes of their keys, so that equal keys get into one bucket. For one thread. */
+/** Cuts rows into a chunk for each bucket, which the hashes of their keys or the caller choose. For one thread. */
 public final class Scatter {
     /** Takes chunks. The view is valid during the call. */
     public interface Buckets {
@@ -44,6 +44,11 @@ public final class Scatter {
         return new Scatter(keys, schema, buckets, KeyHashes.SHARED);
     }
 
+    /** For rows whose buckets the caller chooses. */
+    public static Scatter ofChosen(Schema schema, int buckets) {
+        return new Scatter(Shape.NOTHING, schema, buckets, KeyHashes.SHARED);
+    }
+
     /** Cuts a bucket again that is too large. Equal keys stay together under one seed. */
     public static Scatter ofCut(Shape keys, Schema schema, int buckets, long seed) {
         return new Scatter(keys, schema, buckets, KeyHashes.thorough(seed));
@@ -63,35 +68,41 @@ public final class Scatter {
         int window = Math.max(WINDOW, MIN_CHUNK_ROWS * buckets);
         for (int first = 0, count; first < size; first += count) {
             count = size - first < window + window / 2 ? size - first : window;
-            int[] starts = sort(columns, first, count);
-            for (int bucket = 0; bucket < buckets; bucket++) {
-                for (int from = starts[bucket]; from < starts[bucket + 1]; from += Column.BATCH_ROWS) {
-                    pieces.add(new Piece(bucket, from, Math.min(Column.BATCH_ROWS, starts[bucket + 1] - from)));
-                    if (pieces.size() == MAX_PIECES) {
-                        writePieces(columns, target);
-                    }
-                }
+            bucketOf = bucketOf.length < count ? new int[count + count / 8] : bucketOf;
+            for (int from = 0; from < count; from += batch.length) {
+                choose(columns, first, from, Math.min(batch.length, count - from));
             }
-            writePieces(columns, target);
+            write(columns, first, count, bucketOf, target);
         }
     }
 
-    /** A counting sort of a range of rows into {@link #sorted}. Returns where each bucket begins. */
-    private int[] sort(Column[] columns, int first, int count) {
-        if (bucketOf.length < count) {
-            bucketOf = new int[count + count / 8];
-            sorted = new int[bucketOf.length];
+    /** @param chosen the bucket of each row of the range, from index 0 on */
+    public void write(Column[] columns, int first, int count, int[] chosen, Buckets target) throws IOException {
+        int[] starts = sort(chosen, first, count);
+        for (int bucket = 0; bucket < buckets; bucket++) {
+            for (int from = starts[bucket]; from < starts[bucket + 1]; from += Column.BATCH_ROWS) {
+                pieces.add(new Piece(bucket, from, Math.min(Column.BATCH_ROWS, starts[bucket + 1] - from)));
+                if (pieces.size() == MAX_PIECES) {
+                    writePieces(columns, target);
+                }
+            }
         }
+        writePieces(columns, target);
+    }
+
+    /** A counting sort of a range of rows into {@link #sorted}. Returns where each bucket begins. */
+    private int[] sort(int[] chosen, int first, int count) {
+        sorted = sorted.length < count ? new int[count + count / 8] : sorted;
         int[] starts = new int[buckets + 1];
         for (int from = 0; from < count; from += batch.length) {
-            choose(columns, first, from, Math.min(batch.length, count - from), starts);
+            count(chosen, from, Math.min(count, from + batch.length), starts);
         }
         for (int bucket = 0; bucket < buckets; bucket++) {
             starts[bucket + 1] += starts[bucket];
         }
         int[] next = Arrays.copyOf(starts, buckets);
         for (int from = 0; from < count; from += batch.length) {
-            place(first, from, Math.min(count, from + batch.length), next);
+            place(chosen, first, from, Math.min(count, from + batch.length), next);
         }
         return starts;
     }
@@ -120,21 +131,25 @@ public final class Scatter {
     }
 
     /** A {@link KeyFilter} uses the bits of the hash itself, so a bucket is chosen by those of one more mix. */
-    private void choose(Column[] columns, int first, int from, int count, int[] counts) {
+    private void choose(Column[] columns, int first, int from, int count) {
         for (int i = 0; i < count; i++) {
             batch[i] = first + from + i;
         }
         function.hash(keys, columns, batch, count, hashes);
         for (int i = 0; i < count; i++) {
-            int bucket = (int) ((KeyHashes.mix(hashes[i]) >>> Integer.SIZE) * buckets >>> Integer.SIZE);
-            bucketOf[from + i] = bucket;
-            counts[bucket + 1]++;
+            bucketOf[from + i] = (int) ((KeyHashes.mix(hashes[i]) >>> Integer.SIZE) * buckets >>> Integer.SIZE);
         }
     }
 
-    private void place(int first, int from, int to, int[] next) {
+    private static void count(int[] chosen, int from, int to, int[] counts) {
         for (int row = from; row < to; row++) {
-            sorted[next[bucketOf[row]]++] = first + row;
+            counts[chosen[row] + 1]++;
+        }
+    }
+
+    private void place(int[] chosen, int first, int from, int to, int[] next) {
+        for (int row = from; row < to; row++) {
+            sorted[next[chosen[row]]++] = first + row;
         }
     }
 }

@@ -55,14 +55,17 @@ final class InputSplitter {
     private final Function<String, Storage> storages;
     private final BucketOutputs.Versions versions = new BucketOutputs.Versions();
     private final long splitBytes;
+    private final int slots;
     private final Map<String, String> settings;
 
     /**
      * @param storages finds the storage of a URI
      * @param splitBytes the size up to which slices are packed together
      * @param settings those of the job, which may name the compression of its inputs
+     * @param slots the tasks that run at once, for which splits get smaller; 1 to keep their size
      */
-    InputSplitter(Function<String, Storage> storages, long splitBytes, Map<String, String> settings) {
+    InputSplitter(Function<String, Storage> storages, long splitBytes, Map<String, String> settings, int slots) {
+        this.slots = slots;
         this.storages = storages;
         this.splitBytes = splitBytes;
         this.settings = settings;
@@ -170,7 +173,14 @@ final class InputSplitter {
      */
     private List<InputSplit> fromFiles(
             int input, Input<?, ?> description, List<Found> files, boolean uncut, boolean inOrder) {
-        Packer packer = new Packer(input, inOrder);
+        Packer packer = new Packer(
+                input,
+                inOrder,
+                InputWork.splitBytes(
+                        files.stream().mapToLong(found -> found.file().length()).sum(),
+                        description.format(),
+                        splitBytes,
+                        slots));
         Optional<String> compression = WholeFiles.namedCompression(description, settings);
         try {
             for (Found found : files) {
@@ -192,7 +202,7 @@ final class InputSplitter {
         Storage storage = found.storage();
         Storage.Entry file = found.file();
         List<FileSlice> blocks = storage.blocks(file);
-        long most = Math.max(MIN_SLICE_BYTES, splitBytes);
+        long most = Math.max(MIN_SLICE_BYTES, packer.most);
         List<String> hosts = blocks.isEmpty() ? List.of() : blocks.get(0).hosts();
         FileSlice all = new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), hosts, compression);
         if (uncut && !blocks.isEmpty()) { // its task judges it, whatever its name or its first bytes say
@@ -209,10 +219,12 @@ final class InputSplitter {
         if (blocks.isEmpty()) {
             packer.add(new FileSlice(file.uri(), file.identity(), 0, 0, 0, List.of()));
         } else if (format.splittable() && named.isEmpty() && !whole) {
-            blocks.forEach(block -> cut(block, compression, most, 1, packer));
+            // Blocks that lie on no host are no reason for an uneven cut.
+            (hosts.isEmpty() && packer.most < splitBytes ? List.of(all) : blocks)
+                    .forEach(block -> cut(block, compression, most, 1, packer));
         } else if (format.splittable() && !whole && cuttable(storage, blocks.get(0), named.get())) {
             // Compressed bytes take longer to process, so the pieces are smaller.
-            blocks.forEach(block -> cut(block, compression, Math.max(1, splitBytes / GROWTH), GROWTH, packer));
+            blocks.forEach(block -> cut(block, compression, Math.max(1, packer.most / GROWTH), GROWTH, packer));
         } else {
             packer.add(all, named.isPresent() || whole ? GROWTH * file.length() : file.length());
         }
@@ -259,13 +271,15 @@ final class InputSplitter {
      * are seldom on the same host. Splits are in the order of their first slices, so the same listing gives the same
      * splits.
      */
-    private final class Packer {
+    private static final class Packer {
         private final int input;
         private final boolean inOrder;
+        private final long most;
         private final List<Pack> all = new ArrayList<>();
         private final List<Pack> open = new ArrayList<>();
 
-        Packer(int input, boolean inOrder) {
+        Packer(int input, boolean inOrder, long most) {
+            this.most = most;
             this.input = input;
             this.inOrder = inOrder;
         }
@@ -280,7 +294,7 @@ final class InputSplitter {
                     .filter(pack -> inOrder || pack.near(slice))
                     .findFirst()
                     .orElse(null);
-            if (near != null && near.full(bytes)) {
+            if (near != null && near.full(bytes, most)) {
                 open.remove(near);
                 near = null;
             }
@@ -304,7 +318,7 @@ final class InputSplitter {
     }
 
     /** Slices that become one split. */
-    private final class Pack {
+    private static final class Pack {
         private final List<FileSlice> slices = new ArrayList<>();
         /** The hosts that have all of the slices; empty if any host will do. */
         private List<String> hosts = List.of();
@@ -317,8 +331,8 @@ final class InputSplitter {
                     || slice.hosts().stream().anyMatch(hosts::contains);
         }
 
-        boolean full(long more) {
-            return bytes + more > splitBytes || slices.size() >= MAX_SLICES;
+        boolean full(long more, long most) {
+            return bytes + more > most || slices.size() >= MAX_SLICES;
         }
 
         void add(FileSlice slice, long counted) {

@@ -147,7 +147,7 @@ public final class JobPlanner {
             JobRequest request, Consumer<PlannedOutput> writable, PlanningListener listener, Runnable checkWarnings) {
         checkCompression(request.settings());
         JobPlan plan = define(request);
-        InputSplitter splitter = new InputSplitter(storages, request.splitBytes(), request.settings());
+        InputSplitter splitter = splitter(request);
         Increments increments = increments(plan, request);
         boolean recovered = defined(plan, increments.uris(), listener);
         List<String> inputs =
@@ -175,6 +175,17 @@ public final class JobPlanner {
         checkWarnings.run();
         listener.planned(job);
         return job;
+    }
+
+    /** Splits follow the slots, unless the submitter has chosen their size. */
+    private InputSplitter splitter(JobRequest request) {
+        boolean chosen = request.settings().containsKey(SettingKey.SPLIT_SIZE.key())
+                || request.splitBytes() != bytes(SettingKey.SPLIT_SIZE, request);
+        return new InputSplitter(
+                storages,
+                request.splitBytes(),
+                request.settings(),
+                chosen ? 1 : request.reducers().slots());
     }
 
     private List<String> uris(InputPlan<?, ?> input) {
@@ -224,7 +235,7 @@ public final class JobPlanner {
     /** The stages that {@link #plan} would make, and what is new. It looks at no output, and recovers no run. */
     public Explained explain(JobRequest request) {
         JobPlan plan = define(request);
-        InputSplitter splitter = new InputSplitter(storages, request.splitBytes(), request.settings());
+        InputSplitter splitter = splitter(request);
         Increments increments = increments(plan, request);
         increments.find(splitter, Purpose.EXPLAIN);
         List<InputSplit> splits = splitter.split(plan, paths::uri, increments);
@@ -249,7 +260,7 @@ public final class JobPlanner {
         if (increments.uris().isEmpty()) {
             throw new IllegalPlan("--mark-read needs a job with an incremental input, as --incremental PATH makes.");
         }
-        increments.find(new InputSplitter(storages, request.splitBytes(), request.settings()), Purpose.MARK_READ);
+        increments.find(splitter(request), Purpose.MARK_READ);
         return increments.moves();
     }
 
@@ -289,9 +300,7 @@ public final class JobPlanner {
             JobPlan plan, List<List<InputSplit>> splits, List<ObjectStep> objectSteps, JobRequest request) {
         long limit = bytes(SettingKey.BROADCAST_LIMIT, request);
         long foldBuffer = bytes(SettingKey.FOLD_BUFFER, request);
-        if (foldBuffer == 0 && paths.local()) {
-            foldBuffer = SizeEstimates.localFoldBuffer(request.reducers().slots());
-        }
+
         return SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer, objectSteps);
     }
 

@@ -69,6 +69,21 @@ public record JobRequest(
         return withSettings(others);
     }
 
+    /** The same request for other slots and memory than this machine's. */
+    public JobRequest on(int slots, long taskMemory) {
+        return new JobRequest(
+                program,
+                jars,
+                arguments,
+                libraries,
+                files,
+                settings,
+                mode,
+                splitBytes,
+                new ReducerCount(reducers.given(), slots, taskMemory),
+                user);
+    }
+
     private JobRequest withSettings(Map<String, String> others) {
         return new JobRequest(program, jars, arguments, libraries, files, others, mode, splitBytes, reducers, user);
     }

@@ -126,8 +126,7 @@ final class LostOrders {
         return step.verb().equals("cogroup")
                 || (step.action() instanceof Action.Gather gather
                         && !step.verb().equals("distinct")
-                        && (gather.reducer().isPresent()
-                                || gather.format().fold().isPresent()));
+                        && (gather.reduces() || gather.format().fold().isPresent()));
     }
 
     private static String message(Order order) {

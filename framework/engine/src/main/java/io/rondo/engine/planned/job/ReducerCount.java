@@ -2,6 +2,7 @@ package io.rondo.engine.planned.job;
 
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.recorded.InputSplit;
 import java.util.List;
 
@@ -10,8 +11,9 @@ import java.util.List;
  *
  * @param given the number if the submitter sets one, else 0
  * @param slots tasks that run at once, as far as the submitter knows
+ * @param taskMemory the bytes that each of them has for tables, sorts and buffers; 0 if that is not known
  */
-public record ReducerCount(int given, int slots) {
+public record ReducerCount(int given, int slots, long taskMemory) {
     /** For less input than this, a second reduce costs more than it saves. */
     private static final long MIN_BYTES = 32 << 20;
 
@@ -20,17 +22,58 @@ public record ReducerCount(int given, int slots) {
 
     private static final int MAX = 10_000;
 
-    /** As {@code rondo.reducers} says, and for as many slots as one worker has that has this machine to itself. */
-    public static ReducerCount of(Settings settings) {
-        int slots = settings.number(SettingKey.SLOTS);
-        return new ReducerCount(
-                settings.number(SettingKey.REDUCERS),
-                slots > 0 ? slots : Runtime.getRuntime().availableProcessors());
+    /** Rows take about this many times the bytes of their text while they are sorted. */
+    private static final double GROWTH_IN_MEMORY = 2.5;
+
+    /** A sort gains nothing from more memory than this, and misses the processor's caches more often. */
+    private static final long MAX_SORT_MEMORY = 256 << 20;
+
+    /** A task that has less spills, since the output would otherwise have many tiny files. */
+    private static final long MIN_SORT_MEMORY = 64 << 20;
+
+    /** With more partitions, each map has only a few rows for each. */
+    private static final int MAX_TO_FIT = 1_000;
+
+    public ReducerCount(int given, int slots) {
+        this(given, slots, 0);
     }
 
-    /** The number for an input. It is always the same for the same input and settings. */
-    int orFor(long bytes) {
-        return given > 0 ? given : forBytes(bytes);
+    /** As {@code rondo.reducers} says, for one worker that has this machine and this heap to itself. */
+    public static ReducerCount of(Settings settings) {
+        int given = settings.number(SettingKey.SLOTS);
+        int slots = given > 0 ? given : Runtime.getRuntime().availableProcessors();
+        long memory = settings.bytes(SettingKey.WORKER_MEMORY);
+        memory = memory > 0 ? memory : (long) (Runtime.getRuntime().maxMemory() * JobLimits.DATA_SHARE_OF_HEAP);
+        return new ReducerCount(settings.number(SettingKey.REDUCERS), slots, memory / slots);
+    }
+
+    /**
+     * The number for a shuffle.
+     *
+     * @param bytes of the inputs that lead to it
+     * @param work the same as {@link InputWork} counts it
+     * @param sorted the part of that work that it must sort; each partition of this is to fit into a task's memory
+     */
+    int orFor(long bytes, long work, long sorted) {
+        long toFit = Math.min(
+                MAX_TO_FIT, pieces((long) (sorted * GROWTH_IN_MEMORY), Math.min(MAX_SORT_MEMORY, sortMemory())));
+        long wanted = toFit > slots
+                ? pieces(toFit, slots) * slots
+                : Math.max(toFit, Math.min(slots, pieces(work, MIN_BYTES)));
+        return given > 0 ? given : (int) Math.max(forBytes(bytes), wanted);
+    }
+
+    private long sortMemory() {
+        return Math.max(MIN_SORT_MEMORY, taskMemory * 3 / 4);
+    }
+
+    /**
+     * Whether the senders should sort in place of so few receivers. These would leave most slots idle, or write the rows
+     * a second time, as sorted runs.
+     */
+    boolean areTooFewToSort(int partitions, long sorted) {
+        return 2L * partitions <= Math.min(slots, sorted / MIN_BYTES)
+                || sorted / partitions > (taskMemory > 0 ? taskMemory * 3 / 4 : MIN_SORT_MEMORY);
     }
 
     /** The size of an input. */

@@ -2,6 +2,7 @@ package io.rondo.engine.planned.job;
 
 import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.stage.JobSizes;
+import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
@@ -10,23 +11,29 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.JoinType;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Estimates the sizes of a job's steps from those of its inputs. A shuffle gets partitions for all the input that leads
- * to it, since too many cost less than too few. The estimates of bytes only decide which side of a join is measured.
+ * to it, since too many cost less than too few. The estimates of bytes decide which side of a join is measured, and
+ * how the work of a sort is shared.
  */
 public final class SizeEstimates {
     /** Even small workers have five times this much for each task. */
     private static final long DEFAULT_FOLD_BUFFER = 2 << 20;
 
     private static final long MAX_FOLD_BUFFER = 256 << 20;
-    /** Tasks in this process take a thirtieth of their share of the heap for a fold's keys. */
-    private static final int HEAP_DIVISOR = 30;
+    /** The tables of a fold take up to eight times its buffer, and must leave room for the map output. */
+    private static final int FOLD_BUFFERS_PER_TASK = 12;
 
-    /** This many open segments take 16 MiB, which small workers have too. */
-    private static final int MERGE_WIDTH = 64;
+    /** The table of a bucket fits into the memory of a usual task if it comes from this much input. */
+    private static final long BYTES_PER_BUCKET = 16 << 20;
+
+    private static final int MAX_BUCKETS = 1024;
 
     private static final double LEFT_BY_FILTER = 0.2;
     private static final double LEFT_BY_FOLD = 0.1;
@@ -47,6 +54,10 @@ public final class SizeEstimates {
             List<ObjectStep> objectSteps) {
         long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
 
+        long[] inputWork = new long[inputBytes.length];
+        Arrays.setAll(inputWork, input -> InputWork.of(plan.inputs().get(input), splits.get(input)));
+        Layouts layouts = new Layouts(plan, objectSteps);
+        Set<Integer> presorted = new TreeSet<>();
         List<BitSet> inputs = new ArrayList<>();
         List<Estimate> estimates = new ArrayList<>();
         List<JobSizes.StepSize> steps = new ArrayList<>();
@@ -64,25 +75,29 @@ public final class SizeEstimates {
             }
             inputs.add(above);
             boolean alone = ObjectStep.isAlone(step.id(), objectSteps);
-            int partitions = alone
-                    ? 1
-                    : reducers.orFor(
-                            above.stream().mapToLong(input -> inputBytes[input]).sum());
+            long bytes = above.stream().mapToLong(input -> inputBytes[input]).sum();
+            long work = above.stream().mapToLong(input -> inputWork[input]).sum();
+            boolean sorts = step.action().movesRecords()
+                    && !(step.action() instanceof Action.Broadcast)
+                    && !layouts.isUnsorted(step);
+            long sorted = sorts ? (long) (estimates.get(step.id()).bytes * work / Math.max(1, bytes)) : 0;
+            int partitions = alone ? 1 : reducers.orFor(bytes, work, sorted);
+            int chosen = sorts && !alone ? step.action().formatOf(0).partitions() : 0;
+            if (reducers.areTooFewToSort(chosen > 0 ? chosen : partitions, sorted)) {
+                presorted.add(step.id());
+            }
             steps.add(new JobSizes.StepSize((long) estimates.get(step.id()).bytes, partitions, List.of()));
         }
+        long ofTask = Math.max(DEFAULT_FOLD_BUFFER, reducers.taskMemory() / FOLD_BUFFERS_PER_TASK);
+        long buckets = Math.min(MAX_BUCKETS, Arrays.stream(inputBytes).sum() / BYTES_PER_BUCKET);
         return new JobSizes(
                 splits.stream().map(List::size).toList(),
                 steps,
                 new Buffers(
-                        broadcastLimit,
-                        (int) (foldBuffer == 0 ? DEFAULT_FOLD_BUFFER : Math.min(MAX_FOLD_BUFFER, foldBuffer)),
-                        MERGE_WIDTH),
-                objectSteps);
-    }
-
-    /** The fold buffer of tasks that run in this process. */
-    static long localFoldBuffer(int slots) {
-        return Math.max(DEFAULT_FOLD_BUFFER, Runtime.getRuntime().maxMemory() / slots / HEAP_DIVISOR);
+                        broadcastLimit, (int) Math.min(MAX_FOLD_BUFFER, foldBuffer == 0 ? ofTask : foldBuffer), (int)
+                                Math.max(Buffers.USUAL_BUCKETS, buckets)),
+                objectSteps,
+                presorted);
     }
 
     /**

@@ -74,18 +74,31 @@ public enum OperatorKind {
 
     /** Leaves the size that its rows would have in a join's table. */
     MEASURE(Takes.COLUMNS),
-    /** Leaves a sample of its keys. */
+    /** Leaves a sample of the normalised keys in its chunks. */
     SAMPLE(Takes.BORROWED_OBJECTS),
     /** Ends a planning task with a {@link JoinStrategy}. */
     CHOOSE_JOIN(Takes.BORROWED_OBJECTS),
     /** Ends a planning task with the key ranges of a total order. */
     CHOOSE_RANGES(Takes.BORROWED_OBJECTS),
 
-    /** Adds records or chunks to the task's map output. */
+    /** Adds chunks to the task's map output. */
     SEND(Takes.BORROWED_OBJECTS),
     WRITE(Takes.BORROWED_OBJECTS),
     /** Writes batches. Those that the output cannot take go on to its {@link #WRITE}. */
-    WRITE_COLUMNS(Takes.COLUMNS);
+    WRITE_COLUMNS(Takes.COLUMNS),
+
+    /** Encodes keys and values into a column each, and cuts these into chunks by partition. */
+    ENCODE(Takes.BORROWED_OBJECTS),
+    /** Adds a column of normalised keys to its rows, and cuts them into chunks by partition. */
+    SCATTER(Takes.COLUMNS),
+    /** Cuts such chunks again, once the key ranges of a total order are known. */
+    RESCATTER(Takes.BORROWED_OBJECTS),
+    /** Passes on a partition as sorted batches. */
+    RECEIVE_SORTED(Takes.NOTHING),
+    /** Gives sorted batches the columns of their step again. */
+    RESTORE_COLUMNS(Takes.BORROWED_OBJECTS),
+    /** Computes windows over sorted batches. */
+    WINDOW(Takes.BORROWED_OBJECTS);
 
     /** The form in which an operator gets the rows of the node before it. */
     public enum Takes {

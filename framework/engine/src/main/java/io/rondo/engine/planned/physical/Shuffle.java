@@ -4,8 +4,10 @@ import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.KeyRanges;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
@@ -14,18 +16,19 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Records that some stages send and others receive, sorted by key within each partition.
+ * Rows that some stages send and others receive. They always travel as chunks of columns.
  *
- * <p>Where no step sees their order, the program's records travel in chunks of columns instead. Each chunk is then one
- * record of the shuffle, whose key is the number of its bucket. A partition is a range of buckets, so its task gets them
- * one after the other, and needs a table only for one at a time.
+ * <p>Where a step sees their order, the first column has normalised keys, by which each partition is sorted. Otherwise
+ * a partition is a range of buckets, so its task gets them one after the other, and needs a table only for one at a time.
  *
  * @param id its place among the job's shuffles
  * @param step the step that it was made for
  * @param input the position among that step's inputs from which the records come
  * @param boundaries the key ranges of a total order, if the client has found them
  * @param planner the first node of the planning stage that finds them, or {@link PlanNode#NONE}
- * @param buckets of each partition; 0 if the records do not travel in chunks
+ * @param buckets of each partition; 1 unless its rows are hashed
+ * @param columns those of a sorted shuffle's records; empty if each value is encoded whole
+ * @param presorted whether each sender sorts its rows, so that the receivers only merge
  */
 public record Shuffle(
         int id,
@@ -35,34 +38,59 @@ public record Shuffle(
         int partitions,
         List<byte[]> boundaries,
         int planner,
-        int buckets) {
+        int buckets,
+        Optional<RowColumns> columns,
+        boolean presorted) {
     /** What the records of a shuffle are. */
     public enum Content {
-        /** The program's records, in the format of the step. */
+        /** The program's records, to be sorted by the keys of the step's format. */
         RECORDS,
+        /** The rows of a table, by the hash of their keys; or batches that wait for a later stage. */
         CHUNKS,
         /** The program's records as pairs, under the number of the partition in which they wait for a later stage. */
         HELD,
         /** Bytes and a number, for a planning task. */
-        STATISTICS
+        STATISTICS,
+        /** The chunks of a total order, which wait for its key ranges. */
+        UNRANGED
     }
 
     private static final Codec<ByteView> BYTES = Codecs.key(ByteView.class);
-    private static final Codec<Object> NUMBERS = Codecs.key(DataType.of(Integer.class));
 
-    /** With more buckets in all, a sender's chunks get short. */
-    private static final int ALL_BUCKETS = 128;
-
-    private static final int MIN_BUCKETS = 8;
+    private static final int MIN_BUCKETS = 4;
 
     /** A shuffle without key ranges. */
-    public static Shuffle of(int id, int step, int input, Content content, int partitions) {
-        int buckets = content == Content.CHUNKS ? Math.max(MIN_BUCKETS, ALL_BUCKETS / partitions) : 0;
-        return new Shuffle(id, step, input, content, partitions, List.of(), PlanNode.NONE, buckets);
+    public static Shuffle of(int id, int step, int input, Content content, int partitions, Buffers buffers) {
+        int buckets = content == Content.CHUNKS ? Math.max(MIN_BUCKETS, buffers.buckets() / partitions) : 1;
+        return new Shuffle(
+                id, step, input, content, partitions, List.of(), PlanNode.NONE, buckets, Optional.empty(), false);
     }
 
     public Shuffle withRanges(List<byte[]> known, int chosenBy) {
-        return new Shuffle(id, step, input, content, partitions, known, chosenBy, buckets);
+        return new Shuffle(id, step, input, content, partitions, known, chosenBy, buckets, columns, presorted);
+    }
+
+    public Shuffle sorting(Optional<RowColumns> rows, boolean inSenders) {
+        return new Shuffle(id, step, input, content, partitions, boundaries, planner, buckets, rows, inSenders);
+    }
+
+    /** What travels beside the normalised keys. A record's own key does so only if it is no part of these. */
+    public Optional<Layout> layout(JobPlan plan) {
+        boolean pairs = sortKey(plan).filter(form -> form.ownKey().isEmpty()).isPresent();
+        return columns.map(rows -> rows.bind(plan))
+                .map(rows -> pairs ? rows : new Layout(Shape.NOTHING, rows.values()));
+    }
+
+    /** Empty if its records are sorted by their own keys. */
+    public Optional<Form.SortKey> sortKey(JobPlan plan) {
+        return plan.input(plan.steps().get(step), input).form() instanceof Form.SortKey form
+                ? Optional.of(form)
+                : Optional.empty();
+    }
+
+    /** Whether its receivers take the chunks as they are. */
+    public boolean isReadInChunks() {
+        return content == Content.CHUNKS || content == Content.UNRANGED;
     }
 
     public boolean inChunks() {
@@ -73,7 +101,7 @@ public record Shuffle(
     public ShuffleFormat format(JobPlan plan) {
         Step owner = plan.steps().get(step);
         return switch (content) {
-            case RECORDS -> owner.action().formatOf(input);
+            case RECORDS, UNRANGED -> owner.action().formatOf(input);
             case CHUNKS -> ShuffleFormat.numbered(Codecs.key(DataType.of(ByteView.class)), buckets, partitions);
             case HELD -> ShuffleFormat.numbered(heldPairs(plan, owner), 1, partitions);
             case STATISTICS ->
@@ -86,11 +114,6 @@ public record Shuffle(
         return step.action().movesRecords()
                 ? step.action().formatOf(0).pairs()
                 : plan.input(step, 0).types().pairs();
-    }
-
-    /** The number of a bucket, from the encoded key of its chunks. */
-    public static int bucketOf(ByteView key) {
-        return (Integer) NUMBERS.decode(key.copy());
     }
 
     /**
@@ -120,6 +143,12 @@ public record Shuffle(
     }
 
     private ShuffleShape<Object, Object> shape(ShuffleFormat format, Codec<Object> keys, List<byte[]> ranges) {
-        return new ShuffleShape<>(keys, format.values(), format.fold(), format.partitioner(), ranges, partitions);
+        return new ShuffleShape<>(
+                keys,
+                format.values(),
+                format.fold(),
+                format.partitioner(),
+                ranges,
+                content == Content.UNRANGED ? 1 : partitions);
     }
 }

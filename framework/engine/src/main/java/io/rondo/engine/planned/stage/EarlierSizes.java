@@ -2,6 +2,7 @@ package io.rondo.engine.planned.stage;
 
 import io.rondo.engine.planned.physical.Buffers;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -10,7 +11,7 @@ import java.util.stream.IntStream;
  *
  * @param batches false in the jobs of 0.2.0 and the small jobs of 0.3.0, whose functions count on single objects
  * @param sinceLevel4 whether the client was of 0.3.0 or later
- * @param sinceLevel5 whether the client was of 0.4.0, whose stages and shuffles are those of this version
+ * @param sinceLevel5 whether the client was of 0.4.0
  */
 public record EarlierSizes(
         List<Integer> splits,
@@ -28,6 +29,7 @@ public record EarlierSizes(
                 : IntStream.range(0, steps.size())
                         .mapToObj(step -> new ObjectStep(step, false, "its client has not examined its functions"))
                         .toList();
-        return new JobSizes(splits, steps, new Buffers(broadcastLimit, foldBuffer, mergeWidth), takingObjects);
+        return new JobSizes(
+                splits, steps, new Buffers(broadcastLimit, foldBuffer, Buffers.USUAL_BUCKETS), takingObjects, Set.of());
     }
 }

@@ -25,11 +25,15 @@ final class GraphDraft {
 
     private final Map<List<Object>, Shuffle> shared = new HashMap<>();
     private final JobPlan plan;
+    private final Layouts layouts;
+    private final JobSizes sizes;
 
     /** The shuffles that hold the records of lookups, by the steps that make the lookups. */
     final Map<Integer, Shuffle> lookups = new TreeMap<>();
 
-    GraphDraft(JobPlan plan) {
+    GraphDraft(JobPlan plan, Layouts layouts, JobSizes sizes) {
+        this.layouts = layouts;
+        this.sizes = sizes;
         this.plan = plan;
     }
 
@@ -77,15 +81,29 @@ final class GraphDraft {
     /** Sends a step's input to a shuffle without key ranges, or returns an equal shuffle that it is sent to already. */
     Shuffle send(Step step, int input, PlacedNode records, int partitions) {
         ShuffleFormat format = step.action().formatOf(input);
+        Shuffle wanted = next(step, input, Shuffle.Content.RECORDS, partitions);
         for (int consumer : nodes.get(records.node()).consumers()) {
             if (nodes.get(consumer).operation() instanceof Operation.Send sent
                     && sent.shuffle().partitions() == partitions
+                    && isEncodedAlike(sent.shuffle(), wanted)
                     && format(sent.shuffle()).hashesLike(format)
                     && format(sent.shuffle()).fold().equals(format.fold())) {
                 return sent.shuffle();
             }
         }
-        return send(step, records, next(step, input, Shuffle.Content.RECORDS, partitions));
+        return send(step, records, wanted);
+    }
+
+    private static boolean isEncodedAlike(Shuffle one, Shuffle other) {
+        return one.columns()
+                .map(rows -> rows.values().components())
+                .equals(other.columns().map(rows -> rows.values().components()));
+    }
+
+    /** Sends the records of a total order to wait for its key ranges, and returns the node that leaves their chunks. */
+    PlacedNode sendUnranged(Step step, PlacedNode records, int partitions) {
+        Shuffle waiting = send(step, records, next(step, 0, Shuffle.Content.UNRANGED, partitions));
+        return new PlacedNode(nodes.size() - 1, records.stages(), waiting);
     }
 
     Shuffle sendInRanges(Step step, PlacedNode records, int partitions, List<byte[]> boundaries, int planner) {
@@ -108,7 +126,13 @@ final class GraphDraft {
     }
 
     private Shuffle next(Step step, int input, Shuffle.Content content, int partitions) {
-        return Shuffle.of(senders.size(), step.id(), input, content, partitions);
+        Shuffle shuffle = Shuffle.of(senders.size(), step.id(), input, content, partitions, sizes.buffers());
+        return switch (content) {
+            case RECORDS ->
+                shuffle.sorting(layouts.sortedColumns(step), sizes.presorted().contains(step.id()));
+            case UNRANGED -> shuffle.sorting(layouts.sortedColumns(step), false);
+            default -> shuffle;
+        };
     }
 
     private Shuffle send(Step step, PlacedNode records, Shuffle shuffle) {

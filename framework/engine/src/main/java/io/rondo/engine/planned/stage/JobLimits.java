@@ -12,4 +12,7 @@ public final class JobLimits {
     public static final int MAX_CHOICE_BYTES = 40_000;
 
     private JobLimits() {}
+
+    /** The part of a task process's heap that is for tables, sorts and buffers, unless a setting gives their memory. */
+    public static final double DATA_SHARE_OF_HEAP = 0.4;
 }

@@ -5,6 +5,7 @@ import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What the client has found out or chosen for a job. The physical plan is made from this and the program.
@@ -12,8 +13,14 @@ import java.util.List;
  * @param splits the number of splits of each input
  * @param steps by the steps' ids
  * @param objectSteps those that must not work on batches
+ * @param presorted the steps whose shuffles are sorted by their senders
  */
-public record JobSizes(List<Integer> splits, List<StepSize> steps, Buffers buffers, List<ObjectStep> objectSteps) {
+public record JobSizes(
+        List<Integer> splits,
+        List<StepSize> steps,
+        Buffers buffers,
+        List<ObjectStep> objectSteps,
+        Set<Integer> presorted) {
 
     /**
      * @param bytes a rough estimate of what the step leaves
@@ -30,7 +37,7 @@ public record JobSizes(List<Integer> splits, List<StepSize> steps, Buffers buffe
     }
 
     public JobSizes with(List<StepSize> others) {
-        return new JobSizes(splits, others, buffers, objectSteps);
+        return new JobSizes(splits, others, buffers, objectSteps, presorted);
     }
 
     /** Whether all records of a step must go through one task, and it has no shuffle of its own to get them there. */

@@ -107,12 +107,9 @@ final class JoinChoice {
         wiring.feed(node, layouts.join(step, join).result().isPresent() ? measure : wiring.collector(node, measure));
     }
 
-    /** Feeds the operator that sends one of a join's shuffles. */
+    /** Feeds the operator that sends one of a join's hashed shuffles. */
     void send(LogicalNode node, Shuffle shuffle, NodeDraft send) {
-        if (!shuffle.inChunks()) {
-            wiring.feed(node, send);
-            return;
-        }
+
         Step step = node.step();
         Operation.BucketJoin buckets = bucketJoins.get(step.id());
         boolean left = buckets.right().id() != shuffle.id();

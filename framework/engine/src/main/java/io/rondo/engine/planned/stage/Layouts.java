@@ -5,6 +5,7 @@ import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.planned.physical.Fold;
 import io.rondo.engine.planned.physical.JoinLayout;
 import io.rondo.engine.planned.physical.Layout;
+import io.rondo.engine.planned.physical.RowColumns;
 import io.rondo.engine.planned.usage.NeededComponents;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
@@ -44,17 +45,17 @@ public final class Layouts {
     /** The steps whose values are plain beans as a reader has made them, which no function has changed or kept. */
     private final BitSet freshBeans = new BitSet();
 
-    /** The steps that make the results of folds, by the ids of their shuffles. */
+    /** The steps that make the results of folds and sorts, by the ids of their shuffles. */
     private final Map<Integer, Step> ends = new HashMap<>();
 
-    /** The shuffles of folds, by the ids of the steps that start them. */
+    /** The shuffles of folds and sorts, by the ids of the steps that start them. */
     private final Map<Integer, Step> shuffles = new HashMap<>();
 
     public Layouts(JobPlan plan, List<ObjectStep> objectSteps) {
         this.plan = plan;
         objectSteps.forEach(found -> takingObjects.set(found.step()));
         plan.steps().stream()
-                .filter(Layouts::isEnd)
+                .filter(step -> isEnd(step) || step.form() instanceof Form.Unpair)
                 .forEach(end -> ends.put(end.inputs().get(0), end));
         this.needed = NeededComponents.of(plan);
         for (Step step : plan.steps()) {
@@ -195,6 +196,45 @@ public final class Layouts {
                 .filter(shape -> shape.isImmutable() && !takingObjects.get(step.id()));
     }
 
+    /** The step that gives the records of a sorted shuffle their keys: the step before it, or else the shuffle itself. */
+    Step startOfSort(Step gather) {
+        return plan.input(gather, 0).form() instanceof Form.SortKey ? plan.input(gather, 0) : gather;
+    }
+
+    /** The step that leaves a sorted shuffle's results: the step after it, or else the shuffle itself. */
+    Step endOfSort(Step gather) {
+        return ends.getOrDefault(gather.id(), gather);
+    }
+
+    /** The columns in which the records of a sorted shuffle travel. Empty if each value is encoded whole. */
+    Optional<RowColumns> sortedColumns(Step step) {
+        if (!(step.action() instanceof Action.Gather gather)
+                || gather.format().fold().isPresent()
+                || (gather.format().callsFunctions() && !step.lookups().isEmpty())
+                || (passesOn(gather) && after(endOfSort(step)).isEmpty())) {
+            return Optional.empty();
+        }
+        Step start = startOfSort(step);
+        return before(start, 0)
+                .filter(in -> in.values().isRecord())
+                .map(in -> RowColumns.of(
+                        start, 0, new Layout(in.keys(), in.values().with(needed.ofSide(step.id(), 0)))));
+    }
+
+    /** Whether a shuffle leaves the records that it takes. */
+    static boolean passesOn(Action.Gather gather) {
+        return !gather.reduces() || gather.form() instanceof Form.InOrder;
+    }
+
+    /** Whether the operators of a shuffle in columns do this step's work too. */
+    boolean isPartOfSort(Step step) {
+        Form form = step.form();
+        return (form instanceof Form.SortKey
+                        && sortedColumns(shuffles.get(step.id())).isPresent())
+                || (form instanceof Form.Unpair
+                        && sortedColumns(plan.input(step, 0)).isPresent());
+    }
+
     /** The step that begins the fold of a shuffle: the shuffle itself, or the step before it. */
     Step startOfFold(Step gather) {
         return isStart(plan.input(gather, 0)) ? plan.input(gather, 0) : gather;
@@ -231,7 +271,7 @@ public final class Layouts {
     }
 
     private static boolean onlyFolds(Action.Gather gather) {
-        return gather.reducer().isEmpty() && gather.format().isHashed();
+        return !gather.reduces() && gather.format().isHashed();
     }
 
     boolean foldFitsChunks(Step step, Action.Gather gather) {

@@ -86,14 +86,13 @@ public final class ObjectSteps {
     private static boolean givesObjects(Step step) {
         return !step.functions().isEmpty()
                 && !(step.form() instanceof Form.Filter)
-                && !(step.action() instanceof Action.Gather gather
-                        && gather.reducer().isEmpty());
+                && !(step.action() instanceof Action.Gather gather && !gather.reduces());
     }
 
     /** The state of a mapper or reducer belongs to its task, as in Hadoop, and so does that in a partition of the user's. */
     static boolean mayCount(Step step) {
         if (step.action() instanceof Action.Gather gather) {
-            return gather.reducer().isPresent()
+            return gather.reduces()
                     && gather.code() != Action.Code.USER
                     && gather.format().partitioner().isEmpty();
         }

@@ -3,6 +3,7 @@ package io.rondo.engine.planned.stage;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.RowColumns;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.aggregate.Columnar;
@@ -155,7 +156,9 @@ final class OperatorChoice {
                         && output.directory().isEmpty();
             }
             return consumer.operation() instanceof Operation.Send send
-                    ? maySend && !send.shuffle().format(plan).callsFunctions()
+                    ? maySend
+                            && send.shuffle().columns().isEmpty()
+                            && !send.shuffle().format(plan).callsFunctions()
                     : consumer.operation() instanceof Operation.Union && consumersTakeViews(consumer, maySend);
         });
     }
@@ -168,6 +171,13 @@ final class OperatorChoice {
                     ? finalFold(node, shuffle)
                     : wiring.add(node, OperatorKind.RELEASE_COLUMNS).leaving(before(step));
             wiring.add(node, OperatorKind.RECEIVE).with(shuffle).into(wiring.leavesColumns(node, decoding));
+        } else if (shuffle.isReadInChunks()) {
+            wiring.leavesObjects(node, wiring.add(node, OperatorKind.RECEIVE).with(shuffle));
+        } else if (receive.reduces() && step.form() instanceof Form.Windows) {
+            receiveSorted(node, shuffle, window(node));
+        } else if (shuffle.columns().isPresent() && Layouts.passesOn((Action.Gather) step.action())) {
+            NodeDraft restore = wiring.add(node, OperatorKind.RESTORE_COLUMNS).leaving(after(layouts.endOfSort(step)));
+            receiveSorted(node, shuffle, wiring.leavesColumns(node, restore));
         } else if (receive.reduces()) {
             NodeDraft reduce = wiring.add(node, OperatorKind.REDUCE).with(shuffle);
             wiring.leavesObjects(node, reduce.because(reasons.ofObjects(step, reduce.operator)), receive.code());
@@ -176,6 +186,18 @@ final class OperatorChoice {
             NodeDraft head = wiring.add(node, views ? OperatorKind.RECEIVE_BYTES : OperatorKind.RECEIVE);
             wiring.leavesObjects(node, head.with(shuffle), receive.code());
         }
+    }
+
+    private void receiveSorted(LogicalNode node, Shuffle shuffle, NodeDraft consumer) {
+        wiring.add(node, OperatorKind.RECEIVE_SORTED).with(shuffle).into(consumer.with(shuffle));
+    }
+
+    private NodeDraft window(LogicalNode node) {
+        Step step = node.step();
+        NodeDraft window = wiring.add(node, OperatorKind.WINDOW);
+        return layouts.after(step).isPresent()
+                ? wiring.leavesColumns(node, window.leaving(after(step)).because(reasons.ofLoop(step)))
+                : wiring.leavesObjects(node, window.because(reasons.ofObjects(step, window.operator)));
     }
 
     /** The states of a plain fold are its results. Any other fold is followed by the step that ends it. */
@@ -265,21 +287,41 @@ final class OperatorChoice {
     private void send(LogicalNode node, Shuffle shuffle) {
         Step step = node.step();
         NodeDraft send = wiring.add(node, OperatorKind.SEND).with(shuffle).because(reasons.ofShuffle(step, shuffle));
-        if (step.action() instanceof Action.Gather) {
-            boolean folds = (shuffle.inChunks() || shuffle.format(plan).fold().isPresent()) && !layouts.isFolded(step);
-            wiring.feed(node, folds ? foldBefore(node, shuffle, send) : send);
+        if (!shuffle.inChunks()) {
+            sendSorted(node, shuffle, send);
+        } else if (step.action() instanceof Action.Gather) {
+            wiring.feed(node, layouts.isFolded(step) ? send : foldBefore(node, shuffle, send));
         } else if (step.action() instanceof Action.Join) {
             joins.send(node, shuffle, send);
-        } else if (shuffle.inChunks()) {
+        } else {
             wiring.feed(
                     node,
                     wiring.add(node, OperatorKind.HOLD_COLUMNS)
                             .with(shuffle)
                             .taking(before(step))
                             .into(send));
-        } else {
-            wiring.feed(node, send);
         }
+    }
+
+    /** The consumers of the logical node, if it has any, get the chunks too. */
+    private void sendSorted(LogicalNode node, Shuffle shuffle, NodeDraft send) {
+        Step step = node.step();
+        NodeDraft scatter;
+        if (shuffle.planner() != PlanNode.NONE) {
+            scatter = wiring.add(node, OperatorKind.RESCATTER);
+        } else if (shuffle.columns().isPresent()) {
+            Step start = layouts.startOfSort(step);
+            scatter = wiring.add(node, new NodeDraft(OperatorKind.SCATTER, start))
+                    .taking(before(start))
+                    .because(reasons.ofLoop(start));
+        } else {
+            scatter = wiring.add(node, OperatorKind.ENCODE);
+        }
+        wiring.leavesObjects(node, scatter.with(shuffle).into(send));
+        boolean folds = scatter.operator == OperatorKind.ENCODE
+                && shuffle.format(plan).fold().isPresent()
+                && !layouts.isFolded(step);
+        wiring.feed(node, folds ? foldBefore(node, shuffle, scatter) : scatter);
     }
 
     private NodeDraft foldBefore(LogicalNode node, Shuffle shuffle, NodeDraft send) {

@@ -5,6 +5,7 @@ import io.rondo.engine.planned.physical.PhysicalPlan;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.graph.JobPlan;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +37,10 @@ public final class PhysicalPlanner {
     public static StageGraph forSample(JobPlan plan, JobSizes sizes, int sort) {
         // With any ranges at all, the map stages send their records straight to the sort's shuffle.
         JobSizes ranged = sizes.with(sort, List.of(new byte[0]));
-        GraphDraft graph = new StageCutter(plan, ranged, new Layouts(plan, sizes.objectSteps())).cut();
         BitSet steps = plan.leadingTo(sort);
+        List<ObjectStep> onObjects = new ArrayList<>(sizes.objectSteps());
+        steps.stream().forEach(step -> onObjects.add(new ObjectStep(step, false, "it runs on a sample")));
+        GraphDraft graph = new StageCutter(plan, ranged, new Layouts(plan, onObjects)).cut();
         Wiring wiring = new Wiring(graph.nodes(), node -> steps.get(node.step().id()));
         for (LogicalNode node : graph.nodes()) {
             Operation operation = node.operation();
@@ -53,10 +56,11 @@ public final class PhysicalPlanner {
     }
 
     private static NodeDraft sampling(LogicalNode node, Wiring wiring) {
-        return node.operation() instanceof Operation.Each each
-                ? wiring.leavesObjects(
-                        node, wiring.add(node, OperatorKind.MAPPER), each.each().code())
-                : wiring.add(node, OperatorKind.SEND).with(((Operation.Send) node.operation()).shuffle());
+        if (node.operation() instanceof Operation.Each each) {
+            return wiring.leavesObjects(
+                    node, wiring.add(node, OperatorKind.MAPPER), each.each().code());
+        }
+        return wiring.add(node, OperatorKind.ENCODE).with(((Operation.Send) node.operation()).shuffle());
     }
 
     private static StageGraph finish(JobPlan plan, JobSizes sizes, GraphDraft graph, Wiring wiring) {

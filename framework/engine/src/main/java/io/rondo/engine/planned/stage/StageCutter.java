@@ -31,7 +31,7 @@ final class StageCutter {
     StageCutter(JobPlan plan, JobSizes sizes, Layouts layouts) {
         this.plan = plan;
         this.sizes = sizes;
-        this.graph = new GraphDraft(plan);
+        this.graph = new GraphDraft(plan, layouts, sizes);
         this.layouts = layouts;
         this.results = new PlacedNode[plan.steps().size()];
     }
@@ -55,6 +55,8 @@ final class StageCutter {
                     new Operation.Read(read.input()),
                     Stage.Kind.MAP,
                     sizes.splits().get(read.input()));
+        } else if (layouts.isPartOfSort(step)) {
+            return graph.add(step, new Operation.Union(), withLookups(step));
         } else if (action instanceof Action.Each each) {
             PlacedNode input = withLookups(step);
             PlacedNode mapped = withNamedOutputs(graph.add(step, new Operation.Each(each), input), each.code());
@@ -178,8 +180,8 @@ final class StageCutter {
         } else {
             shuffle = graph.send(step, 0, input, partitions);
         }
-        PlacedNode received = graph.receive(
-                step, new Operation.Receive(shuffle, gather.reducer().isPresent(), gather.code()), Stage.Kind.REDUCE);
+        PlacedNode received =
+                graph.receive(step, new Operation.Receive(shuffle, gather.reduces(), gather.code()), Stage.Kind.REDUCE);
         received.await(tables(step));
         return withNamedOutputs(received, gather.code());
     }
@@ -190,11 +192,12 @@ final class StageCutter {
         if (!boundaries.isEmpty()) {
             return graph.sendInRanges(step, input, partitions, boundaries, PlanNode.NONE);
         }
-        PlacedNode sample = graph.add(step, new Operation.Fixed(OperatorKind.SAMPLE, partitions), input);
+        PlacedNode chunks = graph.sendUnranged(step, input, partitions);
+        PlacedNode sample = graph.add(step, new Operation.Fixed(OperatorKind.SAMPLE, partitions), chunks);
         PlacedNode planner = graph.plan(step, sample, new Operation.Fixed(OperatorKind.CHOOSE_RANGES, partitions));
-        PlacedNode held = graph.hold(step, input, partitions);
+        PlacedNode held = graph.receive(step, chunks.sortedBy());
         held.await(planner.stages());
-        held.await(tables(step));
+
         return graph.sendInRanges(step, held, partitions, List.of(), planner.node());
     }
 }

@@ -28,7 +28,9 @@ public final class NeededComponents {
         this.types = new Class<?>[plan.steps().size()];
         this.after = new BitSet[types.length];
         for (Step step : plan.steps()) {
-            types[step.id()] = step.types().valueClass();
+            types[step.id()] = isWithinSort(step)
+                    ? types[step.inputs().get(0)]
+                    : step.types().valueClass();
             after[step.id()] = ConstructorUse.isKnown(types[step.id()])
                     ? ConstructorUse.read(types[step.id()])
                     : all(types[step.id()]);
@@ -40,6 +42,23 @@ public final class NeededComponents {
                 after[step.inputs().get(input)].or(ofSide(id, input));
             }
         }
+    }
+
+    /** Whether a step leaves its input's values under the keys of a sort, and so has no types of its own. */
+    private boolean isWithinSort(Step step) {
+        return step.form() instanceof Form.SortKey
+                || (step.action() instanceof Action.Gather gather
+                        && !gather.reduces()
+                        && plan.input(step, 0).form() instanceof Form.SortKey);
+    }
+
+    /** The components that some functions need in order to run. */
+    public static BitSet readByAll(List<Form.Reader> readers, Class<?> record) {
+        BitSet read = new BitSet();
+        for (Form.Reader reader : readers) {
+            read.or(readBy(reader.function(), reader.parameter(), record));
+        }
+        return read;
     }
 
     public static NeededComponents of(JobPlan plan) {
@@ -119,7 +138,9 @@ public final class NeededComponents {
         for (Step step : plan.needed().stream().mapToObj(plan.steps()::get).toList()) {
             int side = step.inputs().indexOf(from.id());
             if (side >= 0 && ofSide(step.id(), side).equals(all)) {
-                boolean handsOn = step.action() instanceof Action.Union
+                boolean handsOn = isWithinSort(step)
+                        || step.form() instanceof Form.Unpair
+                        || step.action() instanceof Action.Union
                         || (step.action() instanceof Action.Each each
                                 && (each.form() instanceof Form.Filter || each.form() instanceof Form.KeyBy));
                 return handsOn && after[step.id()].equals(all) ? takerOfAll(step) : Optional.of(step);
@@ -140,12 +161,25 @@ public final class NeededComponents {
             return all(type);
         } else if (step.action() instanceof Action.Each each) {
             return ofEach(id, each.form(), type);
+        } else if (step.action() instanceof Action.Gather gather
+                && gather.format().fold().isEmpty()
+                && PlainRecords.isPlain(type)) {
+            return ofGather(id, gather, type);
         } else if (step.action() instanceof Action.Union) {
             return passedOn(id, type);
         } else if (step.action() instanceof Action.Join join && join.type() != JoinType.COGROUP) {
             return mapped(id, join.result(), join.exchanged() ? 1 - input : input, type);
         }
         return all(type);
+    }
+
+    private BitSet ofGather(int step, Action.Gather gather, Class<?> type) {
+        if (gather.form() instanceof Form.Windows windows) {
+            return readByAll(windows.allReaders(), type);
+        } else if (gather.form() instanceof Form.ReadsGroups groups) {
+            return readByAll(groups.readers(), type);
+        }
+        return !gather.reduces() || gather.form() instanceof Form.InOrder ? passedOn(step, type) : all(type);
     }
 
     private BitSet ofEach(int step, Form form, Class<?> type) {
@@ -161,6 +195,10 @@ public final class NeededComponents {
             return or(readBy(filter.test(), 0, type), passedOn(step, type));
         } else if (form instanceof Form.KeyBy keyBy) {
             return or(readBy(keyBy.function(), 0, type), passedOn(step, type));
+        } else if (form instanceof Form.SortKey sort) {
+            return or(readByAll(sort.readers(), type), passedOn(step, type));
+        } else if (form instanceof Form.Unpair) {
+            return passedOn(step, type);
         } else if (form instanceof Form.Rejects) {
             return new BitSet();
         } else if (form instanceof Form.Start start

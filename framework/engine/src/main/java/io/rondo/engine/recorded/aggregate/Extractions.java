@@ -27,7 +27,7 @@ public final class Extractions {
     }
 
     /** The user's functions to which that one gives the value. */
-    static List<Function1<Object, Object>> readers(Aggregate<?, ?> aggregate) {
+    public static List<Function1<Object, Object>> readers(Aggregate<?, ?> aggregate) {
         List<Function1<Object, Object>> readers = new ArrayList<>(List.of(function(aggregate.of())));
         switch (aggregate.kind()) {
             case FILTER, PIVOT -> readers.addAll(readers(inner(aggregate)));

@@ -2,34 +2,46 @@ package io.rondo.engine.recorded.aggregate;
 
 import io.rondo.api.Aggregate;
 import io.rondo.api.Aggregated;
+import io.rondo.api.Window;
+import io.rondo.api.Windowed;
 import java.util.Arrays;
 import java.util.List;
 
-/** The results of a group, found by the aggregate that each belongs to. */
-public final class NamedResults implements Aggregated {
-    private final List<Aggregate<?, ?>> aggregates;
+/** The results of a group or a row, found by the aggregate or the window that each belongs to. */
+public final class NamedResults implements Aggregated, Windowed {
+    private final List<?> names;
     private final Object[] results;
 
-    /** @param results in the order of the aggregates; is copied */
-    public NamedResults(List<Aggregate<?, ?>> aggregates, Object[] results) {
-        this.aggregates = aggregates;
-        this.results = results.clone();
+    /** @param results in the order of the aggregates or windows; the caller must not change it */
+    public NamedResults(List<?> names, Object[] results) {
+        this.names = names;
+        this.results = results;
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "ReferenceEquality"})
+    @SuppressWarnings("unchecked")
     public <A> A get(Aggregate<?, A> aggregate) {
+        return (A) find(aggregate, "an", "aggregate");
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public <A> A get(Window<?, A> window) {
+        return (A) find(window, "a", "window");
+    }
+
+    private Object find(Object name, String article, String kind) {
         for (int i = 0; i < results.length; i++) {
-            if (aggregates.get(i) == aggregate) { // spares each group the comparison of records
-                return (A) results[i];
+            if (names.get(i) == name) { // as it nearly always is, and equals would compare all components
+                return results[i];
             }
         }
-        int index = aggregates.indexOf(aggregate);
-        if (index < 0) {
-            throw new IllegalArgumentException("get is asked for an aggregate that is not in the list of its step."
-                    + " Keep each aggregate in a variable, and name that both in the list and in get.");
+        if (!names.contains(name)) {
+            throw new IllegalArgumentException(
+                    "get is asked for " + article + " " + kind + " that is not in the list of its step." + " Keep each "
+                            + kind + " in a variable, and name that both in the list and in get.");
         }
-        return (A) results[index];
+        return results[names.indexOf(name)];
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.rondo.engine.data.loop.Shape;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
@@ -76,6 +77,15 @@ record Statistic(
             Class<?> result) {
         DataType type = DataType.of(state);
         return new Statistic(start, merge, Codecs.value(type), Optional.of(type), finish, NULL, DataType.of(result));
+    }
+
+    /** Merges two states, each of which may be null and may be changed. */
+    Object both(Object left, Object right) {
+        if (left == null || right == null) {
+            return left == null ? right : left;
+        }
+        return Objects.requireNonNull(
+                merge.combine(left, right), "the function that merges the states of an aggregate returned null");
     }
 
     /** @param state null if all values were null */

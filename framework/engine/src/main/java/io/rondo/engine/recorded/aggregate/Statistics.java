@@ -10,7 +10,6 @@ import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -143,13 +142,7 @@ public final class Statistics {
         Object[] states = ((Row) left).states;
         Object[] others = ((Row) right).states;
         for (int i = 0; i < states.length; i++) {
-            if (states[i] == null) {
-                states[i] = others[i];
-            } else if (others[i] != null) {
-                states[i] = Objects.requireNonNull(
-                        columns[i].statistic.merge().combine(states[i], others[i]),
-                        "the function that merges the states of an aggregate returned null");
-            }
+            states[i] = columns[i].statistic.both(states[i], others[i]);
         }
         return left;
     }

@@ -55,10 +55,24 @@ public sealed interface Action {
     /**
      * Shuffles the records: partitions them, and sorts each partition by key.
      *
-     * @param reducer empty if the records are passed on as they are
+     * @param reducer empty if the records are passed on as they are, or its form has windows
      */
-    record Gather(ShuffleFormat format, Optional<Supplier<Reducer<Object, Object, Object, Object>>> reducer, Code code)
-            implements Action {}
+    record Gather(
+            ShuffleFormat format,
+            Optional<Supplier<Reducer<Object, Object, Object, Object>>> reducer,
+            Code code,
+            Form form)
+            implements Action {
+        public Gather(
+                ShuffleFormat format, Optional<Supplier<Reducer<Object, Object, Object, Object>>> reducer, Code code) {
+            this(format, reducer, code, Form.OPAQUE);
+        }
+
+        /** Whether it makes results of its groups: by a reducer, or by windows. */
+        public boolean reduces() {
+            return reducer.isPresent() || form instanceof Form.Windows;
+        }
+    }
 
     /**
      * Joins two inputs.

@@ -2,13 +2,17 @@ package io.rondo.engine.recorded.graph;
 
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
+import io.rondo.api.Window;
 import io.rondo.engine.recorded.aggregate.Aggregation;
 import io.rondo.engine.recorded.reject.RejectTap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 
 /**
- * What the mapper of an {@link Action.Each} does. An engine that knows the form can do the same on columns, and can
+ * What the mapper of an {@link Action.Each}, or the reducer of a shuffle, does. An engine that knows the form can do the same on columns, and can
  * ask the user's function which components it reads.
  */
 public sealed interface Form {
@@ -82,6 +86,60 @@ public sealed interface Form {
      * @param input the one in whose order they are numbered; empty after a sort
      */
     record Numbering(OptionalInt input) implements Form {}
+
+    /** A function of the user, and the parameter at which it takes a step's values. */
+    record Reader(Object function, int parameter) {}
+
+    /**
+     * Gives each record the key by which the next step sorts it.
+     *
+     * @param key of a record's own key and value
+     * @param readers the functions to which it gives the value
+     * @param ownKey finds the record's own key in the new one. If it is empty, key and value go on as a pair
+     */
+    record SortKey(Function2<Object, Object, Object> key, List<Reader> readers, Optional<UnaryOperator<Object>> ownKey)
+            implements Form {}
+
+    /** Takes such a pair apart after the sort. */
+    record Unpair() implements Form {}
+
+    /** Passes on the records of sorted groups, under their own keys. */
+    record InOrder() implements Form {}
+
+    /** Gives the values of each group only to these functions. */
+    record ReadsGroups(List<Reader> readers) implements Form {}
+
+    /**
+     * Replaces each value of a group by the function's result for the value and its windows. Its shuffle has no reducer.
+     *
+     * @param readers by window, the functions that get the values through it
+     * @param split cuts a group between two values
+     * @param named whether the function takes the windows' results by name, and not that of the only window
+     */
+    record Windows(
+            List<Window<?, ?>> windows,
+            List<List<Reader>> readers,
+            Optional<Function2<Object, Object, Boolean>> split,
+            Function2<Object, Object, Object> result,
+            boolean named)
+            implements Form {
+        public List<Reader> allReaders() {
+            List<Reader> all = new ArrayList<>(readersOf(split));
+            readers.forEach(all::addAll);
+            all.add(new Reader(result, 0));
+            return all;
+        }
+    }
+
+    /** Those of functions with one parameter. */
+    static List<Reader> readersOf(List<?> functions) {
+        return functions.stream().map(function -> new Reader(function, 0)).toList();
+    }
+
+    /** Those of a test of two values. */
+    static List<Reader> readersOf(Optional<Function2<Object, Object, Boolean>> test) {
+        return test.isEmpty() ? List.of() : List.of(new Reader(test.get(), 0), new Reader(test.get(), 1));
+    }
 
     /** Replaces the value by its partial result, for a shuffle that folds these. */
     record Start(Aggregation aggregation) implements Form {}

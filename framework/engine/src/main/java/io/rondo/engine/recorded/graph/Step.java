@@ -28,15 +28,18 @@ public record Step(
         return new Step(id, verb, inputs, lookups, action, types, functions, shownAs, declared);
     }
 
-    /** The form of its mapper; opaque if it has none. */
+    /** The form of its mapper or reducer; opaque if it has none. */
     public Form form() {
+        if (action instanceof Action.Gather gather) {
+            return gather.form();
+        }
         return action instanceof Action.Each each ? each.form() : Form.OPAQUE;
     }
 
     /** Whether it runs code of the user that one task can call for all records in turn. */
     public boolean canBeSequential() {
         if (action instanceof Action.Gather gather) {
-            return gather.reducer().isPresent()
+            return gather.reduces()
                     && !functions.isEmpty()
                     && gather.format().partitioner().isEmpty();
         } else if (action instanceof Action.Each each) {

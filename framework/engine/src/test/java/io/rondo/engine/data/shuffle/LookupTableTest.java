@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
@@ -54,7 +55,7 @@ class LookupTableTest {
 
     @Test
     void theValueOfNoKeyIsSharedOnlyIfItCannotChange() {
-        builder.add(bytes(""), 0, bytes("total"), 0, 5);
+        builder.add(new ByteView().set(bytes(""), 0, 0), new ByteView().set(bytes("total"), 0, 5));
         LookupTable table = builder.build();
         Codec<Object> noKeys = Codecs.key(DataType.of(Void.class));
         LookupTable.Reader texts = table.reader(noKeys, strings);
@@ -76,7 +77,8 @@ class LookupTableTest {
     }
 
     private void add(String key, String value) {
-        builder.add(bytes(key), key.length(), bytes(value), 0, value.length());
+        builder.add(
+                new ByteView().set(bytes(key), 0, key.length()), new ByteView().set(bytes(value), 0, value.length()));
     }
 
     /** Other bytes follow, as in a segment. */

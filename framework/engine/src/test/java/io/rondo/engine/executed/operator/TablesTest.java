@@ -12,7 +12,11 @@ import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Orders;
 import io.rondo.engine.data.loop.Shape;
-import io.rondo.engine.data.shuffle.Groups;
+import io.rondo.engine.executed.segment.PagedBytes;
+import io.rondo.engine.executed.segment.SegmentSource;
+import io.rondo.engine.executed.segment.SegmentWriter;
+import io.rondo.engine.executed.segment.TestSegments;
+import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.JoinTable;
@@ -27,12 +31,12 @@ import io.rondo.engine.recorded.aggregate.Columnar;
 import io.rondo.engine.recorded.aggregate.Top;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,8 +54,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Folds and joins give what maps and nested loops give, however little memory their tables have. */
 class TablesTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
-    private static final Shuffle SHUFFLE = new Shuffle(0, 0, 0, Shuffle.Content.CHUNKS, 1, List.of(), -1, 2);
+    private static final Shuffle SHUFFLE =
+            new Shuffle(0, 0, 0, Shuffle.Content.CHUNKS, 1, List.of(), -1, 2, Optional.empty(), false);
     private static final long ROOMY = 1 << 30;
+
+    /** The rows that the last receiver has taken. */
+    private long received;
 
     record Compound(String text, Integer number) {}
 
@@ -171,6 +179,7 @@ class TablesTest {
             List<Row> spilled = folded(keys, rows, 4000);
             assertTrue(host.spills > 0);
             assertEquals(counted(expected), counted(spilled), "seed " + SEED);
+            host.groups = 0;
             assertEquals(spilled, folded(keys, rows, 4000));
             assertEquals(expected.size(), host.groups);
         }
@@ -210,7 +219,7 @@ class TablesTest {
             rows.add(new Row(i % 70_000, 1L));
         }
         List<Row> sums = folded(KEYS.get(0), rows, ROOMY);
-        assertEquals(140_000, host.records);
+        assertEquals(140_000, received);
         assertEquals(70_000, sums.stream().filter(row -> row.value.equals(2L)).count());
     }
 
@@ -335,7 +344,7 @@ class TablesTest {
                         new JoinLayout(layout, layout, Optional.of(layout)),
                         maxBytes,
                         host,
-                        rightSide,
+                        rightSide.partition(),
                         into(results, layout)));
         return results;
     }
@@ -372,10 +381,8 @@ class TablesTest {
     }
 
     /** A partition in memory. */
-    private static final class Sent implements Emitter<Object, Object>, Groups<ByteView, ByteView> {
+    private final class Sent implements Emitter<Object, Object> {
         private final Map<Integer, List<ByteView>> buckets = new TreeMap<>();
-        private Iterator<Integer> unread;
-        private int bucket;
 
         @Override
         public void emit(Object key, Object chunk) {
@@ -390,24 +397,21 @@ class TablesTest {
             try (receiver) {
                 buckets.forEach((number, chunks) -> chunks.forEach(chunk -> receiver.emit(number, chunk)));
                 receiver.finish();
+                received = receiver.rows;
             }
         }
 
-        @Override
-        public boolean nextGroup() {
-            unread = unread == null ? buckets.keySet().iterator() : unread;
-            bucket = unread.hasNext() ? unread.next() : -1;
-            return bucket >= 0;
-        }
-
-        @Override
-        public ByteView key() {
-            return new ByteView(Codecs.key(Integer.class).encode(bucket));
-        }
-
-        @Override
-        public Iterable<ByteView> values() {
-            return buckets.get(bucket);
+        Partition partition() throws IOException {
+            PagedBytes bytes = TestSegments.memory();
+            SegmentWriter writer = new SegmentWriter(bytes);
+            for (var bucket : buckets.entrySet()) {
+                for (ByteView chunk : bucket.getValue()) {
+                    writer.write(bucket.getKey(), chunk);
+                }
+            }
+            SegmentSource segment = writer.end().source();
+            bytes.seal();
+            return new Partition(List.of(segment), Partition.Order.AS_SENT, null, null, TestSegments.settings(0, null));
         }
     }
 }

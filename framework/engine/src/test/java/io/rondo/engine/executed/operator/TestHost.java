@@ -2,8 +2,10 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.planned.physical.Shuffle;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Gives operators a cursor and a scratch directory, and counts their spills. */
@@ -11,7 +13,7 @@ final class TestHost implements BatchHost {
     private final Supplier<Path> scratch;
     private final Cursor cursor = new Cursor(new KeyOrigins(Shape.NOTHING));
     int spills;
-    long records;
+
     long groups;
 
     TestHost(Supplier<Path> scratch) {
@@ -43,7 +45,7 @@ final class TestHost implements BatchHost {
     public void reserve(long bytes) {}
 
     @Override
-    public void readAll(Shuffle shuffle, Visitor visitor) {
+    public List<SegmentSource> allSegments(Shuffle shuffle) {
         throw new UnsupportedOperationException();
     }
 
@@ -53,11 +55,7 @@ final class TestHost implements BatchHost {
     }
 
     @Override
-    public void sent(Shuffle shuffle, long offered, long travelling) {}
-
-    @Override
-    public void received(long allRecords, long allGroups) {
-        records = allRecords;
-        groups = allGroups;
+    public void grouped(long more) {
+        groups += more;
     }
 }

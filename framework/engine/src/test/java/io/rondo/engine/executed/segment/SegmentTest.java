@@ -6,21 +6,28 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.TestSegments.Pair;
 import io.rondo.engine.planned.stage.JobLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Segments are read as they were written, and any damage is detected. */
 class SegmentTest {
@@ -40,14 +47,7 @@ class SegmentTest {
     }
 
     private static List<Pair> read(byte[] segment) throws IOException {
-        List<Pair> pairs = new ArrayList<>();
-        try (SegmentCursor cursor = new SegmentCursor(TestSegments.source(segment))) {
-            while (cursor.next()) {
-                pairs.add(Pair.of(cursor));
-                assertEquals(KeyOrder.prefix(cursor.key, 0, cursor.keyLength, 0), cursor.prefix);
-            }
-        }
-        return pairs;
+        return Pair.allOf(TestSegments.source(segment));
     }
 
     private static byte[] copied(byte[] segment) throws IOException {
@@ -76,8 +76,8 @@ class SegmentTest {
     }
 
     @Test
-    void recordsLargerThanABlockAreReadBack() throws IOException {
-        byte[] large = new byte[3 * SegmentWriter.BLOCK];
+    void recordsLargerThanAPageAreReadBack() throws IOException {
+        byte[] large = new byte[3 * PagedBytes.PAGE];
         new Random(1).nextBytes(large);
         List<Pair> pairs = List.of(
                 new Pair(new byte[0], new byte[0]),
@@ -108,8 +108,8 @@ class SegmentTest {
 
     @Test
     void aSegmentOfAnUnknownFormatIsRefused() {
-        for (int records : new int[] {0, 10}) {
-            byte[] segment = TestSegments.segment(pairs(new Random(1), records, 20), JobLevel.CURRENT + 1);
+        for (int length : new int[] {0, 10}) {
+            byte[] segment = TestSegments.block(new byte[length], JobLevel.CURRENT + 1);
             String message =
                     assertThrows(IOException.class, () -> read(segment)).getMessage();
             assertTrue(message.contains("format of feature level " + (JobLevel.CURRENT + 1)), message);
@@ -123,7 +123,7 @@ class SegmentTest {
     void damageInALaterBlockIsNoticed() throws IOException {
         Random random = new Random(1);
         byte[] segment = TestSegments.segment(pairs(random, 20_000, 20));
-        assertTrue(segment.length > 3 * SegmentWriter.BLOCK);
+        assertTrue(segment.length > 2 * PagedBytes.PAGE);
         assertEquals(20_000, read(segment).size());
         for (int i = 0; i < 100; i++) {
             byte[] damaged = segment.clone();
@@ -180,7 +180,7 @@ class SegmentTest {
         start[3 - bit / 8] ^= (byte) (1 << bit % 8);
         Endless forCursor = new Endless(start);
         try (SegmentCursor cursor = new SegmentCursor(TestSegments.source(Long.MAX_VALUE, forCursor))) {
-            assertThrows(IOException.class, cursor::next);
+            assertThrows(IOException.class, () -> cursor.next(new ByteView()));
         }
         assertEquals(SegmentHeader.BYTES, forCursor.read);
         Endless forCheck = new Endless(start);
@@ -203,21 +203,73 @@ class SegmentTest {
         }
     }
 
-    /** Arbitrary bytes as records, in blocks with correct checksums. */
+    /** Arbitrary bytes as chunks, in blocks with correct checksums. */
     @Property(tries = 500)
     void aBlockOfArbitraryBytesIsReadOrRefused(@ForAll byte[] body) throws IOException {
         if (body.length == 0) {
             return;
         }
-        byte[] segment = TestSegments.block(body);
+        byte[] segment = TestSegments.block(body, JobLevel.CURRENT);
         try (SegmentCursor cursor = new SegmentCursor(TestSegments.source(segment))) {
-            while (cursor.next()) {
-                assertTrue(cursor.keyLength >= 0 && cursor.valueLength >= 0);
-                assertTrue(cursor.valueOffset + cursor.valueLength <= body.length);
+            for (ByteView chunk = new ByteView(); cursor.next(chunk); ) {
+                assertArrayEquals(body, chunk.copy());
             }
             assertFalse(true, "the segment has no end");
         } catch (IOException e) {
             assertTrue(e.getMessage().startsWith("damaged segment"), e::toString);
         }
+    }
+
+    @Test
+    void bucketsComeInOrderFromMemoryAndFilesWhileFewSegmentsAreOpen(@TempDir Path scratch) throws IOException {
+        Random random = new Random(4);
+        for (long memory : new long[] {0, 1 << 20, 1 << 30}) {
+            WorkerMemory.Share share = new WorkerMemory(memory, 1).open();
+            Map<Integer, List<ByteView>> expected = new TreeMap<>();
+            List<SegmentSource> segments = new ArrayList<>();
+            int[] open = new int[1];
+            try (PagedBytes bytes = new PagedBytes(share, scratch)) {
+                for (int segment = 0; segment < 20; segment++) {
+                    SegmentWriter writer = new SegmentWriter(bytes);
+                    for (int chunks = random.nextInt(10); chunks > 0; chunks--) {
+                        byte[] chunk = new byte[8 + random.nextInt(chunks == 1 ? 300_000 : 9_000)];
+                        random.nextBytes(chunk);
+                        chunk[0] = 1;
+                        int bucket = 3 * random.nextInt(6);
+                        expected.computeIfAbsent(bucket, first -> new ArrayList<>())
+                                .add(new ByteView(chunk));
+                        writer.write(bucket, new ByteView(chunk));
+                    }
+                    segments.add(counting(writer.end().source(), open));
+                }
+                bytes.seal();
+                assertEquals(memory < 1 << 30, bytes.inFile() > 0);
+                try (BucketReader reader = new BucketReader(segments, 3)) {
+                    for (var bucket : expected.entrySet()) {
+                        for (ByteView chunk : bucket.getValue()) {
+                            assertTrue(reader.next() && open[0] <= 4);
+                            assertEquals(bucket.getKey(), reader.bucket());
+                            assertEquals(chunk, reader.chunk());
+                        }
+                    }
+                    assertFalse(reader.next());
+                }
+            }
+            assertEquals(0, open[0] + TestSegments.files(scratch));
+            assertTrue(share.acquire(memory * 3 / 4), "the pages were returned");
+        }
+    }
+
+    private static SegmentSource counting(SegmentSource source, int[] open) {
+        return new SegmentSource.Opened(source.length(), () -> {
+            open[0]++;
+            return new FilterInputStream(source.open()) {
+                @Override
+                public void close() throws IOException {
+                    open[0]--;
+                    super.close();
+                }
+            };
+        });
     }
 }

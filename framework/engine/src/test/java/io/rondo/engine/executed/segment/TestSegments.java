@@ -1,12 +1,18 @@
 package io.rondo.engine.executed.segment;
 
 import io.rondo.api.Combiner;
+import io.rondo.api.Emitter;
+import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.resources.WorkerMemory;
-import io.rondo.engine.planned.stage.JobLevel;
+import io.rondo.engine.executed.shuffle.Partition;
+import io.rondo.engine.executed.shuffle.PartitionRecords;
+import io.rondo.engine.executed.shuffle.RowSender;
+import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.ByteArrayInputStream;
@@ -16,23 +22,25 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Sorted segments for tests, in memory. */
+/** Segments for tests, in memory. */
 public final class TestSegments {
     private TestSegments() {}
 
     /** An encoded key and value. */
     public record Pair(byte[] key, byte[] value) {
-        public static Pair of(SegmentCursor record) {
-            return new Pair(
-                    Arrays.copyOf(record.key, record.keyLength),
-                    Arrays.copyOfRange(
-                            record.valueBytes(), record.valueOffset, record.valueOffset + record.valueLength));
+        public static List<Pair> allOf(SegmentSource segment) throws IOException {
+            List<Pair> pairs = new ArrayList<>();
+            PartitionRecords.readEncoded(
+                    List.of(segment), (key, value) -> pairs.add(new Pair(key.copy(), value.copy())));
+            return pairs;
         }
 
         @Override
@@ -46,36 +54,58 @@ public final class TestSegments {
         }
     }
 
-    /** Encodes a segment from sorted pairs. */
+    /** Encodes a segment of pairs. */
     public static byte[] segment(List<Pair> pairs) {
-        return segment(pairs, JobLevel.CURRENT);
-    }
-
-    static byte[] segment(List<Pair> pairs, int level) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        SegmentWriter writer = new SegmentWriter(bytes, level);
-        writer.begin();
-        try {
-            for (Pair pair : pairs) {
-                writer.write(pair.key(), 0, pair.key().length, pair.value(), 0, pair.value().length);
-            }
-            writer.end(0);
+        Codec<byte[]> bytes = Codecs.key(byte[].class);
+        var shape = new ShuffleShape<>(bytes, bytes, Optional.empty(), Optional.empty(), List.of(), 1);
+        try (InputStream in = sent(shape, out -> pairs.forEach(pair -> out.emit(pair.key, pair.value)))
+                .get(0)
+                .open()) {
+            return in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return bytes.toByteArray();
+    }
+
+    public static PagedBytes memory() {
+        return new PagedBytes(new WorkerMemory(1L << 40, 1).open(), null);
+    }
+
+    /** The segment of each partition, of what a mapper emits. */
+    public static <K, V> List<SegmentSource> sent(ShuffleShape<K, V> shape, Consumer<Emitter<K, V>> mapper)
+            throws IOException {
+        PagedBytes bytes = memory();
+        List<SegmentWriter> writers = Stream.generate(() -> new SegmentWriter(bytes))
+                .limit(shape.partitions())
+                .toList();
+        RowSender<K, V> sender = new RowSender<>(
+                shape,
+                FlatRows.ofEncodings(null),
+                (partition, chunk) -> writers.get(partition).write(0, chunk));
+        mapper.accept(sender);
+        sender.flush();
+        List<SegmentSource> segments = new ArrayList<>();
+        for (SegmentWriter writer : writers) {
+            segments.add(writer.end().source());
+        }
+        bytes.seal();
+        return segments;
+    }
+
+    public static Partition sorting(List<SegmentSource> segments, ShuffleShape<?, ?> shape, DataSettings settings) {
+        return new Partition(segments, Partition.Order.SORT, FlatRows.ofEncodings(null), shape.keys(), settings);
     }
 
     /** A block with correct checksums and any content. */
-    public static byte[] block(byte[] body) {
+    public static byte[] block(byte[] body, int format) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.writeBytes(new SegmentHeader().of(body.length, body, body.length, JobLevel.CURRENT));
+        bytes.writeBytes(new SegmentHeader().of(body.length, 0, new ByteView(body), format));
         bytes.writeBytes(body);
         return bytes.toByteArray();
     }
 
     public static SegmentSource source(byte[] segment) {
-        return source(segment.length, new ByteArrayInputStream(segment));
+        return new SegmentSource.Opened(segment.length, () -> new ByteArrayInputStream(segment));
     }
 
     /** A source that reports this length, whatever its real length is. */
@@ -91,12 +121,6 @@ public final class TestSegments {
                 return in;
             }
         };
-    }
-
-    /** A segment within an array of segments. */
-    public static SegmentSource source(byte[] segments, MapOutput.Segment segment) {
-        return source(
-                segment.length(), new ByteArrayInputStream(segments, (int) segment.offset(), (int) segment.length()));
     }
 
     public static <T> T decode(Codec<T> codec, byte[] bytes) {
@@ -127,9 +151,9 @@ public final class TestSegments {
                 .toList()));
     }
 
-    /** The settings of an attempt that has a worker's memory to itself. */
+    /** The settings of an attempt that is granted nothing beyond this memory. */
     public static DataSettings settings(long memory, Path scratch) {
-        return new DataSettings(memory, scratch, new WorkerMemory(memory, 1).open());
+        return new DataSettings(memory, scratch, new WorkerMemory(0, 1).open(), new AttemptTimer(), () -> {});
     }
 
     public static long files(Path directory) throws IOException {

@@ -154,7 +154,7 @@ class CompactColumnsTest {
     void aTextIsOneKeyInBothForms(Class<?> type) {
         Random random = new Random(4);
         Shape shape = Shape.of(type);
-        KeyTable table = ByteKeys.holds(shape) ? new ByteKeys(shape) : new ColumnKeys(shape, Column.BATCH_ROWS);
+        KeyTable table = ByteKeys.holds(shape) ? new ByteKeys(true) : new ColumnKeys(shape, Column.BATCH_ROWS);
         for (int round = 0; round < 40; round++) {
             List<Object> expected = new ArrayList<>();
             for (int batch = 0; batch < 4; batch++) {

@@ -23,6 +23,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -78,7 +79,8 @@ class DriverTest {
         List<JobSizes.StepSize> sizes =
                 Collections.nCopies(plan.steps().size(), new JobSizes.StepSize(1, 1, List.of()));
         PhysicalPlan physical = PhysicalPlanner.plan(
-                        plan, new JobSizes(List.of(1), sizes, new Buffers(0, 1 << 20, 16), List.of(objectSteps)))
+                        plan,
+                        new JobSizes(List.of(1), sizes, new Buffers(0, 1 << 20, 16), List.of(objectSteps), Set.of()))
                 .physical();
         Wire<PhysicalPlan> wire = Wire.of(PhysicalPlan.class);
         assertEquals(physical, wire.decode(wire.encode(physical)));
@@ -148,5 +150,30 @@ class DriverTest {
                         "finish second",
                         "last of second"),
                 events);
+    }
+
+    @Test
+    void aSortAndAWindowKeepTheColumnsThatLaterStepsNeed() {
+        StageGraph graph = stored(lines -> lines.map(line -> new Word(line, line.length(), ""))
+                .sortedBy(Word::text)
+                .groupBy(Word::text)
+                .sortedBy(Word::length)
+                .lag(1, (word, before) -> word.length()));
+        assertEquals(
+                List.of(
+                        "map Long: Word(text, length)",
+                        "scatter Long: Word(text, length)",
+                        "send ",
+                        "receive-sorted ",
+                        "restore-columns Long: Word(text, length)",
+                        "key-by String: Word(length)",
+                        "scatter String: Word(length)",
+                        "send ",
+                        "receive-sorted ",
+                        "window String: Integer"),
+                NodeDescription.allOf(graph).stream()
+                        .map(node -> node.operator() + " " + node.columns())
+                        .toList()
+                        .subList(2, 12));
     }
 }

@@ -119,7 +119,7 @@ class FewerTasksTest {
         Function<Dataset<Long, Sale>, Dataset<?, ?>> counts =
                 sales -> sales.groupBy(Sale::shop).count().sortedBy(count -> count);
         assertEquals(1, tasksOfSort(500, new ReducerCount(0, 2), counts));
-        assertEquals(2, tasksOfSort(1000, new ReducerCount(0, 2), counts));
+        assertEquals(2, tasksOfSort(1000, new ReducerCount(0, 2, 400 << 20), counts));
         assertEquals(16, tasksOfSort(500, new ReducerCount(0, 16), counts));
         assertEquals(3, tasksOfSort(500, new ReducerCount(3, 2), counts));
         assertEquals(2, tasksOfSort(50, new ReducerCount(0, 2), sales -> sales.sortedBy(Sale::shop)));

@@ -79,7 +79,7 @@ class InputSplitterTest {
     }
 
     private static List<List<String>> split(Folder directory, long splitBytes, Program program) {
-        List<InputSplit> splits = split(new InputSplitter(uri -> directory, splitBytes, Map.of()), program);
+        List<InputSplit> splits = split(new InputSplitter(uri -> directory, splitBytes, Map.of(), 1), program);
         return splits.stream()
                 .map(split -> split.slices().stream()
                         .map(slice -> slice.uri().substring("memory:/in/".length()))
@@ -139,7 +139,8 @@ class InputSplitterTest {
 
     private static List<String> compressions(Input<?, ?> input, String setting) {
         Program program = (plan, args) -> plan.read(input).write(Text.table("out"));
-        var splitter = new InputSplitter(uri -> new LocalStorage(), 10_000, Map.of("rondo.input-compression", setting));
+        var splitter =
+                new InputSplitter(uri -> new LocalStorage(), 10_000, Map.of("rondo.input-compression", setting), 1);
         return split(splitter, program).stream()
                 .flatMap(split -> split.slices().stream())
                 .map(slice -> slice.compression().orElse("auto"))
@@ -149,7 +150,7 @@ class InputSplitterTest {
     private static List<Long> lengths(Path file, long splitBytes) {
         Program program =
                 (plan, args) -> plan.read(Text.lines(file.toUri().toString())).write(Text.table("out"));
-        var splitter = new InputSplitter(uri -> new LocalStorage(), splitBytes, Map.of());
+        var splitter = new InputSplitter(uri -> new LocalStorage(), splitBytes, Map.of(), 1);
         return split(splitter, program).stream()
                 .map(split ->
                         split.slices().stream().mapToLong(FileSlice::length).sum())
@@ -178,7 +179,7 @@ class InputSplitterTest {
     void tooManyMapTasksAreRefused() {
         Program program = (plan, args) ->
                 plan.read(Range.of(Long.MAX_VALUE, Integer.MAX_VALUE)).write(Text.table("memory:/out"));
-        InputSplitter splitter = new InputSplitter(uri -> new Folder(), 1, Map.of());
+        InputSplitter splitter = new InputSplitter(uri -> new Folder(), 1, Map.of(), 1);
         RondoException refusal = assertThrows(RondoException.class, () -> split(splitter, program));
         assertEquals("too-many-tasks", refusal.code());
     }

@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Range;
@@ -19,15 +20,16 @@ class ReducerCountTest {
 
     @Test
     void aSmallInputHasOneReducer() {
-        assertEquals(1, TWO_SLOTS.orFor(ReducerCount.bytes(List.of())));
-        assertEquals(1, TWO_SLOTS.orFor(ReducerCount.bytes(List.of(split("file:/in", 1 << 20)))));
+        assertEquals(1, TWO_SLOTS.forBytes(ReducerCount.bytes(List.of())));
+        assertEquals(1, TWO_SLOTS.forBytes(ReducerCount.bytes(List.of(split("file:/in", 1 << 20)))));
     }
 
     @Test
     void aLargerInputHasOneReducerForEachSlot() {
         assertEquals(
                 2,
-                TWO_SLOTS.orFor(ReducerCount.bytes(List.of(split("file:/a", 20 << 20), split("file:/b", 20 << 20)))));
+                TWO_SLOTS.forBytes(
+                        ReducerCount.bytes(List.of(split("file:/a", 20 << 20), split("file:/b", 20 << 20)))));
         assertEquals(2, TWO_SLOTS.forBytes(1_216_376_411L));
         assertEquals(
                 4, new ReducerCount(0, 16).forBytes(120L << 20), "fewer than slots, since more are not worthwhile");
@@ -44,8 +46,8 @@ class ReducerCountTest {
     @Test
     void generatedRecordsCountAHundredBytes() {
         assertEquals(
-                2, TWO_SLOTS.orFor(ReducerCount.bytes(SourceSplits.of(0, Range.of(1_000_000, 1), 1, count -> {}))));
-        assertEquals(1, TWO_SLOTS.orFor(ReducerCount.bytes(SourceSplits.of(0, Range.of(1_000, 1), 1, count -> {}))));
+                2, TWO_SLOTS.forBytes(ReducerCount.bytes(SourceSplits.of(0, Range.of(1_000_000, 1), 1, count -> {}))));
+        assertEquals(1, TWO_SLOTS.forBytes(ReducerCount.bytes(SourceSplits.of(0, Range.of(1_000, 1), 1, count -> {}))));
     }
 
     @Test
@@ -60,6 +62,27 @@ class ReducerCountTest {
 
     @Test
     void aNumberFromTheSubmitterIsUsed() {
-        assertEquals(7, new ReducerCount(7, 1).orFor(ReducerCount.bytes(List.of(split("file:/in", 10_000_000_000L)))));
+        assertEquals(
+                7,
+                new ReducerCount(7, 1)
+                        .orFor(ReducerCount.bytes(List.of(split("file:/in", 10_000_000_000L))), 1L << 40, 1L << 40));
+    }
+
+    @Test
+    void aSortGetsPartitionsThatFitIntoMemory() {
+        ReducerCount usual = new ReducerCount(0, 2, 400 << 20);
+        assertEquals(2, usual.orFor(1L << 30, 1L << 30, 0));
+        assertEquals(10, usual.orFor(1L << 30, 1L << 30, 1L << 30));
+        assertEquals(40, new ReducerCount(0, 2, 50 << 20).orFor(1L << 30, 1L << 30, 1L << 30));
+        assertEquals(30, new ReducerCount(0, 32, 400 << 20).orFor(320 << 20, 960 << 20, 0));
+    }
+
+    @Test
+    void theSendersSortForReceiversThatAreTooFew() {
+        ReducerCount usual = new ReducerCount(0, 2, 400 << 20);
+        assertFalse(usual.areTooFewToSort(1, 10 << 20));
+        assertTrue(usual.areTooFewToSort(1, 100 << 20), "a slot would be idle");
+        assertFalse(usual.areTooFewToSort(2, 100 << 20));
+        assertTrue(usual.areTooFewToSort(2, 1L << 30), "the receivers would spill");
     }
 }

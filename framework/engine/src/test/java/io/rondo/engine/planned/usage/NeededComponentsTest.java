@@ -6,6 +6,7 @@ import io.rondo.api.Aggregates;
 import io.rondo.api.Dataset;
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
+import io.rondo.api.SortOrder;
 import io.rondo.api.Text;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.Action;
@@ -167,6 +168,30 @@ class NeededComponentsTest {
     }
 
     @Test
+    void sortsAndWindowsNeedWhatTheirFunctionsAndLaterStepsRead() {
+        assertEquals("ab", needed(lines -> lines.sortedBy(Line::b).map(Line::a)));
+        assertEquals(
+                "abc",
+                needed(lines ->
+                        lines.orderBy(SortOrder.asc(Line::b).thenDesc(Line::c)).map(Line::a)));
+        assertEquals(
+                "abc",
+                needed(lines ->
+                        lines.groupBy(Line::c).sortedBy(Line::b).records().map(Line::a)));
+        assertEquals(
+                "bce",
+                needed(lines -> lines.groupBy(Line::c)
+                        .sortedBy(Line::b)
+                        .lag(1, (line, before) -> before == null ? null : before.e())));
+        assertEquals(
+                "abc",
+                needed(lines -> lines.groupBy(Line::c)
+                        .sortedBy(Line::b)
+                        .splitWhen((one, next) -> next.a() > 0)
+                        .count()));
+    }
+
+    @Test
     void allOtherStepsNeedTheWholeValue() {
         List<Function<Dataset<Long, Line>, Dataset<?, ?>>> programs = List.of(
                 lines -> lines.filter(line -> line.a() > 0),
@@ -174,7 +199,6 @@ class NeededComponentsTest {
                 lines -> lines.flatMap(line -> new Line[] {line}).map(Line::a),
                 lines -> lines.map(line -> (Named) line).map(Named::c),
                 lines -> lines.distinct().map(Line::a),
-                lines -> lines.sortedBy(Line::b).map(Line::a),
                 lines -> lines.groupBy(Line::c).fold((one, other) -> one).map(Line::a),
                 lines -> lines.groupBy(Line::c).mapGroups(group -> 1));
 

@@ -1,5 +1,7 @@
 package io.rondo.jobmaster.client.protocol;
 
+import io.rondo.engine.planned.stage.JobLimits;
+
 /**
  * The memory that a worker has for tasks, in bytes. The master admits tasks and the worker sizes their processes by
  * these same rules.
@@ -11,7 +13,7 @@ package io.rondo.jobmaster.client.protocol;
  */
 public record TaskMemory(long total, long sharedHeap, long singleHeap, long engine) {
     /** The part of a heap that the engine uses by default. */
-    public static final double ENGINE_SHARE = 0.4;
+    public static final double ENGINE_SHARE = JobLimits.DATA_SHARE_OF_HEAP;
 
     /**
      * The size of one task process.

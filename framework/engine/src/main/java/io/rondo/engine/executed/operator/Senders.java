@@ -1,0 +1,101 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.shuffle.RowSender;
+import io.rondo.engine.executed.table.Chunks;
+import io.rondo.engine.executed.table.ColumnBuffer;
+import io.rondo.engine.executed.table.FlatRows;
+import io.rondo.engine.executed.table.Scatter;
+import io.rondo.engine.executed.table.Schema;
+import io.rondo.engine.planned.physical.Shuffle;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Makes the operators that cut rows into the chunks of a sorted shuffle, and the one that sends any chunks. */
+final class Senders {
+    private Senders() {}
+
+    static Operator send(OperatorContext context) {
+        Scatter.Buckets buckets = context.host().send(context.shuffle());
+        return new ObjectOperator() {
+            @Override
+            public void emit(Object bucket, Object chunk) {
+                rows += Chunks.rowsOf((ByteView) chunk);
+                try {
+                    buckets.add((Integer) bucket, (ByteView) chunk);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        };
+    }
+
+    /** Rows that wait for their key ranges all go to one partition, so that they keep their order. */
+    private static RowSender<Object, Object> sender(OperatorContext context, FlatRows flat) {
+        OperatorContext.Task task = context.task();
+        Shuffle shuffle = context.shuffle();
+        ShuffleShape<Object, Object> shape = shuffle.sending(
+                context.plan(), planner -> task.host().choice(task.graph().stageOf(planner)));
+        boolean views = task.host().passesViews();
+        int first = shuffle.content() == Shuffle.Content.UNRANGED ? context.ownPartition(shuffle.partitions()) : 0;
+        Emitter<Object, Object> out = context.objects();
+        return new RowSender<>(
+                views ? shape.ofViews() : shape, flat, (partition, chunk) -> out.emit(first + partition, chunk));
+    }
+
+    static Operator encode(OperatorContext context) {
+        RowSender<Object, Object> sender = sender(context, FlatRows.of(context.shuffle(), context.plan()));
+        return new SinkOperator(context.host().guard(context.shuffle(), sender), sender::flush);
+    }
+
+    static Operator scatter(OperatorContext context) {
+        FlatRows flat = FlatRows.of(context.shuffle(), context.plan());
+        RowSender<Object, Object> sender = sender(context, flat);
+        SortKeys keys = new SortKeys(context);
+        BatchHost host = context.batchHost();
+        return new BatchOperator() {
+            @Override
+            public void accept(Batch batch) throws Exception {
+                Column normalised = keys.of(batch);
+                Column[] others = Schema.concat(
+                        batch.keysInAnyForm(flat.layout().keys()),
+                        batch.values(flat.layout().values()));
+                sender.add(
+                        flat.flatten(normalised, others, batch.rows(), batch.count()),
+                        batch.rows(),
+                        batch.count(),
+                        batch.enter(host.cursor()));
+                host.sent(batch.count());
+            }
+
+            @Override
+            public void finish() {
+                sender.flush();
+            }
+        };
+    }
+
+    static Operator rescatter(OperatorContext context) {
+        FlatRows flat = FlatRows.of(context.shuffle(), context.plan());
+        RowSender<Object, Object> sender = sender(context, flat);
+        Chunks chunks = new Chunks(flat.schema());
+        ColumnBuffer decoded = new ColumnBuffer(flat.width(), Column.BATCH_ROWS);
+        return new ChunkReceiver(context.batchHost()) {
+            @Override
+            void add(ByteView chunk) {
+                decoded.clear();
+                chunks.decode(chunk, decoded);
+                sender.add(decoded.columns(), Column.ALL_ROWS, decoded.size(), host.cursor());
+                host.sent(decoded.size());
+            }
+
+            @Override
+            void end() {
+                sender.flush();
+            }
+        };
+    }
+}

@@ -1,0 +1,198 @@
+package io.rondo.engine.executed.sort;
+
+import io.rondo.api.codec.ByteView;
+import io.rondo.base.lifecycle.Closer;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.executed.resources.AttemptTimer;
+import io.rondo.engine.executed.resources.DataSettings;
+import io.rondo.engine.executed.resources.WorkerMemory;
+import io.rondo.engine.executed.segment.BucketReader;
+import io.rondo.engine.executed.segment.PagedBytes;
+import io.rondo.engine.executed.segment.SegmentSource;
+import io.rondo.engine.executed.segment.SegmentWriter;
+import io.rondo.engine.executed.table.Chunks;
+import io.rondo.engine.executed.table.ColumnBuffer;
+import io.rondo.engine.executed.table.FlatRows;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Brings the rows of some segments into the order of their keys. Equal keys keep the order of their segments, and their
+ * order within each. The batches that come out are the same with any amount of memory. For one thread and one use.
+ *
+ * <p>It loads a first megabyte, estimates from that what all rows will take, and asks for so much memory. If it gets
+ * less, it sorts what fits, spills that as a run, and goes on. The runs are merged with the rows that are left in memory.
+ */
+public final class Sorter implements Closeable {
+    private static final long FIRST_BYTES = 1 << 20;
+
+    /** The texts of a column lie in one array. */
+    private static final long MAX_BYTES = 1L << 30;
+
+    /** Later rows may be a little larger, or more, than the first ones suggest. */
+    private static final double MARGIN = 1.1;
+
+    private final FlatRows flat;
+    private final Codec<?> keys;
+    private final DataSettings settings;
+    private final Chunks chunks;
+    private final Map<SegmentSource, PagedBytes> spills = new IdentityHashMap<>();
+
+    /** What the share has granted beyond the settings' memory. */
+    private long granted;
+
+    private long rows;
+    private Run result;
+
+    public Sorter(FlatRows flat, Codec<?> keys, DataSettings settings) {
+        this.flat = flat;
+        this.keys = keys;
+        this.settings = settings;
+        this.chunks = new Chunks(flat.schema());
+    }
+
+    /** Sorts segments whose rows have any order. The result is closed with the sorter. */
+    public Run sort(List<? extends SegmentSource> segments) throws IOException {
+        List<SegmentSource> runs = new ArrayList<>();
+        Load load = new Load(segments.stream().mapToLong(SegmentSource::length).sum());
+        try (BucketReader reader = new BucketReader(segments, 1)) {
+            while (reader.next()) {
+                settings.progress().run();
+                if (load.isFull() && !load.grow()) {
+                    runs.add(spill(new SortedRun(load.buffer, keys)));
+                    load = new Load(load.expected - load.encoded);
+                }
+                load.add(reader.chunk());
+            }
+        }
+        Run last = new SortedRun(load.buffer, keys);
+        result = runs.isEmpty() ? last : merged(fewEnough(runs), List.of(last));
+        return result;
+    }
+
+    /** The same for segments of which each is sorted. */
+    public Run merge(List<? extends SegmentSource> segments) throws IOException {
+        result = merged(fewEnough(new ArrayList<>(segments)), List.of());
+        return result;
+    }
+
+    /** The rows that {@link #sort} has loaded. */
+    public long rows() {
+        return rows;
+    }
+
+    /** The rows that are sorted together. */
+    private final class Load {
+        final ColumnBuffer buffer = new ColumnBuffer(flat.width(), 0);
+
+        /** The bytes of the chunks that were still to come when it began, and of those that it has. */
+        final long expected;
+
+        long encoded;
+        private long maxBytes = Math.min(FIRST_BYTES, settings.memoryBytes() / 4);
+        private int maxRows = Integer.MAX_VALUE;
+
+        Load(long expected) {
+            this.expected = expected;
+        }
+
+        void add(ByteView chunk) {
+            chunks.decode(chunk, buffer);
+            encoded += chunk.length;
+            rows += Chunks.rowsOf(chunk);
+        }
+
+        private long bytes() {
+            return buffer.bytes() + (long) RowOrder.BYTES_PER_ROW * buffer.size();
+        }
+
+        boolean isFull() {
+            return bytes() > maxBytes || buffer.size() > maxRows;
+        }
+
+        /** Returns false if there is too little memory to be worth new arrays. */
+        boolean grow() {
+            long wanted = (long) Math.min(MAX_BYTES, MARGIN * bytes() * expected / encoded);
+            granted += settings.share().acquireUpTo(Math.max(0, wanted - settings.memoryBytes() - granted));
+            maxBytes = Math.min(wanted, settings.memoryBytes() + granted);
+            double factor = (double) maxBytes / bytes();
+            if (factor < MARGIN) {
+                return false;
+            }
+            buffer.reserveTimes(factor);
+            maxRows = buffer.capacity() - Column.BATCH_ROWS;
+            return true;
+        }
+    }
+
+    /** Merges neighbouring runs until all may be open at once. */
+    private List<SegmentSource> fewEnough(List<SegmentSource> runs) throws IOException {
+        while (runs.size() > settings.fanIn()) {
+            MergeWindow step = MergeWindow.cheapest(
+                    runs.stream().mapToLong(SegmentSource::length).toArray(), settings.fanIn());
+            List<SegmentSource> window = runs.subList(step.from(), step.to());
+            SegmentSource longer = spill(merged(window, List.of()));
+            for (SegmentSource run : window) {
+                if (spills.containsKey(run)) {
+                    spills.remove(run).close();
+                }
+            }
+            window.clear();
+            window.add(longer);
+        }
+        return runs;
+    }
+
+    private Run merged(List<SegmentSource> stored, List<Run> inMemory) {
+        List<Run> all = new ArrayList<>();
+        for (SegmentSource run : stored) {
+            all.add(new StoredRun(List.of(run), flat.schema()));
+        }
+        all.addAll(inMemory);
+        return new MergedRun(all, flat.width(), keys.order());
+    }
+
+    private SegmentSource spill(Run run) throws IOException {
+        AttemptTimer.Work before = settings.timer().switchTo(AttemptTimer.Work.SPILLING);
+        PagedBytes file = new PagedBytes(new WorkerMemory(0, 1).open(), settings.scratch());
+        try (run) {
+            SegmentWriter.Written written = write(run, file);
+            file.seal();
+            spills.put(written.source(), file);
+            settings.timer().spilledSorted(file.inFile(), written.rows());
+            settings.timer().switchTo(before);
+            return written.source();
+        } catch (IOException | RuntimeException | Error e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /** Writes a run as a segment. */
+    public SegmentWriter.Written write(Run run, PagedBytes target) throws IOException {
+        SegmentWriter segment = new SegmentWriter(target);
+        for (int count = run.next(); count > 0; count = run.next()) {
+            settings.progress().run();
+            segment.write(0, chunks.encode(flat.trim(run.columns(), count), Column.ALL_ROWS, 0, count));
+        }
+        return segment.end();
+    }
+
+    /** Returns the memory and deletes the spills. */
+    @Override
+    public void close() throws IOException {
+        settings.share().release(granted);
+        granted = 0;
+        Run open = result;
+        try (Closer all = new Closer();
+                open) {
+            spills.values().forEach(all::add);
+            result = null;
+        }
+    }
+}

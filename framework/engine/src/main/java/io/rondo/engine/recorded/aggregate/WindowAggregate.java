@@ -1,0 +1,46 @@
+package io.rondo.engine.recorded.aggregate;
+
+import io.rondo.api.Aggregate;
+import io.rondo.api.Function1;
+import io.rondo.engine.data.codec.Copies;
+import java.util.function.UnaryOperator;
+
+/** An aggregate as a window computes it. A state is null until it has had a value that is not. For one thread. */
+public final class WindowAggregate {
+    private final Function1<Object, Object> of;
+    private final Statistic statistic;
+    private final UnaryOperator<Object> copyResult;
+
+    /** @throws io.rondo.api.IllegalPlan if the results of its function cannot be aggregated so */
+    public WindowAggregate(Aggregate<?, ?> aggregate) {
+        this.of = Extractions.of(aggregate);
+        this.statistic = Statistic.of(aggregate);
+        this.copyResult = Copies.of(statistic.type());
+    }
+
+    /** The state with one more value. The given state may be changed. */
+    public Object add(Object state, Object value) throws Exception {
+        Object found = of.apply(value);
+        return found == null ? state : statistic.both(state, statistic.start().apply(found));
+    }
+
+    /** A state of its own for the values of both. */
+    Object merged(Object earlier, Object later) {
+        return statistic.both(copy(earlier), copy(later));
+    }
+
+    private Object copy(Object state) {
+        return state == null || statistic.immutableState().isPresent()
+                ? state
+                : statistic.states().copy(state);
+    }
+
+    public Object result(Object state) throws Exception {
+        return statistic.result(state);
+    }
+
+    /** For a function that may change what it is given. */
+    public Object copyOfResult(Object result) {
+        return copyResult.apply(result);
+    }
+}

@@ -1,0 +1,4 @@
+package io.rondo.engine.executed.shuffle;
+
+/** A record of a shuffle, with arrays of its own. */
+record EncodedRecord(byte[] key, byte[] value) {}
