@@ -6,6 +6,7 @@ import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
@@ -52,6 +53,21 @@ public record Ranges(List<List<Limit>> alternatives) {
     public record Limit(int component, String shown, Object bound, int outcomes) {
         boolean mayHoldIn(Span span) {
             return (outcomes & span.kinds & possible(span.min, span.max)) != 0;
+        }
+
+        /** Written out, since the JVM takes milliseconds to link that of a record. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Limit that
+                    && component == that.component
+                    && outcomes == that.outcomes
+                    && shown.equals(that.shown)
+                    && Objects.equals(bound, that.bound);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(component, bound, outcomes);
         }
 
         private int possible(Object min, Object max) {

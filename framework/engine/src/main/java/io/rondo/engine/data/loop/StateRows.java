@@ -14,7 +14,18 @@ import java.util.stream.IntStream;
  */
 public final class StateRows {
     /** A state's primitives lie from {@code group * stride + first} on, in the order of their components. */
-    record Place(int stride, int first) {}
+    record Place(int stride, int first) {
+        /** Written out, since the JVM takes milliseconds to link that of a record. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Place that && stride == that.stride && first == that.first;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * stride + first;
+        }
+    }
 
     private static final int WORDS_PER_LINE = 8;
 

@@ -46,21 +46,40 @@ final class Numbers implements Accumulator {
                 DataType.of(Double.class));
     }
 
+    /** It lets neither the state of a single row nor its array escape, so that the JIT compiler allocates none. */
     private Numbers addAll(Numbers other) {
-        if (!other.fullBlocks.isEmpty()) {
-            other.fullBlocks.forEach(this::addFull);
-        }
-        for (int i = 0; i < other.inTail; i++) {
-            if (inTail == BLOCK) {
-                addFull(tail);
-                tail = new double[BLOCK];
-                inTail = 0;
-            } else if (inTail == tail.length) {
-                tail = Arrays.copyOf(tail, Math.min(BLOCK, 2 * inTail + 2));
+        if (other.inTail == 1 && other.fullBlocks.isEmpty()) {
+            if (inTail == tail.length) {
+                makeRoom(1);
             }
-            tail[inTail++] = other.tail[i];
+            tail[inTail++] = other.tail[0];
+        } else {
+            addAll(other.fullBlocks, other.tail, other.inTail);
         }
         return this;
+    }
+
+    private void addAll(List<double[]> blocks, double[] numbers, int count) {
+        blocks.forEach(this::addFull);
+        for (int done = 0; done < count; ) {
+            if (inTail == tail.length) {
+                makeRoom(count - done);
+            }
+            int part = Math.min(count - done, tail.length - inTail);
+            System.arraycopy(numbers, done, tail, inTail, part);
+            inTail += part;
+            done += part;
+        }
+    }
+
+    private void makeRoom(int wanted) {
+        if (inTail == BLOCK) {
+            addFull(tail);
+            tail = new double[BLOCK];
+            inTail = 0;
+        } else {
+            tail = Arrays.copyOf(tail, Math.min(BLOCK, inTail + Math.max(wanted, inTail + 2)));
+        }
     }
 
     private void addFull(double[] block) {
