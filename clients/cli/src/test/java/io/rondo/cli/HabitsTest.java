@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.rondo.api.Args;
+import io.rondo.api.Counter;
 import io.rondo.api.Dataset;
 import io.rondo.api.Function1;
 import io.rondo.api.Plan;
@@ -67,11 +68,11 @@ class HabitsTest extends DailyRuns {
                             ? plan.read(Parquet.rows(args.get(0), Validated.class))
                                     .filter(sale -> sale.id() == 199)
                                     .map(sale -> new Id(sale.id()))
-                            : chosen(plan.read(Parquet.rows(args.get(0), Sale.class)), args))
+                            : chosen(plan.read(Parquet.rows(args.get(0), Sale.class)), plan, args))
                     .write(Csv.rows(args.get(1)));
         }
 
-        private Dataset<?, Id> chosen(Dataset<Long, Sale> sales, Args args) {
+        private Dataset<?, Id> chosen(Dataset<Long, Sale> sales, Plan plan, Args args) {
             Set<Long> wanted = new HashSet<>(Set.of(199L));
             Function1<Sale, Id> id = sale -> new Id(sale.id());
             return switch (args.get(2)) {
@@ -106,6 +107,14 @@ class HabitsTest extends DailyRuns {
                                 LOG.fine(String.format("%s in %s", found, NAMES.get("north")));
                                 return found;
                             });
+                case "counter" -> {
+                    Counter seen = plan.counter("rows", "seen");
+                    yield sales.filter(sale -> {
+                                seen.add(1);
+                                return sale.id() == 199;
+                            })
+                            .map(id);
+                }
                 case "join" -> {
                     var last = sales.filter(sale -> sale.id() == 199).keyBy(Sale::id);
                     yield last.join(last, Both::new)
@@ -160,6 +169,7 @@ class HabitsTest extends DailyRuns {
 
     @Test
     void thePlanSaysWhyNothingIsSkipped() throws IOException {
+        assertSays("calls Counter.add", run(SUCCEEDED, "--explain", "counter"));
         assertSays("calls String.matches", run(SUCCEEDED, "--explain", "pattern"));
         assertSays("uses Habits.first, which may change", run(SUCCEEDED, "--explain", "changing"));
     }

@@ -14,6 +14,7 @@ import io.rondo.engine.planned.usage.Term.Sign;
 import io.rondo.engine.planned.usage.Term.Unknown;
 import io.rondo.engine.planned.usage.code.CallGraph;
 import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.planned.usage.code.Operation;
 import io.rondo.engine.planned.usage.code.UnknownCode;
@@ -106,14 +107,16 @@ final class Terms {
         return arguments;
     }
 
-    /** The method of the program that a call runs. The only constructor that is followed is the row's. */
+    /** The method of the program that a call runs. Counters and lookups are not followed, since they change. */
     Callee callee(Operation<Term> operation) {
         MethodInsnNode call = (MethodInsnNode) operation.instruction();
         Term receiver = call.getOpcode() == Opcodes.INVOKESTATIC ? null : operation.operand(0);
         UnknownCode.require(receiver == null || receiver instanceof Known || receiver instanceof Term.Row);
         Class<?> exact = receiver instanceof Known known ? known.value().getClass() : receiver == null ? null : record;
         Callee callee = calls.target(operation.owner(), call, exact);
-        UnknownCode.require(callee != null && (receiver != null || mayInitialize(callee.owner())));
+        UnknownCode.require(callee != null
+                && KnownClasses.isOfUser(callee.owner())
+                && (receiver != null || mayInitialize(callee.owner())));
         return callee;
     }
 

@@ -55,8 +55,9 @@ public final class ValueText {
         digits(time.getMinute(), 2, out);
         out.writeByte(':');
         digits(time.getSecond(), 2, out);
-        if (time.getNano() > 0) {
-            writeFraction(time.getNano(), NANO_DIGITS, out);
+        int nanos = time.getNano();
+        if (nanos > 0) {
+            writeFraction(nanos, NANO_DIGITS, out);
         }
     }
 
