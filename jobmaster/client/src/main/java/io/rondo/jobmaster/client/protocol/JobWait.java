@@ -15,7 +15,7 @@ public record JobWait(Reason reason, int tasks, String text) {
         QUEUE_LIMIT,
         /** Free slots go to a queue with a higher priority. */
         PRIORITY,
-        /** Other jobs use slots that this one could use, or the free slots are on workers that are too old. */
+        /** Other jobs use slots that this one could use, or the free slots are on workers that are too old or short of memory. */
         SLOTS,
         /** The job has the cluster to itself, and more tasks than there are slots. */
         OWN_TASKS,

@@ -8,6 +8,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.util.Collection;
@@ -48,6 +49,8 @@ final class CommandRules {
         checkName(poll.bulk(), "the address");
         require(poll.version() == null || poll.version().length() <= MAX_NAME, "the version is very long");
         require(poll.slots() >= 0 && poll.slots() <= MAX_SLOTS, poll.slots() + " is not a valid number of slots");
+        TaskMemory memory = poll.memory();
+        require(memory == null || (memory.total() >= 0 && memory.sharedHeap() > 0 && memory.singleHeap() > 0), "the memory is not valid");
         checkAll(poll.running());
         poll.held()
                 .forEach(outputs ->

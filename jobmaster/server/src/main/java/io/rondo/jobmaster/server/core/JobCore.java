@@ -30,6 +30,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The jobmaster's core. A job goes through RESERVING, RUNNING, PREPARING, COMMITTING and SUCCEEDED. While the decision
@@ -231,6 +233,9 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private CommandResult<JobRecord, JobEffect> tick(long now) {
         List<JobRecord> records = new ArrayList<>(expiry.tick(now));
         records.addAll(memory.failLargest(state.active(), now));
+        if (records.isEmpty() && expiry.gracePeriodOver(now)) {
+            state.active().forEach(job -> records.addAll(lifecycle.refuseIfTooLarge(job, now)));
+        }
         shares.tick(now);
         if (records.isEmpty()) { // otherwise an attempt might be ended twice
             records.addAll(reclaim.decide(now));
@@ -250,6 +255,9 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         } else if (shares.wantedUnderLimits() > 0) {
             // A task that ends makes room under a limit, but wakes only its own worker, which may not be given work.
             effects.add(wakeups.forTasks(shares.wantedUnderLimits()));
+        }
+        if (!workers.reservations().isEmpty()) { // the job may have found room elsewhere
+            effects.add(new JobEffect.Wake(Set.of(), new TreeSet<>(workers.reservations().keySet())));
         }
         memory.toForget(state).ifPresent(job -> forget(job, records, effects, now));
         retention

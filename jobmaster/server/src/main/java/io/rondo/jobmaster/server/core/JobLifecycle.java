@@ -10,6 +10,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.CommandResult;
 import io.rondo.base.leader.Guard;
 import io.rondo.base.leader.Guard.Condition;
+import io.rondo.base.text.Quantities;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.StageKind;
@@ -22,6 +23,7 @@ import io.rondo.jobmaster.server.core.JobRecord.StateChanged;
 import io.rondo.jobmaster.server.core.JobRecord.StoreStepDone;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Moves a job from state to state. It looks at the job and takes the next step, so it can be called at any time, any
@@ -167,6 +169,18 @@ final class JobLifecycle {
                 new Acknowledged(),
                 guard,
                 refused);
+    }
+
+    /** Fails a running job whose tasks fit no worker. All workers must have had time to register. */
+    List<JobRecord> refuseIfTooLarge(Job job, long now) {
+        OptionalLong largest = job.state() == JobState.RUNNING ? workers.tooSmallFor(job) : OptionalLong.empty();
+        if (largest.isEmpty()) {
+            return List.of();
+        }
+        String message = "The job asks for " + Quantities.bytes(job.submission().requests().memory())
+                + " for each task, and the largest worker has " + Quantities.bytes(largest.getAsLong())
+                + " for tasks. Lower rondo.task-memory, or add a larger worker.";
+        return abort(job, new Failure("RESOURCE", "too-much-memory", message, "", "", "", ""), now);
     }
 
     /** Begins to abort a job, unless it is over or decided. */

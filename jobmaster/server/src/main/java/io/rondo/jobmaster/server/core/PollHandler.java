@@ -97,7 +97,8 @@ final class PollHandler {
         if (records.isEmpty()) { // otherwise these records are applied first, and the next poll follows at once
             TaskScheduler.Choices choices =
                     new TaskScheduler(state, workers, localMaps, stragglers, shares, live, worker, now).choose();
-            for (Attempt early : choices.cancel()) {
+            workers.reserve(worker.id(), choices.reservedFor());
+for (Attempt early : choices.cancel()) {
                 records.add(Preemption.yielded(early, now));
                 cancel.add(early.id());
             }

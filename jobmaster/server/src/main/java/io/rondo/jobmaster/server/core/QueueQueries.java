@@ -7,6 +7,7 @@ import io.rondo.jobmaster.client.protocol.JobWait.Reason;
 import io.rondo.jobmaster.client.protocol.QueueProtocol.QueueInfo;
 import io.rondo.jobmaster.client.protocol.QueueProtocol.QueueList;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -62,6 +63,9 @@ final class QueueQueries {
         }
         if (hasCommitWork(job) && !hasWorker(job)) {
             return noWorkers(job, 0);
+        }
+        if (workers.reservations().containsValue(job.id())) {
+            return forMemory(job, 0);
         }
         return job.state() == JobState.RESERVING
                 ? new JobWait(Reason.OUTPUTS, 0, "the reservation of its outputs")
@@ -122,6 +126,9 @@ final class QueueQueries {
                 && workersFor(job.job(), true).stream().allMatch(this::isFull)) {
             return new JobWait(Reason.SLOTS, tasks, newerWorker(job.job(), "every worker with a free slot"));
         }
+        if (workers.reservations().containsValue(job.job().id()) || (!scarce && !workers.reservations().isEmpty())) {
+            return forMemory(job.job(), tasks);
+        }
         if (!scarce) {
             return job.demand().retrying() == 0
                     ? null
@@ -135,6 +142,13 @@ final class QueueQueries {
         return job.demand().slots() == shares.total().slots()
                 ? new JobWait(Reason.OWN_TASKS, tasks, "its own tasks: they use all slots")
                 : new JobWait(Reason.SLOTS, tasks, holders());
+    }
+
+    private JobWait forMemory(Job job, int tasks) {
+        Collection<String> waiting = workers.reservations().values();
+        return new JobWait(Reason.SLOTS, tasks, waiting.contains(job.id())
+                ? "memory: running tasks leave too little on the workers"
+                : "memory: " + waiting.iterator().next() + " gets it first");
     }
 
     private String holders() {

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * Chooses the next attempts for a worker, in one poll. Commit work comes first, since it takes no slot. The
@@ -31,6 +32,10 @@ import java.util.function.IntPredicate;
  * <p>Reduces may start earlier, in addition to the tasks that they read: see {@link ReduceSlowStart} and
  * {@link WorkerLoad}. They do so for one job at a time, while no other job waits, and give their slots up when it is
  * another job's turn.
+ *
+ * <p>A task also needs memory: see {@link HeapLoad}. If the job whose turn it is finds too little, the worker is reserved
+ * for it, or smaller tasks would keep it out for ever. No other task starts there, and early reduces give way, since the
+ * tasks that they wait for might never start.
  *
  * <p>Slots that are free when all tasks are assigned run speculative attempts: see {@link Speculation}.
  *
@@ -53,14 +58,19 @@ final class TaskScheduler {
     private final Workers.Worker worker;
     private final long now;
     private final WorkerLoad load;
+private final HeapLoad heaps;
     private final Set<AttemptId> chosen = new LinkedHashSet<>();
     private final List<Attempt> yielding = new ArrayList<>();
 
     /** Idle tasks. A stage that gets several batches in one poll goes on where it stopped. */
     private final Map<StageId, PrimitiveIterator.OfInt> unvisited = new HashMap<>();
 
-    /** The attempts to start, and the early reduces to cancel for them. */
-    record Choices(Collection<AttemptId> start, List<Attempt> cancel) {}
+    /** The job that waits for this worker's memory, or null. */
+    private Job reservedFor;
+
+    /** The attempts to start, the early reduces to cancel for them, and the job for which the worker is reserved. */
+    record Choices(Collection<AttemptId> start, List<Attempt> cancel, Optional<String> reservedFor) {}
+
     /** The workers that may get work; null until it is needed, since few decisions need it. */
     private Set<String> eligible;
 
@@ -82,6 +92,7 @@ final class TaskScheduler {
         this.worker = worker;
         this.now = now;
         this.load = new WorkerLoad(state.atWorkers().running(worker.id()));
+this.heaps = new HeapLoad(state, worker);
     }
 
     private Set<String> eligible() {
@@ -105,12 +116,16 @@ final class TaskScheduler {
             shares.refresh(now);
             shares.committing().forEach(this::chooseOutputTasks);
             chooseReady();
-            chooseEarly();
-            if (chosen.isEmpty() && load.all() < worker.slots()) {
-                chooseStraggler();
+            if (reservedFor != null) {
+                yielding.addAll(waitingReduces().toList());
+            } else {
+                chooseEarly();
+                if (chosen.isEmpty() && load.all() < worker.slots()) {
+                    chooseStraggler();
+                }
             }
         }
-        return new Choices(chosen, yielding);
+        return new Choices(chosen, yielding, Optional.ofNullable(reservedFor).map(Job::id));
     }
 
     private void chooseReady() {
@@ -132,14 +147,19 @@ final class TaskScheduler {
     /** Chooses tasks of a job's ready stages, and returns whether there were any. */
     private boolean take(QueuedJob queued, int most, boolean prefetch) {
         Job job = queued.job();
-        if (most == 0 || !jobMayRun(job, worker.id())) {
+        if (most == 0 || reservedFor != null || !jobMayRun(job, worker.id())) {
             return false;
         }
         int taken = 0;
         for (Stage stage : job.schedule().all(Readiness.READY)) {
             int allowed = job.tasks(stage).count(Condition.IDLE) == 0 ? 0 : allowed(job, stage.kind());
-            if (allowed > 0) {
-                int room = Math.min(Math.min(most - taken, allowed), room(job, stage, prefetch));
+            int fitting = allowed == 0 ? 0 : Math.min(allowed, heaps.room(job));
+            if (allowed > 0 && fitting == 0 && taken == 0 && anyMayRun(job, stage)) {
+                reservedFor = job;
+                break;
+            }
+            if (fitting > 0) {
+                int room = Math.min(Math.min(most - taken, fitting), room(job, stage, prefetch));
                 taken += room > 0 ? chooseTasks(job, stage, room) : displace(job, stage);
                 if (taken == most || room <= 0 && !load.waits(job) && yielding.isEmpty()) {
                     break; // hundreds of further stages may be ready
@@ -150,6 +170,19 @@ final class TaskScheduler {
             shares.started(queued, taken);
         }
         return taken > 0;
+    }
+
+    private boolean anyMayRun(Job job, Stage stage) {
+        for (PrimitiveIterator.OfInt idle = job.tasks(stage).all(Condition.IDLE); idle.hasNext(); ) {
+            if (isOpen(job, stage.number(), idle.nextInt())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isOpen(Job job, int stage, int task) {
+        return !chosen.contains(next(job, stage, task)) && taskMayRun(job, stage, task);
     }
 
     /** What the job's {@link RunningLimit} leaves after the choices of this poll. */
@@ -181,10 +214,7 @@ final class TaskScheduler {
             return 0;
         }
         int needed = load.takenFor(job, stage) - worker.slots() + 1;
-        List<Attempt> early = state.atWorkers().running(worker.id()).stream()
-                .filter(one -> !one.id().job().equals(job.id()) && !yielding.contains(one))
-                .filter(one -> Preemption.waitsForInput(state.job(one.id().job()), one.id(), live))
-                .limit(needed)
+        List<Attempt> early = waitingReduces().filter(one -> !one.id().job().equals(job.id())).limit(needed)
                 .toList();
         if (early.size() < needed || shares.shortage(now) == 0 || chooseTasks(job, stage, 1) == 0) {
             return 0;
@@ -192,6 +222,12 @@ final class TaskScheduler {
         yielding.addAll(early);
         early.forEach(one -> load.remove(one.id()));
         return 1;
+    }
+
+    private Stream<Attempt> waitingReduces() {
+        return state.atWorkers().running(worker.id()).stream()
+                .filter(one -> !yielding.contains(one))
+                .filter(one -> Preemption.waitsForInput(state.job(one.id().job()), one.id(), live));
     }
 
     /** Under a limit no reduce starts early, since it would count against the limit and do next to nothing. */
@@ -211,7 +247,7 @@ final class TaskScheduler {
                 for (Stage stage : job.schedule().all(Readiness.EARLY)) {
                     boolean none =
                             job.tasks(stage).count(Condition.IDLE) == 0 || RunningLimit.applies(job, stage.kind());
-                    int room = none ? 0 : earlyRoom(job, stage);
+                    int room = none ? 0 : Math.min(earlyRoom(job, stage), heaps.room(job));
                     started += room > 0 ? chooseTasks(job, stage, room) : 0;
                 }
                 if (started > 0) {
@@ -223,12 +259,12 @@ final class TaskScheduler {
 
     /** A worker on which a job keeps failing gets no more of its tasks, unless no worker suits the job. */
     private boolean jobMayRun(Job job, String on) {
-        return workers.canRun(workers.find(on), job)
+        return workers.canRunTasks(workers.find(on), job)
                 && (!job.failsOn(on) || eligible().stream().noneMatch(other -> suits(job, other)));
     }
 
     private boolean suits(Job job, String on) {
-        return workers.canRun(workers.find(on), job) && !job.failsOn(on);
+        return workers.canRunTasks(workers.find(on), job) && !job.failsOn(on);
     }
 
     /**
@@ -253,7 +289,7 @@ final class TaskScheduler {
         }
         for (Job job : state.active()) {
             QueuedJob queued = shares.find(job);
-            if (queued != null && queued.room() > queued.queue().demand().waiting() && jobMayRun(job, worker.id())) {
+            if (queued != null && queued.room() > queued.queue().demand().waiting() && jobMayRun(job, worker.id()) && heaps.room(job) > 0) {
                 stragglers.find(job, worker.id(), now).ifPresent(chosen::add);
             }
             if (!chosen.isEmpty()) {
@@ -292,7 +328,11 @@ final class TaskScheduler {
                 int number = Job.outputTask(output, action.get());
                 Task task = job.outputTasks().at(number);
                 if (task.idle() && task.readyFor(now) >= 0) {
-                    chosen.add(new AttemptId(job.id(), StageKind.OUTPUT.stage(), number, task.tried()));
+                    if (heaps.admitStep(job, output)) {
+chosen.add(new AttemptId(job.id(), StageKind.OUTPUT.stage(), number, task.tried()));
+} else {
+reservedFor = job;
+}
                 }
             }
         }
@@ -301,7 +341,7 @@ final class TaskScheduler {
     /** Chooses idle tasks of a stage, first those with local data, adds them to the load, and returns their number. */
     private int chooseTasks(Job job, Stage stage, int room) {
         int number = stage.number();
-        IntPredicate open = task -> !chosen.contains(next(job, number, task)) && taskMayRun(job, number, task);
+        IntPredicate open = task -> isOpen(job, number, task);
         int before = chosen.size();
         MapLocality near = localMaps.getOrDefault(job.id(), Map.of()).getOrDefault(number, MapLocality.NONE);
         for (int map : near.idle(worker.host(), job.tasks(stage), open, room)) {
@@ -317,6 +357,7 @@ final class TaskScheduler {
             }
         }
         load.add(id, chosen.size() - before);
+heaps.add(job, chosen.size() - before);
         return chosen.size() - before;
     }
 

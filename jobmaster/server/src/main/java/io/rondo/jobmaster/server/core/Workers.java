@@ -7,9 +7,13 @@ import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerHealth;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The workers that are known in this term, neither journaled nor recovered. After a change of leader it is empty, and
@@ -36,6 +40,9 @@ final class Workers {
 
     /** The levels of jobs that state none, as far as their job files have been read. */
     private final Map<String, Integer> unstatedLevels = new HashMap<>();
+
+    /** By worker, the job that waited for its memory at its last poll. */
+    private final Map<String, String> reservations = new TreeMap<>();
 
     private int hosts;
     private long slots;
@@ -121,7 +128,8 @@ final class Workers {
             recount();
         }
         sequences.keySet().retainAll(lastPolls.keySet());
-        prefetch.retain(lastPolls.keySet());
+        reservations.keySet().retainAll(lastPolls.keySet());
+prefetch.retain(lastPolls.keySet());
     }
 
     void mapsFinished(String worker, int maps, long now) {
@@ -167,6 +175,30 @@ final class Workers {
 
     boolean canRun(Worker worker, Job job) {
         return worker.levels().has(levelFor(job));
+    }
+
+    boolean canRunTasks(Worker worker, Job job) {
+        return canRun(worker, job) && hasMemoryFor(worker, job);
+    }
+
+    private static boolean hasMemoryFor(Worker worker, Job job) {
+        return worker.memory() == null || worker.memory().suffices(job.submission().requests());
+    }
+
+    /** The memory of the largest worker, if even that is too small for a task of the job. */
+    OptionalLong tooSmallFor(Job job) {
+        return known.values().stream().anyMatch(worker -> hasMemoryFor(worker, job))
+                ? OptionalLong.empty()
+                : known.values().stream().mapToLong(worker -> worker.memory().total()).max();
+    }
+
+    void reserve(String worker, Optional<String> job) {
+        reservations.compute(worker, (id, earlier) -> job.orElse(null));
+    }
+
+    /** By worker, the job that waits for its memory. */
+    Map<String, String> reservations() {
+        return Collections.unmodifiableMap(reservations);
     }
 
     void forgetJob(String job) {

@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.CommandResult;
 import io.rondo.base.wire.FeatureLevels;
+import io.rondo.base.wire.Release;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.jobmaster.client.protocol.AttemptId;
@@ -15,6 +16,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.jobmaster.client.protocol.StageSpec;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -38,6 +40,9 @@ final class CoreDriver {
 
     /** The levels of workers that are not of this version. */
     final Map<String, FeatureLevels> levels = new HashMap<>();
+
+    /** The memory of the workers that state one. */
+    final Map<String, TaskMemory> memory = new HashMap<>();
 
     long now = 1_000_000;
     long heapBytes = 1L << 30;
@@ -176,8 +181,7 @@ final class CoreDriver {
                         running,
                         jobs,
                         HeldOutputs.of(held),
-                        leaving,
-                        false),
+                        leaving, false, null, Release.VERSION, memory.get(worker)),
                 levels.getOrDefault(worker, FeatureLevels.SUPPORTED)));
     }
 

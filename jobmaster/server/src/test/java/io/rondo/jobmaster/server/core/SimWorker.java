@@ -2,11 +2,13 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.wire.Release;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
@@ -43,7 +45,10 @@ final class SimWorker {
     /** Whether half of the tasks fail here. */
     private final boolean failing;
 
-    private boolean reporting;
+    /** For how many jobs at once it has memory; 0 for any number. */
+private final int heaps;
+
+private boolean reporting;
     private boolean registering = true;
     private boolean leaving;
     private long sequence;
@@ -63,6 +68,7 @@ final class SimWorker {
         this.slots = slots;
         this.slowness = simulation.onceIn(5) ? 20 : 1;
         this.failing = simulation.onceIn(8);
+this.heaps = simulation.onceIn(3) ? (slots + 1) / 2 : 0;
     }
 
     /** Stops when the master allows it, as after SIGTERM. */
@@ -96,8 +102,7 @@ final class SimWorker {
                 List.copyOf(running),
                 jobsHere(),
                 registering ? HeldOutputs.of(held) : List.of(),
-                leaving,
-                false);
+                leaving, false, null, Release.VERSION, new TaskMemory(heaps, 1, 1, 1));
         world.call(new JobCommand.Poll(poll), answer -> ((WorkerProtocol.Work) answer).worthwhile(), answer -> {
             if (!alive) {
                 return;

@@ -1,0 +1,103 @@
+package io.rondo.jobmaster.server.core;
+
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Counts the heaps that a worker's running attempts need, by the rules of its {@link TaskMemory}. Idle processes do not
+ * count, since the worker ends them to make room.
+ */
+final class HeapLoad {
+    private static final int UNLIMITED = Integer.MAX_VALUE;
+
+    private final JobMasterState state;
+    private final Workers.Worker worker;
+    private final Map<String, Integer> tasksByJob = new HashMap<>();
+
+    /** The jobs with a running step of a sink, which takes no slot but needs the job's process. */
+    private final Set<String> committing = new HashSet<>();
+
+    HeapLoad(JobMasterState state, Workers.Worker worker) {
+        this.state = state;
+        this.worker = worker;
+        if (isLimited()) {
+            for (Attempt attempt : state.atWorkers().running(worker.id())) {
+                Job job = state.job(attempt.id().job());
+                if (attempt.id().kind() != StageKind.OUTPUT) {
+                    add(job, 1);
+                } else if (isSink(job, Job.outputOf(attempt.id().task()))) {
+                    committing.add(job.id());
+                }
+            }
+        }
+    }
+
+    private boolean isLimited() {
+        return worker.memory() != null && worker.memory().total() > 0;
+    }
+
+    private static boolean isSink(Job job, int output) {
+        return job.submission().outputs().get(output).isSink();
+    }
+
+    void add(Job job, int tasks) {
+        if (tasks > 0) {
+            tasksByJob.merge(job.id(), tasks, Integer::sum);
+        }
+    }
+
+    /** How many more tasks of the job fit. */
+    int room(Job job) {
+        if (!isLimited()) {
+            return UNLIMITED;
+        }
+        if (job.submission().jvmPerTask()) {
+            return (int) Math.min(UNLIMITED, Math.max(0, free()) / size(job, true).heap());
+        }
+        if (!fitsSharedProcess(job)) {
+            return 0;
+        }
+        int atOnce = size(job, false).tasks();
+        return atOnce < worker.slots() ? Math.max(0, atOnce - tasksByJob.getOrDefault(job.id(), 0)) : UNLIMITED;
+    }
+
+    /** Counts a step of an output if it fits, and returns whether it does. */
+    boolean admitStep(Job job, int output) {
+        if (!isLimited() || !isSink(job, output)) {
+            return true;
+        }
+        boolean fits = fitsSharedProcess(job);
+        if (fits) {
+            committing.add(job.id());
+        }
+        return fits;
+    }
+
+    private boolean fitsSharedProcess(Job job) {
+        return hasSharedProcess(job) || size(job, false).heap() <= free();
+    }
+
+    private boolean hasSharedProcess(Job job) {
+        return committing.contains(job.id()) || (tasksByJob.containsKey(job.id()) && !job.submission().jvmPerTask());
+    }
+
+    private long free() {
+        Set<String> jobs = new HashSet<>(committing);
+        jobs.addAll(tasksByJob.keySet());
+        long free = worker.memory().total();
+        for (String id : jobs) {
+            Job job = state.job(id);
+            free -= hasSharedProcess(job) ? size(job, false).heap() : 0;
+            free -= job.submission().jvmPerTask() ? tasksByJob.getOrDefault(id, 0) * size(job, true).heap() : 0;
+        }
+        return free;
+    }
+
+    private TaskMemory.ProcessSize size(Job job, boolean single) {
+        return worker.memory().processFor(job.submission().requests(), worker.slots(), single);
+    }
+}

@@ -1,0 +1,108 @@
+package io.rondo.jobmaster.server.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Workers have two slots, and give a job a heap of 2 GiB unless it asks for more. */
+class MemoryAdmissionTest {
+    private static final long GIB = 1L << 30;
+
+    private final CoreDriver driver = new CoreDriver();
+
+    private List<AttemptId> join(String worker, int gibibytes) {
+        driver.memory.put(worker, new TaskMemory(gibibytes * GIB, 2 * GIB, 2 * GIB, GIB));
+        return driver.join(worker);
+    }
+
+    private String submit(String user, int maps, int reduces, String memory) {
+        return driver.submit(Graphs.of(user, Map.of("rondo.task-memory", memory), CoreDriver.submission(maps, reduces, "rondo:/" + user)));
+    }
+
+    private static List<String> jobs(List<AttemptId> attempts) {
+        return attempts.stream().map(AttemptId::job).toList();
+    }
+
+    @Test
+    void onlyAsManyTasksRunAsFit() {
+        submit("ann", 9, 0, "5g");
+
+        assertEquals(0, join("small", 4).size());
+        assertEquals(1, join("medium", 8).size());
+        assertEquals(2, join("large", 10).size());
+    }
+
+    @Test
+    void eachJvmOfATaskCounts() {
+        driver.submit(Graphs.of("ann", Map.of("rondo.jvm-per-task", "true"), CoreDriver.submission(9, 0, "rondo:/ann")));
+
+        assertEquals(1, join("small", 3).size());
+        assertEquals(2, join("large", 4).size());
+    }
+
+    @Test
+    void smallTasksDoNotStarveALargeOne() {
+        String small = submit("ann", 99, 0, "0");
+        List<AttemptId> running = join("w", 8);
+        String large = submit("bob", 1, 0, "8g");
+
+        driver.report("w", driver.end(running.get(0)));
+        assertEquals(List.of(), driver.poll("w", running.get(1)));
+        assertTrue(driver.status(large).waiting().text().startsWith("memory"));
+
+        driver.report("w", driver.end(running.get(1)));
+        List<AttemptId> alone = driver.poll("w");
+        assertEquals(List.of(large), jobs(alone));
+
+        driver.changeLeader();
+        assertEquals(List.of(), driver.work("w", 2, true, alone, List.of()).start());
+        driver.report("w", driver.end(alone.get(0)));
+        assertEquals(List.of(small, small), jobs(driver.poll("w")));
+    }
+
+    @Test
+    void reducesThatWaitForMapsGiveTheirMemoryUp() {
+        submit("ann", 2, 1, "0");
+        driver.report("v", driver.end(join("v", 2).get(0)));
+        List<AttemptId> early = join("w", 8);
+        assertEquals(StageKind.REDUCE, early.get(0).kind());
+        String large = submit("bob", 1, 0, "8g");
+
+        assertEquals(early, driver.work("w", 2, false, early, List.of()).cancel());
+        assertEquals(List.of(large), jobs(driver.poll("w")));
+    }
+
+    @Test
+    void aSinksStepNeedsRoomForItsProcess() {
+        submit("ann", 99, 0, "8g");
+        AttemptId map = join("w", 8).get(0);
+        String withSink = driver.submit(1, 0, "sink:table");
+
+        assertEquals(List.of(), driver.poll("w", map));
+        driver.report("w", driver.end(map));
+        assertEquals(List.of(withSink), jobs(driver.poll("w")));
+    }
+
+    @Test
+    void aTaskThatFitsNoWorkerIsRefusedOnceAllHaveRegistered() {
+        String job = submit("ann", 1, 0, "9g");
+        join("small", 4);
+        driver.pass(CoreDriver.TIMEOUT);
+        assertNull(driver.status(job).failure());
+
+        join("large", 8);
+        driver.pass(1_000);
+
+        assertEquals(
+                "The job asks for 9 GiB for each task, and the largest worker has 8 GiB for tasks. Lower"
+                        + " rondo.task-memory, or add a larger worker.",
+                driver.status(job).failure().message());
+    }
+}
