@@ -26,6 +26,7 @@ import io.rondo.jobmaster.client.protocol.HeldOutputs;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.LogProtocol;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
+import io.rondo.jobmaster.client.protocol.TaskStack;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
@@ -290,9 +291,18 @@ public final class Worker implements AutoCloseable {
         work.forget().forEach(this::forget);
         work.start().forEach(this::start);
         work.take().forEach(this::copyOutput);
-        if (work.left()) {
+        work.stacks().forEach(this::sendStack);
+if (work.left()) {
             mayStop.countDown();
         }
+    }
+
+    /** If this fails, the master tells whoever has asked. */
+    private void sendStack(AttemptId id) {
+        Optional.ofNullable(running.get(id))
+                .map(RunningAttempt::stack)
+                .orElseGet(() -> CompletableFuture.completedFuture(TaskStack.notRunning(id)))
+                .thenAcceptAsync(stack -> master.call(LogProtocol.SEND_STACK, stack, LOG_TIMEOUT), threads);
     }
 
     /** Copies an output from a worker that is being drained. If that fails, the master asks some worker again. */

@@ -18,11 +18,14 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.SetAsideJob;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
+import io.rondo.jobmaster.client.protocol.HeapUse;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobWait;
+import io.rondo.jobmaster.client.protocol.StageProfile;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -186,7 +189,7 @@ final class JobJson {
                 .with("cause", job.cause());
     }
 
-    static String details(JobDetails details) {
+    static String details(JobDetails details, List<StageProfile> profiles) {
         JobSubmission submission = details.submission();
         JsonObject fields = fields(details.status(), submission.outputs());
         fields.with("program", submission.code().programClass());
@@ -194,8 +197,13 @@ final class JobJson {
         fields.with(
                 "attempts", details.attempts().stream().map(JobJson::attempt).toList());
         fields.with("moreAttempts", details.unnamed());
-        fields.with("plan", new StageReport(submission.stages()).json());
+        fields.with("plan", new StageReport(submission.stages(), profiles).json());
         return fields.toString();
+    }
+
+    static JsonObject withHeap(JsonObject fields, Optional<HeapUse> heap) {
+        heap.ifPresent(use -> fields.with("heapUsedBytes", use.usedBytes()).with("heapMaxBytes", use.maxBytes()).with("gcMillis", use.gcMillis()));
+        return fields;
     }
 
     private static JsonObject attempt(AttemptInfo attempt) {
@@ -223,6 +231,6 @@ final class JobJson {
                 .with("failures", worker.failures())
                 .with("taskUsers", worker.isolating())
                 .with("version", worker.version())
-                .with("level", worker.level());
+                .with("level", worker.level()).with("taskMemoryBytes", worker.memory() == null ? 0 : worker.memory().total());
     }
 }

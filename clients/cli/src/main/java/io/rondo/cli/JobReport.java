@@ -17,6 +17,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.SetAsideJob;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.StageProfile;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -133,7 +134,7 @@ final class JobReport {
         return ControlCharacters.escaped(Excerpt.shortened(String.valueOf(name), MAX_LISTED_CHARACTERS));
     }
 
-    static String details(JobDetails details) {
+    static String details(JobDetails details, List<StageProfile> profiles) {
         JobStatus status = details.status();
         StringBuilder text = new StringBuilder();
         text.append("job:       ")
@@ -171,7 +172,7 @@ final class JobReport {
         List<StageSpec> stages = details.submission().stages();
         if (stages.stream().anyMatch(stage -> stage.description().isPresent())) {
             text.append("\nplan:\n")
-                    .append(new StageReport(stages).text().indent(2).stripTrailing());
+                    .append(new StageReport(stages, profiles).text().indent(2).stripTrailing());
         }
         text.append("\nattempts:");
         if (details.unnamed() > 0) {

@@ -19,6 +19,8 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.LogProtocol;
+import io.rondo.jobmaster.client.protocol.StageProfile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +40,8 @@ final class JobsCommand extends ClusterCommand {
             .plus("show JOB", "shows a job's state, stages, counters and attempts", connected(JobsCommand::show))
             .plus("why JOB", "says why a job took as long as it did, and what to change", connected(JobsCommand::why))
             .plus("logs JOB [ATTEMPT]", "prints what the tasks have printed and logged", connected(JobsCommand::logs))
-            .plus("wait JOB", "waits for a job's end; has the exit codes of bin/submit", JobsCommand::await)
+            .plus("stack JOB [ATTEMPT]", "prints the stacks and heaps of running tasks", connected(JobsCommand::stack))
+.plus("wait JOB", "waits for a job's end; has the exit codes of bin/submit", JobsCommand::await)
             .plus("kill JOB", "kills a job", connected(JobsCommand::kill))
             .plus(
                     "remove JOB",
@@ -154,7 +157,8 @@ final class JobsCommand extends ClusterCommand {
 
     private void show(JobClient jobs, Request request) {
         JobDetails details = jobs.show(request.name());
-        print(request.json() ? JobJson.details(details) : JobReport.details(details));
+        List<StageProfile> stages = jobs.profile(request.name()).stages();
+print(request.json() ? JobJson.details(details, stages) : JobReport.details(details, stages));
     }
 
     private void why(JobClient jobs, Request request) {
@@ -165,6 +169,11 @@ final class JobsCommand extends ClusterCommand {
     private void logs(JobClient jobs, Request request) throws InterruptedException {
         new LogsAction(jobs, request.arguments(), request.json(), results())
                 .run(request.line().hasOption("follow"));
+    }
+
+    private void stack(JobClient jobs, Request request) {
+        LogProtocol.Stacks stacks = jobs.stacks(request.name(), request.arguments().size() > 1 ? request.arguments().get(1) : "");
+        print(request.json() ? StackReport.json(stacks) : StackReport.text(stacks));
     }
 
     private ExitCode await(Request request) throws InterruptedException {

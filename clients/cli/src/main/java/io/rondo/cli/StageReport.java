@@ -3,16 +3,31 @@ package io.rondo.cli;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
+import io.rondo.jobmaster.client.protocol.HeapUse;
 import io.rondo.jobmaster.client.protocol.StageDescription;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.StageProfile;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.StepDescription;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A job's stages with the lines of its program, for {@code bin/submit --explain} and {@code bin/jobs show}. */
-record StageReport(List<StageSpec> stages) {
+/**
+ * A job's stages with the lines of its program, for {@code bin/submit --explain} and {@code bin/jobs show}.
+ *
+ * @param profiles what the finished tasks have measured
+ */
+record StageReport(List<StageSpec> stages, List<StageProfile> profiles) {
+    StageReport(List<StageSpec> stages) {
+        this(stages, List.of());
+    }
+
+    private Map<String, Long> counters(StageSpec stage) {
+        return profiles.stream().filter(profile -> profile.number() == stage.number()).map(StageProfile::counters).findFirst().orElse(Map.of());
+    }
+
     /** A line for each stage, and one for each of its steps. */
     String text() {
         int width = stages.stream()
@@ -21,7 +36,7 @@ record StageReport(List<StageSpec> stages) {
                 .max()
                 .orElse(0);
         return stages.stream()
-                .map(stage -> heading(stage) + steps(stage.described(), width))
+                .map(stage -> heading(stage) + steps(stage.described(), width, counters(stage)))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -34,15 +49,15 @@ record StageReport(List<StageSpec> stages) {
         return stage.name() + ": " + Quantities.count(stage.tasks(), "task")
                 + (stage.reads().isEmpty() ? "" : "; reads " + String.join(", ", names(stage.reads())))
                 + (awaited.isEmpty() ? "" : "; waits for " + String.join(", ", names(awaited)))
-                + (optional ? "; skipped if the join is broadcast" : "");
+                + (optional ? "; skipped if the join is broadcast" : "") + HeapUse.in(counters(stage)).map(heap -> "; " + heap.text()).orElse("");
     }
 
-    private static String steps(StageDescription description, int width) {
+    private static String steps(StageDescription description, int width, Map<String, Long> counters) {
         List<String> lines = new ArrayList<>();
         for (StepDescription step : description.steps()) {
             String location = location(step);
             lines.add(
-                    location + " ".repeat(width - location.length() + 2) + ControlCharacters.escaped(step.explained()));
+                    location + " ".repeat(width - location.length() + 2) + ControlCharacters.escaped(step.explained()) + step.rows(counters).map(rows -> ": " + Quantities.count(rows, "row")).orElse(""));
         }
         if (description.omitted() > 0 && !lines.isEmpty()) {
             lines.add(lines.size() - 1, "(" + Quantities.count(description.omitted(), "more step") + ")");
@@ -56,7 +71,7 @@ record StageReport(List<StageSpec> stages) {
 
     List<JsonObject> json() {
         return stages.stream()
-                .map(stage -> new JsonObject()
+                .map(stage -> JobJson.withHeap(new JsonObject()
                         .with("name", stage.name())
                         .with("tasks", stage.tasks())
                         .with("reads", names(stage.reads()))
@@ -65,14 +80,14 @@ record StageReport(List<StageSpec> stages) {
                         .with(
                                 "steps",
                                 stage.described().steps().stream()
-                                        .map(StageReport::json)
+                                        .map(step -> json(step, counters(stage)))
                                         .toList())
-                        .with("moreSteps", stage.described().omitted()))
+                        .with("moreSteps", stage.described().omitted()), HeapUse.in(counters(stage))))
                 .toList();
     }
 
-    private static JsonObject json(StepDescription step) {
-        return new JsonObject()
+    private static JsonObject json(StepDescription step, Map<String, Long> counters) {
+JsonObject fields = new JsonObject()
                 .with("step", step.verb())
                 .with("names", step.names())
                 .with("moreNames", step.moreNames())
@@ -80,6 +95,8 @@ record StageReport(List<StageSpec> stages) {
                 .with("file", step.file())
                 .with("line", step.line())
                 .with("runs", step.runs());
+step.rows(counters).ifPresent(rows -> fields.with("rows", rows));
+return fields;
     }
 
     private static List<String> names(List<Integer> numbers) {

@@ -59,9 +59,9 @@ class ShownStagesTest {
         JobSubmission submission = new JobSubmission(
                 "s", "n", "u", new ProgramCode("P", List.of(), List.of()), "f", "/f", 4, 4, List.of(), Map.of());
         JobDetails details = new JobDetails(SEVERAL, submission, List.of(), 0);
-        String text = JobReport.details(details);
+        String text = JobReport.details(details, List.of());
         assertTrue(text.contains("\n  reduce     skipped      join\n  reduce2    1/2          fold\n"), text);
-        String json = JobJson.details(details).replace(" ", "").replace('"', '\'');
+        String json = JobJson.details(details, List.of()).replace(" ", "").replace('"', '\'');
         assertTrue(
                 json.contains("{'name':'reduce','steps':'join','tasks':0,'running':0,'done':0,'skipped':true}"), json);
     }

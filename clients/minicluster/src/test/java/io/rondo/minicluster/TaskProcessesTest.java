@@ -1,5 +1,6 @@
 package io.rondo.minicluster;
 
+import static io.rondo.testing.Conditions.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -373,6 +374,16 @@ class TaskProcessesTest {
                 .orElseThrow();
         ProcessHandle.of(Long.parseLong(sleeper.substring("sleeper ".length())))
                 .ifPresent(process -> process.onExit().join());
+    }
+
+    @Test
+    void aRunningTaskTellsItsStackAndTheHeapOfItsProcess() {
+        String job = submit(Endless.class);
+        until("the mapper is seen in its loop", () -> jobs.stacks(job, "map").stacks().stream()
+                .anyMatch(stack -> stack.frames().toString().contains("atThree") && stack.heap().orElseThrow().maxBytes() <= 128 << 20));
+        assertEquals(List.of(), jobs.stacks(job, "reduce").stacks());
+        jobs.kill(job, "its stack was seen");
+        jobs.await(job, status -> {});
     }
 
     @Test

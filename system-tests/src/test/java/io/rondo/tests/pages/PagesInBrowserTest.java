@@ -162,6 +162,8 @@ class PagesInBrowserTest {
         assertShows("#graph details", "shuffle from map2: 40 records");
         assertShows("#reduce2 h2", "top → write rondo:/top Sales.java:");
         assertShows("#timeline .legend", "map2 (read rondo:/orders.csv → top, Sales.java:");
+        assertShows("#map2 .steps .rows", "5,000 rows");
+        assertShows("#map2 p", "garbage collection");
         assertGraphFits(5);
         assertEquals(0, browser.count("#graph svg.graph + small"), "all edges are drawn");
         inspect("sales");
@@ -216,6 +218,23 @@ class PagesInBrowserTest {
         browser.click("#reduce h2 a");
         assertShows("#attempts td", "reduce-0000" + task);
         inspect("attempts");
+    }
+
+    @Test
+    @Order(2)
+    void aStuckAttemptShowsItsStackAndHeap(@TempDir Path directory) throws IOException {
+        Path gate = directory.resolve("gate");
+        String job = cluster.submit(TestJob.of(ShownJobs.Stuck.class, "rondo:/stuck").setting("gate", gate));
+        browser.open(site + "/jobs/" + job + "/attempts");
+        browser.await("//td/a[contains(., 'reduce-00000-0')]");
+        browser.open(site + "/jobs/" + job + "/attempts/reduce-00000-0");
+        browser.await("//*[@id='stack'][contains(., 'Gated.setup(ShownJobs.java:')]");
+        assertShows("#stack p", "heap ");
+        inspect("stack");
+        Files.createFile(gate);
+        browser.await("h1 .succeeded");
+        assertShows("#steps .rows", "7 rows");
+        assertEquals(0, browser.count("#stack"));
     }
 
     @Test

@@ -66,7 +66,11 @@ public final class Attempts implements AutoCloseable {
         try (TaskClasses.Lease classes = code.lease()) {
             Report report = new TaskAttempt(attempt, code, classes, environment).run();
             classes.succeeded();
-            return report;
+            return attempt.measured(report);
+        } finally {
+            if (attempt.probe().isPresent()) { // a lambda might not be linked with a full heap
+                attempt.probe().get().release();
+            }
         }
     }
 

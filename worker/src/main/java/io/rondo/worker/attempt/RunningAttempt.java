@@ -5,10 +5,13 @@ import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskStack;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -30,6 +33,11 @@ public final class RunningAttempt {
     private volatile RondoException misuse;
 
     private volatile LongSupplier read = () -> 0;
+    private volatile Optional<AttemptProbe> probe = Optional.empty();
+
+    /** Null unless the attempt runs, since its thread may then work for another user. */
+    private Supplier<CompletableFuture<TaskStack>> stacks;
+
     private Runnable stop;
     private long lastReport = System.nanoTime();
     /** Not volatile, since it changes for every record; other threads may read an old value. */
@@ -68,6 +76,37 @@ public final class RunningAttempt {
         return counters;
     }
 
+    /**
+     * Measures the attempt, which the calling thread is about to run. A run without a cluster does not, since nobody could
+     * look, and the JVM's management classes take time to load.
+     */
+    public void measure() {
+        AttemptProbe own = new AttemptProbe();
+        probe = Optional.of(own);
+        stacksFrom(() -> CompletableFuture.completedFuture(own.stack(id).orElseGet(() -> TaskStack.notRunning(id))));
+    }
+
+    Optional<AttemptProbe> probe() {
+        return probe;
+    }
+
+    /** The report with the measurements, if there are any. */
+    Report measured(Report report) {
+        return probe.map(own -> own.addTo(report)).orElse(report);
+    }
+
+    /** @param source must not block */
+    public synchronized void stacksFrom(Supplier<CompletableFuture<TaskStack>> source) {
+        stacks = source;
+    }
+
+    /** What the attempt does now. It does not complete if the attempt's process does not answer. */
+    public synchronized CompletableFuture<TaskStack> stack() {
+        return stacks == null ? CompletableFuture.completedFuture(TaskStack.notRunning(id)) : stacks.get();
+    }
+
+    
+
     /** Passes on a report of the running attempt. */
     public void report(Report report) {
         reports.accept(report);
@@ -83,6 +122,7 @@ public final class RunningAttempt {
     /** Marks the attempt as ended, so that {@link #cancel} no longer interrupts its thread. */
     public synchronized void end() {
         stop = null;
+stacks = null;
     }
 
     /** Cancels the attempt; its results are ignored from now on. Repeatable. */
@@ -157,7 +197,7 @@ public final class RunningAttempt {
         long now = System.nanoTime();
         if (now - lastReport >= REPORT_INTERVAL_NANOS) {
             lastReport = now;
-            reports.accept(new Report.Progress(id, Math.max(0, Math.min(1, fraction)), counters.get()));
+            reports.accept(measured(new Report.Progress(id, Math.max(0, Math.min(1, fraction)), counters.get())));
         }
     }
 }

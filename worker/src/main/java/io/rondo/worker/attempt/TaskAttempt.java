@@ -34,6 +34,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.jobmaster.client.protocol.StageNumbers;
+import io.rondo.jobmaster.client.protocol.StepRows;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.format.RecordLimit;
 import io.rondo.worker.shuffle.KeptOutputs;
@@ -188,7 +189,8 @@ final class TaskAttempt implements TaskHost {
         mapOutput = openMapOutput();
         try (MapOutputBuilder file = mapOutput;
                 Driver driver = new Driver(graph, stage, id.task(), this)) {
-            UserCode.call(this::check, driver::open);
+            attempt.probe().ifPresent(probe -> probe.countRows(new StepRows(graph, stage), driver));
+UserCode.call(this::check, driver::open);
             input.feed(driver.source());
             attempt.position().clear();
             UserCode.call(this::checkAfterSteps, driver::finish);

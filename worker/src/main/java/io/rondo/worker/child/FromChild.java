@@ -1,6 +1,7 @@
 package io.rondo.worker.child;
 
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.TaskStack;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.child.ToChild.MapOutputFile;
 import java.util.Optional;
@@ -14,7 +15,7 @@ public sealed interface FromChild
                 FromChild.Find,
                 FromChild.Printed,
                 FromChild.Vacated,
-                FromChild.AskGrant {
+                FromChild.AskGrant, FromChild.Stack {
     /** A report of a running attempt. */
     record InterimReport(Report report) implements FromChild {}
 
@@ -43,6 +44,9 @@ public sealed interface FromChild
      */
     record Vacated(Optional<String> trace) implements FromChild {}
 
-    /** Asks for the use of a bucket. The worker knows whose job this is, and where the bucket is. */
+    /** The answer to {@link ToChild.AskStack}. */
+record Stack(TaskStack stack) implements FromChild {}
+
+/** Asks for the use of a bucket. The worker knows whose job this is, and where the bucket is. */
     record AskGrant(long request, String bucket) implements FromChild {}
 }

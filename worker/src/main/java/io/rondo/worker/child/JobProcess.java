@@ -148,6 +148,11 @@ final class JobProcess {
             if (known != null) {
                 known.attempt.cancel();
             }
+        } else if (message instanceof ToChild.AskStack ask) {
+            Running known = running.get(ask.attempt());
+            if (known != null) {
+                send(new FromChild.Stack(known.attempt.stack().join()));
+            }
         } else if (message instanceof ToChild.Found found) {
             outputs.found(found);
         } else if (message instanceof ToChild.Granted granted) {
@@ -166,6 +171,7 @@ final class JobProcess {
 
     private void run(Assignment assignment, Running one) {
         one.thread = Thread.currentThread();
+one.attempt.measure();
         Report end = one.log.during(() -> attempts.run(
                 assignment, this::code, one.attempt, begin.submission().taskTimeout(), one.log::tail));
         running.remove(one.attempt.id());

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** The messages from a worker to a job's process. */
 public sealed interface ToChild
-        permits ToChild.Begin, ToChild.End, ToChild.Found, ToChild.Run, ToChild.Cancel, ToChild.Renew, ToChild.Granted {
+        permits ToChild.Begin, ToChild.End, ToChild.Found, ToChild.Run, ToChild.Cancel, ToChild.Renew, ToChild.Granted, ToChild.AskStack {
     /**
      * The first message about a job. The token travels only here, since other users can read the arguments and the environment of a
      * process.
@@ -48,7 +48,9 @@ public sealed interface ToChild
 
     record Cancel(AttemptId attempt) implements ToChild {}
 
-    /** Replaces the certificate that came with {@link Begin}. */
+    record AskStack(AttemptId attempt) implements ToChild {}
+
+/** Replaces the certificate that came with {@link Begin}. */
     record Renew(Bundle.Text certificate) implements ToChild {}
 
     /** The answer to {@link FromChild.Find}. */

@@ -13,6 +13,7 @@ import io.rondo.engine.data.storage.BucketGrant;
 import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.TaskStack;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.attempt.RunningAttempt;
@@ -62,7 +63,8 @@ final class ChildProcess {
     private final ScheduledExecutorService timer;
     private final LogTail log;
     private final Map<AttemptId, Pending> pending = new ConcurrentHashMap<>();
-    private final Executor messages = new DaemonThreads("task-message").atMost(1);
+    private final Map<AttemptId, CompletableFuture<TaskStack>> askedStacks = new ConcurrentHashMap<>();
+private final Executor messages = new DaemonThreads("task-message").atMost(1);
     private final Executor granting = new DaemonThreads("task-grant").atMost(1);
     /** The job's code could otherwise queue requests without end. */
     private final Semaphore roomForAsks = new Semaphore(64);
@@ -239,6 +241,7 @@ Path directory = workspace.workingDirectory();
             attempt.begin(() -> cancel(id));
             begun.join();
 pipe.write(new ToChild.Run(assignment));
+attempt.stacksFrom(() -> askStack(id));
         } catch (CancellationException e) {
             pending.remove(id);
             end.complete(ExitReport.cancelled(id));
@@ -253,6 +256,7 @@ pipe.write(new ToChild.Run(assignment));
         Report report = end.join();
         pending.remove(id);
         attempt.end();
+Optional.ofNullable(askedStacks.remove(id)).ifPresent(asked -> asked.complete(TaskStack.notRunning(id)));
         if (report instanceof Report.Failed || attempt.cancelled()) {
             troubled = true;
         }
@@ -260,6 +264,17 @@ pipe.write(new ToChild.Run(assignment));
             suspect = true;
         }
         return report;
+    }
+
+    /** Asks only once until the process answers. */
+    private CompletableFuture<TaskStack> askStack(AttemptId id) {
+        CompletableFuture<TaskStack> answer = new CompletableFuture<>();
+        CompletableFuture<TaskStack> earlier = askedStacks.putIfAbsent(id, answer);
+        if (earlier != null) {
+            return earlier;
+        }
+        post(new ToChild.AskStack(id));
+        return answer;
     }
 
     private void cancel(AttemptId id) {
@@ -346,6 +361,11 @@ pipe.write(new ToChild.Run(assignment));
                 outputs.add(hold.map(), hold.output().output());
             }
         } else if (message instanceof FromChild.Vacated answer) { vacated.complete(answer.trace());
+        } else if (message instanceof FromChild.Stack sent) {
+            CompletableFuture<TaskStack> asked = askedStacks.remove(sent.stack().attempt());
+            if (asked != null && Wire.of(TaskStack.class).encode(sent.stack()).length <= MAX_INTERIM_BYTES) {
+                asked.complete(sent.stack());
+            }
         } else if (message instanceof FromChild.Release drop) {
             outputs.drop(drop.map());
         } else if (message instanceof FromChild.Find find) {

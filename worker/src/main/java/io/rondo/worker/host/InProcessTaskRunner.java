@@ -46,7 +46,8 @@ public final class InProcessTaskRunner implements TaskRunner {
         if (!keepsLogs) {
             return attempts.run(assignment, code, attempt, submission.taskTimeout(), () -> "");
         }
-        // Test runners replace the streams at any time. Who runs a test wants to see what its tasks print.
+        attempt.measure();
+// Test runners replace the streams at any time. Who runs a test wants to see what its tasks print.
         AttemptOutput.intercept(!ProcessLog.isOfDaemon());
         AttemptOutput output = new AttemptOutput(attempt.id().job(), submission.user(), log);
         return output.during(() -> attempts.run(assignment, code, attempt, submission.taskTimeout(), output::tail));

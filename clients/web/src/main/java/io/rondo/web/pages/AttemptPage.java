@@ -9,12 +9,15 @@ import static io.rondo.web.html.Widgets.row;
 import static io.rondo.web.html.Widgets.section;
 import static io.rondo.web.html.Widgets.time;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.AttemptQuery;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.HeapUse;
 import io.rondo.jobmaster.client.protocol.JobProfile;
+import io.rondo.jobmaster.client.protocol.TaskStack;
 import io.rondo.web.html.Area;
 import io.rondo.web.html.Html;
 import io.rondo.web.html.Page;
@@ -23,7 +26,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One attempt with its log and counters, and the other attempts of its task. */
+/** One attempt with its stack, log and counters, and the other attempts of its task. */
 final class AttemptPage {
     private static final Pattern NAME = Pattern.compile("(\\w+)-(\\d{1,9})-\\d+");
     private static final int TAIL_CHARACTERS = 50_000;
@@ -64,7 +67,7 @@ final class AttemptPage {
                         facts(
                                 fact("Time", duration(attempt.millis())),
                                 fact("Started", time(attempt.started())),
-                                fact("Worker", attempt.worker())),
+                                fact("Worker", attempt.worker()), HeapUse.in(attempt.counters()).map(heap -> fact("Memory", heap.text()))),
                         tag(
                                 "div",
                                 attempt.message().isEmpty()
@@ -76,10 +79,23 @@ final class AttemptPage {
                                         .map(stage -> section(
                                                 "steps",
                                                 "Steps of stage " + stage.name(),
-                                                StepList.whole(stage).html()))),
-                        log(client, attempt.id(), whole),
+                                                StepList.whole(stage, attempt.counters()).html()))),
+                        tag("div", attempt.outcome() == AttemptRun.Outcome.RUNNING ? stack(client, attempt.id()) : null),
+log(client, attempt.id(), whole),
                         section("attempts", "Attempts of this task", AttemptListPage.attempts(task, profile)),
                         section("counters", "Counters", JobPage.counters(attempt.counters()))));
+    }
+
+    /** An older master has no stacks, which must not cost the rest of the page. */
+    private static Html stack(JobClient client, AttemptId attempt) {
+        try {
+            TaskStack stack = client.stacks(attempt.job(), attempt.name()).stacks().stream().findFirst().orElseGet(() -> TaskStack.notRunning(attempt));
+            return section("stack", "Stack",
+                    tag("p.muted", stack.state(), stack.heap().map(heap -> " · " + heap.text())),
+                    stack.frames().isEmpty() ? null : tag("pre", String.join("\n", stack.frames())));
+        } catch (RondoException e) {
+            return section("stack", "Stack", tag("p.empty", e.getMessage()));
+        }
     }
 
     private static Html log(JobClient client, AttemptId attempt, boolean whole) {

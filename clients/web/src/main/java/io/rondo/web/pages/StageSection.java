@@ -14,6 +14,7 @@ import static io.rondo.web.html.Widgets.section;
 import io.rondo.base.text.Quantities;
 import io.rondo.jobmaster.client.profile.WorkKind;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
+import io.rondo.jobmaster.client.protocol.HeapUse;
 import io.rondo.jobmaster.client.protocol.JobProfile;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageProfile;
@@ -76,7 +77,8 @@ record StageSection(JobProfile job, ShownStage shown, StageProfile stage) {
                         spills == 0
                                 ? "no spills"
                                 : count(spills, "spill") + " of " + bytes(stage.counter(AttemptRun.SPILLED_BYTES))
-                                        + " in all"),
+                                        + " in all", HeapUse.in(stage.counters()).map(heap -> " · " + heap.text())),
+StepList.whole(shown.spec(), stage.counters()).html(),
                 tag(
                         "div.spreads",
                         spread("Time", stage.millis(), Quantities::duration),

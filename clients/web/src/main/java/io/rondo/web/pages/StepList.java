@@ -9,12 +9,14 @@ import io.rondo.jobmaster.client.protocol.StepDescription;
 import io.rondo.web.html.Html;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /** The steps of a stage, each with its line in the program. A stage without a description has only their verbs. */
 record StepList(List<Html> lines) {
-    static StepList whole(StageSpec stage) {
-        return of(stage, stage.described(), StepDescription::explained);
+    /** @param counters of the stage or of an attempt, for the rows of each step */
+    static StepList whole(StageSpec stage, Map<String, Long> counters) {
+        return of(stage, stage.described(), StepDescription::explained, counters);
     }
 
     /** With short names, and at most {@code max} steps. */
@@ -22,13 +24,13 @@ record StepList(List<Html> lines) {
         return of(
                 stage,
                 stage.described().limitedTo(max),
-                step -> step.note().isEmpty() ? step.brief() : step.brief() + " (" + step.note() + ")");
+                step -> step.note().isEmpty() ? step.brief() : step.brief() + " (" + step.note() + ")", Map.of());
     }
 
-    private static StepList of(StageSpec stage, StageDescription description, Function<StepDescription, String> text) {
+    private static StepList of(StageSpec stage, StageDescription description, Function<StepDescription, String> text, Map<String, Long> counters) {
         List<Html> lines = new ArrayList<>();
         for (StepDescription step : description.steps()) {
-            lines.add(tag("li", tag("span", text.apply(step)), " ", tag("code", step.location())));
+            lines.add(tag("li", tag("span", text.apply(step)), " ", tag("code", step.location()), counters.isEmpty() ? null : tag("b.rows", " ", step.rows(counters).map(rows -> count(rows, "row")))));
         }
         if (lines.isEmpty()) {
             lines.add(tag("li", tag("span", stage.steps())));

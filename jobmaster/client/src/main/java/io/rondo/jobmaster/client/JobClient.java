@@ -190,6 +190,15 @@ public final class JobClient {
         return calls.call(LogProtocol.READ, new LogProtocol.ReadLogs(job, attempt, from), TIMEOUT);
     }
 
+    /**
+     * What a job's running attempts do now.
+     *
+     * @param attempt the name of an attempt, a task or a stage; empty for all
+     */
+    public LogProtocol.Stacks stacks(String job, String attempt) {
+        return calls.call(LogProtocol.READ_STACKS, new LogProtocol.ReadStacks(job, attempt), TIMEOUT);
+    }
+
     /** The whole log of one attempt so far, of less than 5 MiB; empty if it has printed nothing. */
     public String log(AttemptId attempt) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();

@@ -68,6 +68,7 @@ public final class JobMaster implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("jobmaster-timer"));
     private final LongPolls jobPolls = new LongPolls(timer);
     private final LongPolls workerPolls = new LongPolls(timer);
+private final StackRequests stacks = new StackRequests(workerPolls::wake);
 
     /** As last seen in ZooKeeper. */
     private volatile List<Membership.Member> members = List.of();
@@ -244,9 +245,7 @@ public final class JobMaster implements AutoCloseable {
                 .on(ClientProtocol.ATTEMPTS, profiles::search)
                 .on(
                         ClientProtocol.SHOW,
-                        (request, caller) -> lookup.details(
-                                request.job(),
-                                ask(caller, new JobCommand.Show(request.job()), ClientProtocol.JobDetails.class)))
+                        (request, caller) -> details(request.job(), caller))
                 .on(
                         ClientProtocol.KILL,
                         (request, caller) -> lookup.status(
@@ -275,7 +274,9 @@ public final class JobMaster implements AutoCloseable {
                         LogProtocol.READ,
                         (request, caller) ->
                                 status(request.job()).thenCompose(job -> logs.read(job, request, caller.gone())))
-                .on(
+                .on(LogProtocol.READ_STACKS, (request, caller) -> details(request.job(), caller).thenCompose(job -> stacks.read(job, request.attempt())))
+.on(LogProtocol.SEND_STACK, (stack, caller) -> CompletableFuture.completedFuture(stacks.answered(stack)))
+.on(
                         QueueProtocol.LIST,
                         (request, caller) -> ask(caller, new JobCommand.ListQueues(), QueueProtocol.QueueList.class))
                 .on(
@@ -312,7 +313,7 @@ public final class JobMaster implements AutoCloseable {
         workerAddresses.admit(request, caller);
         return workerPolls.ask(
                 request.worker(),
-                () -> ask(caller, new JobCommand.Poll(request, caller.levels()), Work.class),
+                () -> ask(caller, new JobCommand.Poll(request, caller.levels()), Work.class).thenApply(work -> work.withStacks(stacks.takeFor(request.worker()))),
                 Work::worthwhile,
                 longestPoll);
     }
@@ -338,10 +339,13 @@ public final class JobMaster implements AutoCloseable {
     }
 
     private CompletableFuture<WorkerProtocol.Ended> hasEnded(WorkerProtocol.SubmittedJob asked, Caller caller) {
-        return lookup.details(
-                        asked.job(), ask(caller, new JobCommand.Show(asked.job()), ClientProtocol.JobDetails.class))
+        return details(asked.job(), caller)
                 .thenApply(job -> new WorkerProtocol.Ended(job.status().state().isFinal()
                         && job.submission().submission().equals(asked.submission())));
+    }
+
+    private CompletableFuture<ClientProtocol.JobDetails> details(String job, Caller caller) {
+        return lookup.details(job, ask(caller, new JobCommand.Show(job), ClientProtocol.JobDetails.class));
     }
 
     /** Finding groups may start a process, so it is done only where they can matter. */

@@ -131,6 +131,11 @@ public final class Driver implements Closeable {
         return rows;
     }
 
+    /** The rows that a node's operator has taken; 0 if this task has none. Another thread may get an old value. */
+    public long rowsOf(int node) {
+        return operators.containsKey(node) ? operators.get(node).rows() : 0;
+    }
+
     @Override
     public void close() {
         try (Closer closer = new Closer()) { // which begins with the last that it was given

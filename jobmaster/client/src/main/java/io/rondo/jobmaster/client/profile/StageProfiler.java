@@ -3,6 +3,7 @@ package io.rondo.jobmaster.client.profile;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.AttemptRun.Outcome;
+import io.rondo.jobmaster.client.protocol.HeapUse;
 import io.rondo.jobmaster.client.protocol.StageProfile;
 import io.rondo.jobmaster.client.protocol.StageProfile.LongestTask;
 import java.util.BitSet;
@@ -17,7 +18,7 @@ final class StageProfiler {
     private static final long NEVER = Long.MAX_VALUE;
 
     /** A job's own code can report counters of any name. */
-    private static final int MAX_COUNTERS = 40;
+    private static final int MAX_COUNTERS = 64;
 
     private static final int MAX_TICKS = 10_000;
 
@@ -110,7 +111,7 @@ final class StageProfiler {
         offerAsLongest(result);
         result.counters().forEach((name, value) -> {
             if (!CounterNames.isProgram(name) && (counters.size() < MAX_COUNTERS || counters.containsKey(name))) {
-                counters.merge(name, value, Long::sum);
+                counters.merge(name, value, HeapUse.isSize(name) ? Long::max : Long::sum);
             }
         });
         paces.add(result, working(result), result, false);

@@ -5,7 +5,7 @@ import io.rondo.base.rpc.RpcMethod;
 import java.util.List;
 import java.util.Set;
 
-/** The jobmaster's RPC methods for what attempts print and log. */
+/** The jobmaster's RPC methods for what attempts print and log, and for their stacks. */
 public final class LogProtocol {
     private LogProtocol() {}
 
@@ -15,6 +15,14 @@ public final class LogProtocol {
 
     public static final RpcMethod<ReadLogs, LogPage> READ =
             new RpcMethod<>("jobmaster/read-logs", ReadLogs.class, LogPage.class, ClientProtocol.SHOW.callers());
+
+    /** Asks the workers what a job's running attempts do now. Replies within a few seconds. */
+    public static final RpcMethod<ReadStacks, Stacks> READ_STACKS =
+            new RpcMethod<>("jobmaster/read-stacks", ReadStacks.class, Stacks.class, READ.callers());
+
+    /** A worker's answer to {@link WorkerProtocol.Work#stacks}. */
+    public static final RpcMethod<TaskStack, WorkerProtocol.Acknowledged> SEND_STACK = new RpcMethod<>(
+            "jobmaster/send-stack", TaskStack.class, WorkerProtocol.Acknowledged.class, APPEND.callers());
 
     /** The largest piece, in bytes. A batch or a page ends with the piece that brings it to this size. */
     public static final int PIECE_BYTES = 512 << 10;
@@ -48,4 +56,13 @@ public final class LogProtocol {
      * @param jobOver whether the job has ended, so that no further pieces are expected
      */
     public record LogPage(List<LogPiece> pieces, long next, boolean more, boolean jobOver) {}
+
+    /** @param attempt as in {@link ReadLogs} */
+    public record ReadStacks(String job, String attempt) {}
+
+    /**
+     * @param stacks of the attempts that have run longest
+     * @param omitted the number of further running attempts
+     */
+    public record Stacks(List<TaskStack> stacks, int omitted) {}
 }

@@ -33,14 +33,15 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
         final Set<String> names = new LinkedHashSet<>();
         final Set<String> runs = new LinkedHashSet<>();
         String note = "";
+int lastStep = PlanNode.NONE;
     }
 
     StageDescription describe(Stage stage) {
         List<PlanNode> operators = graph.physical().nodesOf(stage);
-        return new StageDescription(steps(operators), 0, feeds(stage, operators));
+        return new StageDescription(steps(operators, new StepRows(graph, stage)), 0, feeds(stage, operators));
     }
 
-    private List<StepDescription> steps(List<PlanNode> operators) {
+    private List<StepDescription> steps(List<PlanNode> operators, StepRows rows) {
         BitSet running = withUnions(operators);
         Map<Call, Work> lines = new LinkedHashMap<>();
         for (PlanNode operator : operators) {
@@ -58,6 +59,7 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
                 }
             }
             work.names.addAll(places(operator));
+work.lastStep = Math.max(work.lastStep, operator.step());
             if (!operator.reason().isEmpty()) {
                 work.runs.add(operator.reason());
             }
@@ -67,7 +69,7 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
             }
         }
         return lines.entrySet().stream()
-                .map(line -> step(line.getKey(), line.getValue()))
+                .map(line -> step(line.getKey(), line.getValue(), rows))
                 .toList();
     }
 
@@ -123,7 +125,7 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
         };
     }
 
-    private static StepDescription step(Call call, Work work) {
+    private static StepDescription step(Call call, Work work, StepRows rows) {
         List<String> names = work.names.stream()
                 .limit(MAX_NAMES)
                 .map(name -> shortened(Passwords.hiddenIn(name)))
@@ -135,7 +137,7 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
                 work.note,
                 shortened(call.file()),
                 call.line(),
-                shortened(String.join(", ", work.runs)));
+                shortened(String.join(", ", work.runs)), rows.numberOf(work.lastStep));
     }
 
     private static String shortened(String name) {

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param finished the number of finished tasks, which the spreads and the counters are about
  * @param bytes of the tasks' input
  * @param records of the tasks' input
- * @param counters the sums of the engine's counters
+ * @param counters the sums of the engine's counters; but see {@link HeapUse}
  * @param longest the finished or running task that has taken most time
  * @param slowest the worker that was slowest for its input, if workers can be compared
  * @param wasted the number of failed and lost attempts, and of those whose output had to be made again

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 import io.rondo.base.text.Excerpt;
 import io.rondo.base.text.Quantities;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * A call in the program, and what one stage does for it. The rounds of a loop are one step.
@@ -16,9 +18,10 @@ import java.util.List;
  * @param file such as {@code Sales.java}; empty if it is not known
  * @param line 0 if it is not known
  * @param runs how, and why: such as {@code loop, hashed shuffle}; empty if there is no choice, or the client was older
+ * @param rowCounter the number of the counter of its rows, or 0
  */
 public record StepDescription(
-        String verb, List<String> names, int moreNames, String note, String file, int line, String runs) {
+        String verb, List<String> names, int moreNames, String note, String file, int line, String runs, int rowCounter) {
     private static final int SHORT_NAME = 24;
 
     public StepDescription {
@@ -28,8 +31,17 @@ public record StepDescription(
         runs = requireNonNullElse(runs, "");
     }
 
+    public StepDescription(String verb, List<String> names, int moreNames, String note, String file, int line, String runs) {
+        this(verb, names, moreNames, note, file, line, runs, 0);
+    }
+
     public StepDescription(String verb, List<String> names, int moreNames, String note, String file, int line) {
         this(verb, names, moreNames, note, file, line, "");
+    }
+
+    /** The rows that it has passed on or written, by the counters of its stage or of an attempt. */
+    public Optional<Long> rows(Map<String, Long> counters) {
+        return Optional.ofNullable(counters.get(StepRows.counter(rowCounter)));
     }
 
     /** Such as {@code read data/orders.csv and 2 more}, or {@code join (broadcast)}. */

@@ -202,6 +202,7 @@ public final class WorkerProtocol {
      * @param take outputs to copy from workers that are being drained, and to report as
      *     {@link Report.MapOutputAccepted}
      * @param left whether a worker that wants to stop may do so now
+     * @param stacks attempts whose stacks to send with {@link LogProtocol#SEND_STACK}
      */
     public record Work(
             long epoch,
@@ -210,7 +211,15 @@ public final class WorkerProtocol {
             List<AttemptId> cancel,
             List<String> forget,
             List<MapLocation> take,
-            boolean left) {
+            boolean left, List<AttemptId> stacks) {
+        public Work(long epoch, boolean register, List<Assignment> start, List<AttemptId> cancel, List<String> forget, List<MapLocation> take, boolean left) {
+            this(epoch, register, start, cancel, forget, take, left, List.of());
+        }
+
+        public Work withStacks(List<AttemptId> asked) {
+            return new Work(epoch, register, start, cancel, forget, take, left, asked);
+        }
+
         /** No work. */
         public static Work none(long epoch, boolean register) {
             return new Work(epoch, register, List.of(), List.of(), List.of(), List.of(), false);
@@ -218,7 +227,7 @@ public final class WorkerProtocol {
 
         /** Whether there is anything to do, so that the poll must be answered now. */
         public boolean worthwhile() {
-            return register || left || !start.isEmpty() || !cancel.isEmpty() || !forget.isEmpty() || !take.isEmpty();
+            return register || left || !start.isEmpty() || !cancel.isEmpty() || !forget.isEmpty() || !take.isEmpty() || !stacks.isEmpty();
         }
     }
 
