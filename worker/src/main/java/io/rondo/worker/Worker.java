@@ -292,7 +292,7 @@ public final class Worker implements AutoCloseable {
         work.start().forEach(this::start);
         work.take().forEach(this::copyOutput);
         work.stacks().forEach(this::sendStack);
-if (work.left()) {
+        if (work.left()) {
             mayStop.countDown();
         }
     }

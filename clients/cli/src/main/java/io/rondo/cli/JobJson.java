@@ -202,7 +202,9 @@ final class JobJson {
     }
 
     static JsonObject withHeap(JsonObject fields, Optional<HeapUse> heap) {
-        heap.ifPresent(use -> fields.with("heapUsedBytes", use.usedBytes()).with("heapMaxBytes", use.maxBytes()).with("gcMillis", use.gcMillis()));
+        heap.ifPresent(use -> fields.with("heapUsedBytes", use.usedBytes())
+                .with("heapMaxBytes", use.maxBytes())
+                .with("gcMillis", use.gcMillis()));
         return fields;
     }
 
@@ -231,6 +233,9 @@ final class JobJson {
                 .with("failures", worker.failures())
                 .with("taskUsers", worker.isolating())
                 .with("version", worker.version())
-                .with("level", worker.level()).with("taskMemoryBytes", worker.memory() == null ? 0 : worker.memory().total());
+                .with("level", worker.level())
+                .with(
+                        "taskMemoryBytes",
+                        worker.memory() == null ? 0 : worker.memory().total());
     }
 }

@@ -41,7 +41,7 @@ final class JobsCommand extends ClusterCommand {
             .plus("why JOB", "says why a job took as long as it did, and what to change", connected(JobsCommand::why))
             .plus("logs JOB [ATTEMPT]", "prints what the tasks have printed and logged", connected(JobsCommand::logs))
             .plus("stack JOB [ATTEMPT]", "prints the stacks and heaps of running tasks", connected(JobsCommand::stack))
-.plus("wait JOB", "waits for a job's end; has the exit codes of bin/submit", JobsCommand::await)
+            .plus("wait JOB", "waits for a job's end; has the exit codes of bin/submit", JobsCommand::await)
             .plus("kill JOB", "kills a job", connected(JobsCommand::kill))
             .plus(
                     "remove JOB",
@@ -158,7 +158,7 @@ final class JobsCommand extends ClusterCommand {
     private void show(JobClient jobs, Request request) {
         JobDetails details = jobs.show(request.name());
         List<StageProfile> stages = jobs.profile(request.name()).stages();
-print(request.json() ? JobJson.details(details, stages) : JobReport.details(details, stages));
+        print(request.json() ? JobJson.details(details, stages) : JobReport.details(details, stages));
     }
 
     private void why(JobClient jobs, Request request) {
@@ -172,7 +172,9 @@ print(request.json() ? JobJson.details(details, stages) : JobReport.details(deta
     }
 
     private void stack(JobClient jobs, Request request) {
-        LogProtocol.Stacks stacks = jobs.stacks(request.name(), request.arguments().size() > 1 ? request.arguments().get(1) : "");
+        LogProtocol.Stacks stacks = jobs.stacks(
+                request.name(),
+                request.arguments().size() > 1 ? request.arguments().get(1) : "");
         print(request.json() ? StackReport.json(stacks) : StackReport.text(stacks));
     }
 

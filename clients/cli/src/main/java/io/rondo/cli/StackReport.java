@@ -16,13 +16,17 @@ final class StackReport {
             return "No running attempts.";
         }
         return all.stacks().stream().map(StackReport::text).collect(Collectors.joining("\n\n"))
-                + (all.omitted() == 0 ? "" : "\n\n(" + Quantities.count(all.omitted(), "more attempt") + "; name one to see it)");
+                + (all.omitted() == 0
+                        ? ""
+                        : "\n\n(" + Quantities.count(all.omitted(), "more attempt") + "; name one to see it)");
     }
 
     private static String text(TaskStack stack) {
         return stack.attempt().name() + ": " + ControlCharacters.escaped(stack.state())
                 + stack.heap().map(heap -> "; " + heap.text()).orElse("")
-                + stack.frames().stream().map(frame -> "\n    at " + ControlCharacters.escaped(frame)).collect(Collectors.joining());
+                + stack.frames().stream()
+                        .map(frame -> "\n    at " + ControlCharacters.escaped(frame))
+                        .collect(Collectors.joining());
     }
 
     static String json(LogProtocol.Stacks all) {
@@ -33,6 +37,11 @@ final class StackReport {
     }
 
     private static JsonObject json(TaskStack stack) {
-        return JobJson.withHeap(new JsonObject().with("attempt", stack.attempt()).with("state", stack.state()).with("frames", stack.frames()), stack.heap());
+        return JobJson.withHeap(
+                new JsonObject()
+                        .with("attempt", stack.attempt())
+                        .with("state", stack.state())
+                        .with("frames", stack.frames()),
+                stack.heap());
     }
 }

@@ -25,7 +25,11 @@ record StageReport(List<StageSpec> stages, List<StageProfile> profiles) {
     }
 
     private Map<String, Long> counters(StageSpec stage) {
-        return profiles.stream().filter(profile -> profile.number() == stage.number()).map(StageProfile::counters).findFirst().orElse(Map.of());
+        return profiles.stream()
+                .filter(profile -> profile.number() == stage.number())
+                .map(StageProfile::counters)
+                .findFirst()
+                .orElse(Map.of());
     }
 
     /** A line for each stage, and one for each of its steps. */
@@ -49,15 +53,20 @@ record StageReport(List<StageSpec> stages, List<StageProfile> profiles) {
         return stage.name() + ": " + Quantities.count(stage.tasks(), "task")
                 + (stage.reads().isEmpty() ? "" : "; reads " + String.join(", ", names(stage.reads())))
                 + (awaited.isEmpty() ? "" : "; waits for " + String.join(", ", names(awaited)))
-                + (optional ? "; skipped if the join is broadcast" : "") + HeapUse.in(counters(stage)).map(heap -> "; " + heap.text()).orElse("");
+                + (optional ? "; skipped if the join is broadcast" : "")
+                + HeapUse.in(counters(stage)).map(heap -> "; " + heap.text()).orElse("");
     }
 
     private static String steps(StageDescription description, int width, Map<String, Long> counters) {
         List<String> lines = new ArrayList<>();
         for (StepDescription step : description.steps()) {
             String location = location(step);
-            lines.add(
-                    location + " ".repeat(width - location.length() + 2) + ControlCharacters.escaped(step.explained()) + step.rows(counters).map(rows -> ": " + Quantities.count(rows, "row")).orElse(""));
+            lines.add(location
+                    + " ".repeat(width - location.length() + 2)
+                    + ControlCharacters.escaped(step.explained())
+                    + step.rows(counters)
+                            .map(rows -> ": " + Quantities.count(rows, "row"))
+                            .orElse(""));
         }
         if (description.omitted() > 0 && !lines.isEmpty()) {
             lines.add(lines.size() - 1, "(" + Quantities.count(description.omitted(), "more step") + ")");
@@ -71,23 +80,25 @@ record StageReport(List<StageSpec> stages, List<StageProfile> profiles) {
 
     List<JsonObject> json() {
         return stages.stream()
-                .map(stage -> JobJson.withHeap(new JsonObject()
-                        .with("name", stage.name())
-                        .with("tasks", stage.tasks())
-                        .with("reads", names(stage.reads()))
-                        .with("awaits", names(stage.awaits()))
-                        .with("title", stage.described().title())
-                        .with(
-                                "steps",
-                                stage.described().steps().stream()
-                                        .map(step -> json(step, counters(stage)))
-                                        .toList())
-                        .with("moreSteps", stage.described().omitted()), HeapUse.in(counters(stage))))
+                .map(stage -> JobJson.withHeap(
+                        new JsonObject()
+                                .with("name", stage.name())
+                                .with("tasks", stage.tasks())
+                                .with("reads", names(stage.reads()))
+                                .with("awaits", names(stage.awaits()))
+                                .with("title", stage.described().title())
+                                .with(
+                                        "steps",
+                                        stage.described().steps().stream()
+                                                .map(step -> json(step, counters(stage)))
+                                                .toList())
+                                .with("moreSteps", stage.described().omitted()),
+                        HeapUse.in(counters(stage))))
                 .toList();
     }
 
     private static JsonObject json(StepDescription step, Map<String, Long> counters) {
-JsonObject fields = new JsonObject()
+        JsonObject fields = new JsonObject()
                 .with("step", step.verb())
                 .with("names", step.names())
                 .with("moreNames", step.moreNames())
@@ -95,8 +106,8 @@ JsonObject fields = new JsonObject()
                 .with("file", step.file())
                 .with("line", step.line())
                 .with("runs", step.runs());
-step.rows(counters).ifPresent(rows -> fields.with("rows", rows));
-return fields;
+        step.rows(counters).ifPresent(rows -> fields.with("rows", rows));
+        return fields;
     }
 
     private static List<String> names(List<Integer> numbers) {

@@ -22,10 +22,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import javax.management.timer.Timer;
+import javax.net.ssl.SSLContext;
 
 /**
  * Writes its process's id and the traces that it finds, and then leaves one. Arguments: the {@link Trace}, or
- * {@code measure} to write its memory instead; the output.
+ * {@code measure} to write its memory instead; the output; the id of a process in which it fails.
  */
 public final class Litterer implements Program {
     private static final String MARK = "litter";
@@ -52,9 +54,23 @@ public final class Litterer implements Program {
                 false,
                 () -> TimeZone.setDefault(TimeZone.getTimeZone("GMT+01:23")),
                 () -> TimeZone.getDefault().getID().equals("GMT+01:23")),
-        CREDENTIAL(false, () -> Authenticator.setDefault(new Authenticator() {}), () -> Authenticator.getDefault() != null),
+        CREDENTIAL(
+                false,
+                () -> Authenticator.setDefault(new Authenticator() {}),
+                () -> Authenticator.getDefault() != null),
+        TLS_CONTEXT(false, () -> SSLContext.setDefault(SSLContext.getInstance("TLS")), () -> false),
+        MBEAN(
+                false,
+                () -> ManagementFactory.getPlatformMBeanServer()
+                        .registerMBean(new Timer() {}, new ObjectName("litter:a=b")),
+                () -> false),
         SOCKET(false, () -> KEPT.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress())), () -> false),
-        ORPHAN(false, () -> new ProcessBuilder("sh", "-c", "sleep 600 <&- >&- 2>&- &").start().waitFor(), () -> false),
+        ORPHAN(
+                false,
+                () -> new ProcessBuilder("sh", "-c", "sleep 600 <&- >&- 2>&- &")
+                        .start()
+                        .waitFor(),
+                () -> false),
         HELD_MEMORY(false, Litterer::hoard, () -> false);
 
         /** Whether the process can be cleaned of it. */
@@ -96,9 +112,13 @@ public final class Litterer implements Program {
                 .filter(pool -> pool.getName().equals("Metaspace"))
                 .mapToLong(pool -> pool.getUsage().getUsed())
                 .sum();
-        Object loaders = ManagementFactory.getPlatformMBeanServer().invoke(
- new ObjectName("com.sun.management:type=DiagnosticCommand"), "vmClassloaderStats", null, null);
- return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() + " " + classSpace + " " + loaders.toString().lines().filter(line -> line.endsWith("JobClassLoader")).count();
+        Object loaders = ManagementFactory.getPlatformMBeanServer()
+                .invoke(new ObjectName("com.sun.management:type=DiagnosticCommand"), "vmClassloaderStats", null, null);
+        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() + " " + classSpace + " "
+                + loaders.toString()
+                        .lines()
+                        .filter(line -> line.endsWith("JobClassLoader"))
+                        .count();
     }
 
     record Row(long number, String text) {}
@@ -106,10 +126,11 @@ public final class Litterer implements Program {
     @Override
     public void define(Plan plan, Args args) {
         String deed = args.get(0);
+        String unfit = args.get(2);
         plan.read(Range.of(1, 1))
                 .map(
-                        (Long row, Void none, Emitter<String, Row> out) -> out.emit(
-                                ProcessHandle.current().pid() + " " + act(deed), new Row(row, deed)),
+                        (Long row, Void none, Emitter<String, Row> out) ->
+                                out.emit(ProcessHandle.current().pid() + " " + act(deed, unfit), new Row(row, deed)),
                         String.class,
                         Row.class)
                 .fold((Row one, Row other) -> one)
@@ -117,11 +138,16 @@ public final class Litterer implements Program {
                 .write(Text.table(args.get(1)));
     }
 
-    private static String act(String deed) throws Exception {
+    private static String act(String deed, String unfit) throws Exception {
+        if (unfit.equals(Long.toString(ProcessHandle.current().pid()))) {
+            throw new IllegalStateException("an earlier job has spoilt this process");
+        }
         if (deed.equals("measure")) {
             return resources();
         }
-        List<Trace> found = Stream.of(Trace.values()).filter(trace -> trace.found.getAsBoolean()).toList();
+        List<Trace> found = Stream.of(Trace.values())
+                .filter(trace -> trace.found.getAsBoolean())
+                .toList();
         Trace.valueOf(deed).leave.run();
         return found.toString();
     }

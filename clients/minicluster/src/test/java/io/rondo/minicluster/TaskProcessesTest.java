@@ -379,8 +379,11 @@ class TaskProcessesTest {
     @Test
     void aRunningTaskTellsItsStackAndTheHeapOfItsProcess() {
         String job = submit(Endless.class);
-        until("the mapper is seen in its loop", () -> jobs.stacks(job, "map").stacks().stream()
-                .anyMatch(stack -> stack.frames().toString().contains("atThree") && stack.heap().orElseThrow().maxBytes() <= 128 << 20));
+        until(
+                "the mapper is seen in its loop",
+                () -> jobs.stacks(job, "map").stacks().stream()
+                        .anyMatch(stack -> stack.frames().toString().contains("atThree")
+                                && stack.heap().orElseThrow().maxBytes() <= 128 << 20));
         assertEquals(List.of(), jobs.stacks(job, "reduce").stacks());
         jobs.kill(job, "its stack was seen");
         jobs.await(job, status -> {});

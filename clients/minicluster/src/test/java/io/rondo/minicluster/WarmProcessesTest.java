@@ -60,7 +60,8 @@ class WarmProcessesTest {
     static void start() throws IOException {
         Settings settings = Settings.of(Map.of("rondo.task-heap", "128m", "rondo.slots", "2"));
         cluster = ProcessCluster.start(new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings));
-        remote = RemoteStore.open(PeerRole.CLIENT, cluster.addresses(), settings).mustAnswer();
+        remote =
+                RemoteStore.open(PeerRole.CLIENT, cluster.addresses(), settings).mustAnswer();
         jobs = JobClient.connect(remote.addresses(), remote.rpc());
     }
 
@@ -84,11 +85,25 @@ class WarmProcessesTest {
     }
 
     private static Ran run(String user, Object deed, Map<String, String> settings) throws Exception {
+        return run(user, deed, settings, 0);
+    }
+
+    private static Ran run(String user, Object deed, Map<String, String> settings, long unfit) throws Exception {
         List<Path> jars = List.of(newJar());
         try (LoadedProgram program = LoadedProgram.load(jars, Litterer.class.getName())) {
-            JobSubmission job = new JobPreparation(remote.store(), new Storages(remote.store())::of, new PathResolution(false))
-                    .prepare(new JobRequest(program, jars, List.of(deed.toString(), "rondo:/" + count), List.of(), List.of(),
-                            settings, SaveMode.ERROR_IF_EXISTS, 2 << 20, new ReducerCount(1, 1), user));
+            JobSubmission job = new JobPreparation(
+                            remote.store(), new Storages(remote.store())::of, new PathResolution(false))
+                    .prepare(new JobRequest(
+                            program,
+                            jars,
+                            List.of(deed.toString(), "rondo:/" + count, Long.toString(unfit)),
+                            List.of(),
+                            List.of(),
+                            settings,
+                            SaveMode.ERROR_IF_EXISTS,
+                            2 << 20,
+                            new ReducerCount(1, 1),
+                            user));
             assertNull(jobs.await(jobs.submit(job), status -> {}).failure());
         }
         String line = new String(remote.store().readAll("/" + count + "/part-r-00000"), StandardCharsets.UTF_8);
@@ -126,10 +141,19 @@ class WarmProcessesTest {
     }
 
     @Test
+    void whatFailsInAWarmProcessIsRetriedInAFreshOne() throws Exception {
+        long warm = run(Trace.NONE).process();
+
+        assertNotEquals(warm, run("ann", Trace.NONE, Map.of(), warm).process());
+    }
+
+    @Test
     void aJobCanAskForFreshProcesses() throws Exception {
         long warm = run(Trace.NONE).process();
 
-        assertNotEquals(warm, run("ann", Trace.NONE, Map.of("rondo.jvm-per-task", "true")).process());
+        assertNotEquals(
+                warm,
+                run("ann", Trace.NONE, Map.of("rondo.jvm-per-task", "true")).process());
     }
 
     @Test
@@ -137,7 +161,8 @@ class WarmProcessesTest {
         long warm = run(Trace.NONE).process();
         long total = jobs.workers().get(0).memory().total();
 
-        long large = run("ann", Trace.NONE, Map.of("rondo.task-memory", Long.toString(total))).process();
+        long large = run("ann", Trace.NONE, Map.of("rondo.task-memory", Long.toString(total)))
+                .process();
 
         assertTrue(ProcessHandle.of(warm).isEmpty());
         run(Trace.NONE);
@@ -170,11 +195,19 @@ class WarmProcessesTest {
         Ran ran = run("measure");
         String[] found = ran.found().split(" ", -1);
         Map<String, Long> all = new TreeMap<>(Map.of(
-                "process", ran.process(), "heap bytes", Long.parseLong(found[0]), "class bytes", Long.parseLong(found[1]),
-                "copies of the program", Long.parseLong(found[2])));
+                "process",
+                ran.process(),
+                "heap bytes",
+                Long.parseLong(found[0]),
+                "class bytes",
+                Long.parseLong(found[1]),
+                "copies of the program",
+                Long.parseLong(found[2])));
         for (String kind : List.of("task", "fd")) {
             all.put("process's " + kind, entries(ran.process(), kind));
-            all.put("worker's " + kind, entries(cluster.processes().get("worker-0").pid(), kind));
+            all.put(
+                    "worker's " + kind,
+                    entries(cluster.processes().get("worker-0").pid(), kind));
         }
         return all;
     }
@@ -194,10 +227,16 @@ class WarmProcessesTest {
                 if (job == 0) {
                     before = Thread.getAllStackTraces().keySet();
                 }
-                rondo.jars(newJar()).run(Litterer.class, "NONE", directory.resolve("out" + job).toString());
+                rondo.jars(newJar())
+                        .run(
+                                Litterer.class,
+                                "NONE",
+                                directory.resolve("out" + job).toString(),
+                                "0");
             }
             Set<Thread> after = Thread.getAllStackTraces().keySet();
-            System.out.println(before.size() + " threads became " + after.size());
+            System.out.println(before.size() + " threads became "
+                    + after.stream().map(Thread::getName).sorted().toList());
             assertTrue(after.size() - before.size() < 20, after::toString);
         }
     }

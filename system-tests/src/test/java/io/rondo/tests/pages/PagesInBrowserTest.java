@@ -224,7 +224,8 @@ class PagesInBrowserTest {
     @Order(2)
     void aStuckAttemptShowsItsStackAndHeap(@TempDir Path directory) throws IOException {
         Path gate = directory.resolve("gate");
-        String job = cluster.submit(TestJob.of(ShownJobs.Stuck.class, "rondo:/stuck").setting("gate", gate));
+        String job =
+                cluster.submit(TestJob.of(ShownJobs.Stuck.class, "rondo:/stuck").setting("gate", gate));
         browser.open(site + "/jobs/" + job + "/attempts");
         browser.await("//td/a[contains(., 'reduce-00000-0')]");
         browser.open(site + "/jobs/" + job + "/attempts/reduce-00000-0");

@@ -131,7 +131,11 @@ final class ShownJobs {
     static final class Stuck implements Program {
         @Override
         public void define(Plan plan, Args args) {
-            plan.read(Range.of(7, 1)).map(Troubles.class).reducers(1).reduce(Gated.class).write(Text.table(args.get(0)));
+            plan.read(Range.of(7, 1))
+                    .map(Troubles.class)
+                    .reducers(1)
+                    .reduce(Gated.class)
+                    .write(Text.table(args.get(0)));
         }
     }
 

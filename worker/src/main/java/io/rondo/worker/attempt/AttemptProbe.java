@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 final class AttemptProbe {
     private static final int MAX_FRAMES = 150;
     private static final int MAX_FRAME_CHARS = 300;
-private static final Supplier<Map<String, Long>> NO_ROWS = Map::of;
+    private static final Supplier<Map<String, Long>> NO_ROWS = Map::of;
 
     private final Thread thread = Thread.currentThread();
     private final long gcMillisBefore = gcMillis();
@@ -87,7 +87,9 @@ private static final Supplier<Map<String, Long>> NO_ROWS = Map::of;
 
     /** Without the class loader and the module. */
     private static String plain(StackTraceElement frame) {
-        return new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(), frame.getLineNumber()).toString();
+        return new StackTraceElement(
+                        frame.getClassName(), frame.getMethodName(), frame.getFileName(), frame.getLineNumber())
+                .toString();
     }
 
     private static String state(ThreadInfo info) {

@@ -105,8 +105,6 @@ public final class RunningAttempt {
         return stacks == null ? CompletableFuture.completedFuture(TaskStack.notRunning(id)) : stacks.get();
     }
 
-    
-
     /** Passes on a report of the running attempt. */
     public void report(Report report) {
         reports.accept(report);
@@ -122,7 +120,7 @@ public final class RunningAttempt {
     /** Marks the attempt as ended, so that {@link #cancel} no longer interrupts its thread. */
     public synchronized void end() {
         stop = null;
-stacks = null;
+        stacks = null;
     }
 
     /** Cancels the attempt; its results are ignored from now on. Repeatable. */

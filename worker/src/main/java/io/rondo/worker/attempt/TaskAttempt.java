@@ -190,7 +190,7 @@ final class TaskAttempt implements TaskHost {
         try (MapOutputBuilder file = mapOutput;
                 Driver driver = new Driver(graph, stage, id.task(), this)) {
             attempt.probe().ifPresent(probe -> probe.countRows(new StepRows(graph, stage), driver));
-UserCode.call(this::check, driver::open);
+            UserCode.call(this::check, driver::open);
             input.feed(driver.source());
             attempt.position().clear();
             UserCode.call(this::checkAfterSteps, driver::finish);

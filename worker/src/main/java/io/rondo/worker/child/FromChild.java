@@ -15,7 +15,8 @@ public sealed interface FromChild
                 FromChild.Find,
                 FromChild.Printed,
                 FromChild.Vacated,
-                FromChild.AskGrant, FromChild.Stack {
+                FromChild.AskGrant,
+                FromChild.Stack {
     /** A report of a running attempt. */
     record InterimReport(Report report) implements FromChild {}
 
@@ -45,8 +46,8 @@ public sealed interface FromChild
     record Vacated(Optional<String> trace) implements FromChild {}
 
     /** The answer to {@link ToChild.AskStack}. */
-record Stack(TaskStack stack) implements FromChild {}
+    record Stack(TaskStack stack) implements FromChild {}
 
-/** Asks for the use of a bucket. The worker knows whose job this is, and where the bucket is. */
+    /** Asks for the use of a bucket. The worker knows whose job this is, and where the bucket is. */
     record AskGrant(long request, String bucket) implements FromChild {}
 }

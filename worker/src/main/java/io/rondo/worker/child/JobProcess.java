@@ -111,6 +111,10 @@ final class JobProcess {
 
     /** Closes the job's classes and connections. Returns what cannot be undone, if anything. */
     synchronized Optional<String> end() {
+        Optional<String> doubt = code == null ? Optional.empty() : JobTraces.unreadableDefault(code.loader());
+        if (doubt.isPresent()) {
+            return doubt;
+        }
         try {
             if (code != null
                     && begin.submission().settings().containsKey(JobSubmission.HADOOP_JOB)
@@ -127,7 +131,8 @@ final class JobProcess {
             connections.close();
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
-            return Optional.of("something that cannot be closed: " + e.getClass().getName());
+            return Optional.of(
+                    "something that cannot be closed: " + e.getClass().getName());
         }
     }
 
@@ -171,7 +176,7 @@ final class JobProcess {
 
     private void run(Assignment assignment, Running one) {
         one.thread = Thread.currentThread();
-one.attempt.measure();
+        one.attempt.measure();
         Report end = one.log.during(() -> attempts.run(
                 assignment, this::code, one.attempt, begin.submission().taskTimeout(), one.log::tail));
         running.remove(one.attempt.id());

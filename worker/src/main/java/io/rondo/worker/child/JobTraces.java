@@ -1,5 +1,6 @@
 package io.rondo.worker.child;
 
+import io.rondo.engine.planned.loading.UnloadingClassLoader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.Authenticator;
@@ -22,7 +23,10 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.net.ssl.HttpsURLConnection;
+import javax.management.InstanceNotFoundException;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
 
 /**
  * Finds what a job has left in this JVM, by comparing it with the JVM before its first job. Hardly anything is undone,
@@ -30,37 +34,74 @@ import javax.net.ssl.HttpsURLConnection;
  */
 final class JobTraces {
     /** Rondo and its libraries set these on first use. */
-    private static final Pattern LAZY_PROPERTY = Pattern.compile("org\\.apache\\.logging\\.log4j\\.(simplelog\\.)?level");
+    private static final Pattern LAZY_PROPERTY =
+            Pattern.compile("org\\.apache\\.logging\\.log4j\\.(simplelog\\.)?level");
 
     /** The pools and timers of the JDK, Rondo and its libraries, which serve the whole process. */
     private static final Pattern SHARED_THREAD = Pattern.compile("(rondo-|grpc-|globalEventExecutor|process reaper"
             + "|ForkJoinPool\\.commonPool-|CompletableFutureDelayScheduler|Attach Listener|Cleaner-\\d"
             + "|org\\.apache\\.hadoop\\.fs\\.FileSystem\\$Statistics).*");
 
+    /** These hold defaults, among them keys, that cannot be listed, or not read without fixing them for later jobs. */
+    private static final List<String> UNREADABLE_DEFAULTS = List.of(
+            "java.security.Security",
+            "javax.net.ssl.SSLContext",
+            "javax.net.ssl.HttpsURLConnection",
+            "javax.security.auth.login.Configuration");
+
     /** For threads that were told to stop. */
     private static final long STOP_MILLIS = 200;
 
     private static final long MAX_METASPACE_BYTES = 192L << 20;
-    private static final long MAX_HEAP_BYTES = Math.max(48L << 20, Runtime.getRuntime().maxMemory() / 8);
+    private static final long MAX_HEAP_BYTES =
+            Math.max(48L << 20, Runtime.getRuntime().maxMemory() / 8);
 
     private final Map<String, Object> defaults = defaults(); // first, since reading the time zone sets a property
     private final Properties properties = (Properties) System.getProperties().clone();
     private final Set<Thread> threads = Set.copyOf(Thread.getAllStackTraces().keySet());
     private final SystemTraces system;
 
-JobTraces() throws IOException {
-system = new SystemTraces();
-}
+    JobTraces() throws IOException {
+        system = new SystemTraces();
+    }
 
     /** Describes the first trace. The job's own threads, classes and connections must have been closed. */
     Optional<String> find() {
-        return thread().or(this::property).or(this::changedDefault).or(system::find).or(JobTraces::memory);
+        return thread().or(this::property)
+                .or(this::changedDefault)
+                .or(JobTraces::managedBean)
+                .or(system::find)
+                .or(JobTraces::memory);
+    }
+
+    /** Describes a default that the job's classes may have changed unseen. */
+    static Optional<String> unreadableDefault(ClassLoader job) {
+        return UNREADABLE_DEFAULTS.stream()
+                .filter(name -> job instanceof UnloadingClassLoader own && own.hasUsed(name))
+                .findFirst()
+                .map(name -> "the defaults of " + name + " in doubt");
+    }
+
+    private static Optional<String> managedBean() {
+        for (MBeanServer server : MBeanServerFactory.findMBeanServer(null)) {
+            for (ObjectName name : server.queryNames(null, null)) {
+                try {
+                    if (server.getClassLoaderFor(name) instanceof UnloadingClassLoader) {
+                        return Optional.of("the MBean " + name);
+                    }
+                } catch (InstanceNotFoundException unregisteredMeanwhile) {
+                    // Then it is no trace.
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<String> thread() {
         try {
             for (Thread thread : Thread.getAllStackTraces().keySet()) {
-                if (!threads.contains(thread) && !SHARED_THREAD.matcher(thread.getName()).matches()) {
+                if (!threads.contains(thread)
+                        && !SHARED_THREAD.matcher(thread.getName()).matches()) {
                     thread.join(STOP_MILLIS);
                     if (thread.isAlive()) {
                         return Optional.of("the thread " + thread.getName());
@@ -75,7 +116,9 @@ system = new SystemTraces();
 
     private Optional<String> property() {
         Properties now = System.getProperties();
-        now.keySet().removeIf(name -> !properties.containsKey(name) && LAZY_PROPERTY.matcher(name.toString()).matches());
+        now.keySet()
+                .removeIf(name -> !properties.containsKey(name)
+                        && LAZY_PROPERTY.matcher(name.toString()).matches());
         return difference(properties, now).map(name -> "the system property " + name);
     }
 
@@ -95,19 +138,24 @@ system = new SystemTraces();
     private static Map<String, Object> defaults() {
         Logger root = Logger.getLogger("");
         Map<String, Object> all = new HashMap<>();
-        all.put("locale", List.of(
-                Locale.getDefault(), Locale.getDefault(Locale.Category.FORMAT), Locale.getDefault(Locale.Category.DISPLAY)));
+        all.put(
+                "locale",
+                List.of(
+                        Locale.getDefault(),
+                        Locale.getDefault(Locale.Category.FORMAT),
+                        Locale.getDefault(Locale.Category.DISPLAY)));
         all.put("time zone", TimeZone.getDefault());
         all.put("standard stream", Arrays.asList(System.in, System.out, System.err));
         all.put("root logger", Arrays.asList(root.getLevel(), List.of(root.getHandlers())));
         all.put("handler of uncaught exceptions", Thread.getDefaultUncaughtExceptionHandler());
         all.put("security manager", System.getSecurityManager());
-        all.put("security provider", Stream.of(Security.getProviders()).map(Object::getClass).toList());
+        all.put(
+                "security provider",
+                Stream.of(Security.getProviders()).map(Object::getClass).toList());
         all.put("authenticator", Authenticator.getDefault());
         all.put("cookie handler", CookieHandler.getDefault());
         all.put("proxy selector", ProxySelector.getDefault());
         all.put("response cache", ResponseCache.getDefault());
-        all.put("host name verifier", HttpsURLConnection.getDefaultHostnameVerifier());
         all.put("factory of URL handlers", hasUrlHandlers());
         return all;
     }
@@ -133,6 +181,7 @@ system = new SystemTraces();
     private static boolean holdsTooMuch() {
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory() > MAX_HEAP_BYTES
                 || ManagementFactory.getMemoryPoolMXBeans().stream()
-                        .anyMatch(pool -> pool.getName().equals("Metaspace") && pool.getUsage().getUsed() > MAX_METASPACE_BYTES);
+                        .anyMatch(pool -> pool.getName().equals("Metaspace")
+                                && pool.getUsage().getUsed() > MAX_METASPACE_BYTES);
     }
 }

@@ -13,7 +13,14 @@ import java.util.Optional;
 
 /** The messages from a worker to a job's process. */
 public sealed interface ToChild
-        permits ToChild.Begin, ToChild.End, ToChild.Found, ToChild.Run, ToChild.Cancel, ToChild.Renew, ToChild.Granted, ToChild.AskStack {
+        permits ToChild.Begin,
+                ToChild.End,
+                ToChild.Found,
+                ToChild.Run,
+                ToChild.Cancel,
+                ToChild.Renew,
+                ToChild.Granted,
+                ToChild.AskStack {
     /**
      * The first message about a job. The token travels only here, since other users can read the arguments and the environment of a
      * process.
@@ -50,7 +57,7 @@ public sealed interface ToChild
 
     record AskStack(AttemptId attempt) implements ToChild {}
 
-/** Replaces the certificate that came with {@link Begin}. */
+    /** Replaces the certificate that came with {@link Begin}. */
     record Renew(Bundle.Text certificate) implements ToChild {}
 
     /** The answer to {@link FromChild.Find}. */

@@ -64,7 +64,7 @@ final class ChildProcess {
     private final LogTail log;
     private final Map<AttemptId, Pending> pending = new ConcurrentHashMap<>();
     private final Map<AttemptId, CompletableFuture<TaskStack>> askedStacks = new ConcurrentHashMap<>();
-private final Executor messages = new DaemonThreads("task-message").atMost(1);
+    private final Executor messages = new DaemonThreads("task-message").atMost(1);
     private final Executor granting = new DaemonThreads("task-grant").atMost(1);
     /** The job's code could otherwise queue requests without end. */
     private final Semaphore roomForAsks = new Semaphore(64);
@@ -73,7 +73,7 @@ private final Executor messages = new DaemonThreads("task-message").atMost(1);
 
     private volatile JobMapOutputs outputs;
     private volatile boolean inherited;
-    
+
     /** Whether the job may have other processes on this worker. */
     private volatile boolean hasSiblings;
 
@@ -124,17 +124,22 @@ private final Executor messages = new DaemonThreads("task-message").atMost(1);
     static ChildProcess start(
             TaskProcesses how,
             TaskJvm jvm,
-            Workspace workspace, JobSubmission job, Optional<AttemptId> alone,
+            Workspace workspace,
+            JobSubmission job,
+            Optional<AttemptId> alone,
             ScheduledExecutorService timer,
             LogSink first)
             throws IOException {
         Optional<TaskUser> user = workspace.user();
-Path directory = workspace.workingDirectory();
+        Path directory = workspace.workingDirectory();
         PrivateFiles.makeDirectories(directory);
         List<String> command = new ArrayList<>();
         // Only the job's user may make a directory there.
-        alone.ifPresent(id -> command.addAll(
-                List.of("/bin/sh", "-c", "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\"", "./" + WorkerContext.PROCESS_DIRECTORY + id.name())));
+        alone.ifPresent(id -> command.addAll(List.of(
+                "/bin/sh",
+                "-c",
+                "mkdir -p \"$0\" && cd \"$0\" && exec \"$@\"",
+                "./" + WorkerContext.PROCESS_DIRECTORY + id.name())));
         command.addAll(TaskProcessMain.LAUNCHER);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         List<String> flags = new ArrayList<>();
@@ -157,7 +162,8 @@ Path directory = workspace.workingDirectory();
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));
         command.add(TaskProcessMain.class.getName());
-        ProcessGroup group = ProcessGroup.start(command, directory, user, how.buckets().isPresent());
+        ProcessGroup group =
+                ProcessGroup.start(command, directory, user, how.buckets().isPresent());
         ChildProcess child = new ChildProcess(
                 job.jvmPerTask(), jvm, group, how.buckets().map(file -> file.grantsOf(job.user())), timer);
         child.lastLog = first;
@@ -240,8 +246,8 @@ Path directory = workspace.workingDirectory();
         try {
             attempt.begin(() -> cancel(id));
             begun.join();
-pipe.write(new ToChild.Run(assignment));
-attempt.stacksFrom(() -> askStack(id));
+            pipe.write(new ToChild.Run(assignment));
+            attempt.stacksFrom(() -> askStack(id));
         } catch (CancellationException e) {
             pending.remove(id);
             end.complete(ExitReport.cancelled(id));
@@ -256,11 +262,14 @@ attempt.stacksFrom(() -> askStack(id));
         Report report = end.join();
         pending.remove(id);
         attempt.end();
-Optional.ofNullable(askedStacks.remove(id)).ifPresent(asked -> asked.complete(TaskStack.notRunning(id)));
+        Optional.ofNullable(askedStacks.remove(id)).ifPresent(asked -> asked.complete(TaskStack.notRunning(id)));
         if (report instanceof Report.Failed || attempt.cancelled()) {
             troubled = true;
         }
-        if (inherited && !attempt.cancelled() && report instanceof Report.Failed failed && failed.kind() != ErrorKind.RETRYABLE) {
+        if (inherited
+                && !attempt.cancelled()
+                && report instanceof Report.Failed failed
+                && failed.kind() != ErrorKind.RETRYABLE) {
             suspect = true;
         }
         return report;
@@ -284,7 +293,7 @@ Optional.ofNullable(askedStacks.remove(id)).ifPresent(asked -> asked.complete(Ta
 
     /** Sends the process its job's certificate, unless it has this one. */
     synchronized void renew(String job, Bundle.Text current) {
- if (certificate != null && job.equals(job()) && !current.equals(certificate)) {
+        if (certificate != null && job.equals(job()) && !current.equals(certificate)) {
             certificate = current;
             post(new ToChild.Renew(current));
         }
@@ -292,13 +301,15 @@ Optional.ofNullable(askedStacks.remove(id)).ifPresent(asked -> asked.complete(Ta
 
     /** Does not block, since threads that serve all jobs call this, and the process may have stopped reading. */
     private CompletableFuture<Void> post(ToChild message) {
-        return CompletableFuture.runAsync(() -> {
-            try {
-                pipe.write(message);
-            } catch (IOException e) {
-                LOG.debug("the process of {} accepts no messages: {}", job(), e.toString());
-            }
-        }, messages);
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        pipe.write(message);
+                    } catch (IOException e) {
+                        LOG.debug("the process of {} accepts no messages: {}", job(), e.toString());
+                    }
+                },
+                messages);
     }
 
     /** Kills the process if the attempt still runs: its code ignored the interrupt. */
@@ -360,7 +371,8 @@ Optional.ofNullable(askedStacks.remove(id)).ifPresent(asked -> asked.complete(Ta
             if (pending.containsKey(hold.map())) {
                 outputs.add(hold.map(), hold.output().output());
             }
-        } else if (message instanceof FromChild.Vacated answer) { vacated.complete(answer.trace());
+        } else if (message instanceof FromChild.Vacated answer) {
+            vacated.complete(answer.trace());
         } else if (message instanceof FromChild.Stack sent) {
             CompletableFuture<TaskStack> asked = askedStacks.remove(sent.stack().attempt());
             if (asked != null && Wire.of(TaskStack.class).encode(sent.stack()).length <= MAX_INTERIM_BYTES) {
@@ -435,7 +447,6 @@ Optional.ofNullable(askedStacks.remove(id)).ifPresent(asked -> asked.complete(Ta
         ExitReport known = exit;
         pending.values()
                 .forEach(one -> one.end().complete(known.of(one.attempt().id())));
-        
     }
 
     private void kill() {

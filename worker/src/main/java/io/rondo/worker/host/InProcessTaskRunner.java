@@ -47,7 +47,7 @@ public final class InProcessTaskRunner implements TaskRunner {
             return attempts.run(assignment, code, attempt, submission.taskTimeout(), () -> "");
         }
         attempt.measure();
-// Test runners replace the streams at any time. Who runs a test wants to see what its tasks print.
+        // Test runners replace the streams at any time. Who runs a test wants to see what its tasks print.
         AttemptOutput.intercept(!ProcessLog.isOfDaemon());
         AttemptOutput output = new AttemptOutput(attempt.id().job(), submission.user(), log);
         return output.during(() -> attempts.run(assignment, code, attempt, submission.taskTimeout(), output::tail));

@@ -25,9 +25,11 @@ class HeapSizesTest {
         "32768, 8, 2048, 512, 24576, 512, 128",
         "4096, 2, 1024, 4000, 4000, 4000, 192"
     })
-    void heapsFollowTheMachineAndTheSlots(long machine, int slots, long own, long set, long total, long heap, long young) {
+    void heapsFollowTheMachineAndTheSlots(
+            long machine, int slots, long own, long set, long total, long heap, long young) {
         TaskMemory memory = new HeapSizes(set << 20, 0, machine << 20, own << 20).memory(slots, NONE);
-        List<String> options = new TaskJvm(memory.processFor(new TaskRequests(Map.of()), slots, false), NONE, false).options(List.of());
+        List<String> options = new TaskJvm(memory.processFor(new TaskRequests(Map.of()), slots, false), NONE, false)
+                .options(List.of());
 
         assertEquals(total << 20, memory.total());
         assertTrue(options.containsAll(List.of("-Xmx" + heap + "m", "-Xmn" + young + "m")), options::toString);

@@ -67,7 +67,8 @@ final class AttemptPage {
                         facts(
                                 fact("Time", duration(attempt.millis())),
                                 fact("Started", time(attempt.started())),
-                                fact("Worker", attempt.worker()), HeapUse.in(attempt.counters()).map(heap -> fact("Memory", heap.text()))),
+                                fact("Worker", attempt.worker()),
+                                HeapUse.in(attempt.counters()).map(heap -> fact("Memory", heap.text()))),
                         tag(
                                 "div",
                                 attempt.message().isEmpty()
@@ -79,9 +80,12 @@ final class AttemptPage {
                                         .map(stage -> section(
                                                 "steps",
                                                 "Steps of stage " + stage.name(),
-                                                StepList.whole(stage, attempt.counters()).html()))),
-                        tag("div", attempt.outcome() == AttemptRun.Outcome.RUNNING ? stack(client, attempt.id()) : null),
-log(client, attempt.id(), whole),
+                                                StepList.whole(stage, attempt.counters())
+                                                        .html()))),
+                        tag(
+                                "div",
+                                attempt.outcome() == AttemptRun.Outcome.RUNNING ? stack(client, attempt.id()) : null),
+                        log(client, attempt.id(), whole),
                         section("attempts", "Attempts of this task", AttemptListPage.attempts(task, profile)),
                         section("counters", "Counters", JobPage.counters(attempt.counters()))));
     }
@@ -89,8 +93,12 @@ log(client, attempt.id(), whole),
     /** An older master has no stacks, which must not cost the rest of the page. */
     private static Html stack(JobClient client, AttemptId attempt) {
         try {
-            TaskStack stack = client.stacks(attempt.job(), attempt.name()).stacks().stream().findFirst().orElseGet(() -> TaskStack.notRunning(attempt));
-            return section("stack", "Stack",
+            TaskStack stack = client.stacks(attempt.job(), attempt.name()).stacks().stream()
+                    .findFirst()
+                    .orElseGet(() -> TaskStack.notRunning(attempt));
+            return section(
+                    "stack",
+                    "Stack",
                     tag("p.muted", stack.state(), stack.heap().map(heap -> " · " + heap.text())),
                     stack.frames().isEmpty() ? null : tag("pre", String.join("\n", stack.frames())));
         } catch (RondoException e) {

@@ -232,7 +232,8 @@ final class StageGraphChart {
                     List<StageInput> all = StageInput.of(stage, byNumber);
                     return row(
                             row(link(attempts(stage), stage.spec().name()), tag("small", progress(stage))),
-                            StepList.whole(stage.spec(), stage.profile().counters()).html(),
+                            StepList.whole(stage.spec(), stage.profile().counters())
+                                    .html(),
                             Stream.concat(
                                     all.stream().limit(MAX_LISTED_INPUTS).map(input -> tag("div", input.text())),
                                     all.size() > MAX_LISTED_INPUTS

@@ -77,8 +77,9 @@ record StageSection(JobProfile job, ShownStage shown, StageProfile stage) {
                         spills == 0
                                 ? "no spills"
                                 : count(spills, "spill") + " of " + bytes(stage.counter(AttemptRun.SPILLED_BYTES))
-                                        + " in all", HeapUse.in(stage.counters()).map(heap -> " · " + heap.text())),
-StepList.whole(shown.spec(), stage.counters()).html(),
+                                        + " in all",
+                        HeapUse.in(stage.counters()).map(heap -> " · " + heap.text())),
+                StepList.whole(shown.spec(), stage.counters()).html(),
                 tag(
                         "div.spreads",
                         spread("Time", stage.millis(), Quantities::duration),

@@ -24,13 +24,25 @@ record StepList(List<Html> lines) {
         return of(
                 stage,
                 stage.described().limitedTo(max),
-                step -> step.note().isEmpty() ? step.brief() : step.brief() + " (" + step.note() + ")", Map.of());
+                step -> step.note().isEmpty() ? step.brief() : step.brief() + " (" + step.note() + ")",
+                Map.of());
     }
 
-    private static StepList of(StageSpec stage, StageDescription description, Function<StepDescription, String> text, Map<String, Long> counters) {
+    private static StepList of(
+            StageSpec stage,
+            StageDescription description,
+            Function<StepDescription, String> text,
+            Map<String, Long> counters) {
         List<Html> lines = new ArrayList<>();
         for (StepDescription step : description.steps()) {
-            lines.add(tag("li", tag("span", text.apply(step)), " ", tag("code", step.location()), counters.isEmpty() ? null : tag("b.rows", " ", step.rows(counters).map(rows -> count(rows, "row")))));
+            lines.add(tag(
+                    "li",
+                    tag("span", text.apply(step)),
+                    " ",
+                    tag("code", step.location()),
+                    counters.isEmpty()
+                            ? null
+                            : tag("b.rows", " ", step.rows(counters).map(rows -> count(rows, "row")))));
         }
         if (lines.isEmpty()) {
             lines.add(tag("li", tag("span", stage.steps())));

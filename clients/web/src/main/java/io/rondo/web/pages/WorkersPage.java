@@ -60,7 +60,8 @@ final class WorkersPage {
                                         List.of(
                                                 "Worker",
                                                 "State",
-                                                "Slots", "#Memory for tasks",
+                                                "Slots",
+                                                "#Memory for tasks",
                                                 "Load per processor",
                                                 "Scratch disk",
                                                 "#Map outputs",
@@ -79,7 +80,10 @@ final class WorkersPage {
         return row(
                 row(tag("b", worker.worker()), tag("small", worker.host())),
                 badge(worker.state()),
-                slots(worker.running(), worker.slots()), Optional.ofNullable(worker.memory()).filter(memory -> memory.total() > 0).map(memory -> bytes(memory.total())),
+                slots(worker.running(), worker.slots()),
+                Optional.ofNullable(worker.memory())
+                        .filter(memory -> memory.total() > 0)
+                        .map(memory -> bytes(memory.total())),
                 health.map(WorkerHealth::load).map(WorkersPage::load),
                 health.map(known -> disk(known.scratchFree(), known.scratchSize())),
                 count(worker.outputs()),

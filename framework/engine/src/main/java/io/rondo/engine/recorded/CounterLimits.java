@@ -37,7 +37,12 @@ public final class CounterLimits {
 
     /** How many more counters of the engine a task with these may have. */
     public static long roomOfEngine(Collection<String> names) {
-        return Math.max(0, MAX_OF_ENGINE - names.stream().filter(name -> !CounterNames.isProgram(name)).count());
+        return Math.max(
+                0,
+                MAX_OF_ENGINE
+                        - names.stream()
+                                .filter(name -> !CounterNames.isProgram(name))
+                                .count());
     }
 
     /** Whether the program's counters are at most {@link #MAX_FOREIGN}, and their names short enough on average. */

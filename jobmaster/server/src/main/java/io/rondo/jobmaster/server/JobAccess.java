@@ -70,7 +70,8 @@ final class JobAccess implements AutoCloseable {
                         WorkerProtocol.REPORT,
                         WorkerProtocol.HAS_ENDED,
                         WorkerProtocol.CALLERS,
-                        LogProtocol.APPEND, LogProtocol.SEND_STACK,
+                        LogProtocol.APPEND,
+                        LogProtocol.SEND_STACK,
                         QueueProtocol.LIST)
                 .forEach(method -> byRoleAlone(services, method));
         byRoleAlone(services, ClusterProtocol.ANNOUNCE_SETTINGS);
@@ -86,7 +87,11 @@ final class JobAccess implements AutoCloseable {
         return services.on(ClientProtocol.SUBMIT, this::submit)
                 .on(ClientProtocol.LIST, this::list)
                 .on(ClientProtocol.WATCH, this::watch)
-                .on(LogProtocol.READ, this::readLogs).on(LogProtocol.READ_STACKS, (ask, caller) -> asOwner(caller, "ReadStacks", ask.job(), () -> call(LogProtocol.READ_STACKS, ask, caller)))
+                .on(LogProtocol.READ, this::readLogs)
+                .on(
+                        LogProtocol.READ_STACKS,
+                        (ask, caller) -> asOwner(
+                                caller, "ReadStacks", ask.job(), () -> call(LogProtocol.READ_STACKS, ask, caller)))
                 .on(QueueProtocol.CHANGE, this::changeQueues)
                 .on(
                         ClientProtocol.PROFILE,

@@ -68,7 +68,7 @@ public final class JobMaster implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("jobmaster-timer"));
     private final LongPolls jobPolls = new LongPolls(timer);
     private final LongPolls workerPolls = new LongPolls(timer);
-private final StackRequests stacks = new StackRequests(workerPolls::wake);
+    private final StackRequests stacks = new StackRequests(workerPolls::wake);
 
     /** As last seen in ZooKeeper. */
     private volatile List<Membership.Member> members = List.of();
@@ -243,9 +243,7 @@ private final StackRequests stacks = new StackRequests(workerPolls::wake);
                 .on(ClientProtocol.LIST, (request, caller) -> list(request, caller))
                 .on(ClientProtocol.PROFILE, (request, caller) -> profiles.profile(request.job(), caller))
                 .on(ClientProtocol.ATTEMPTS, profiles::search)
-                .on(
-                        ClientProtocol.SHOW,
-                        (request, caller) -> details(request.job(), caller))
+                .on(ClientProtocol.SHOW, (request, caller) -> details(request.job(), caller))
                 .on(
                         ClientProtocol.KILL,
                         (request, caller) -> lookup.status(
@@ -274,9 +272,14 @@ private final StackRequests stacks = new StackRequests(workerPolls::wake);
                         LogProtocol.READ,
                         (request, caller) ->
                                 status(request.job()).thenCompose(job -> logs.read(job, request, caller.gone())))
-                .on(LogProtocol.READ_STACKS, (request, caller) -> details(request.job(), caller).thenCompose(job -> stacks.read(job, request.attempt())))
-.on(LogProtocol.SEND_STACK, (stack, caller) -> CompletableFuture.completedFuture(stacks.answered(stack)))
-.on(
+                .on(
+                        LogProtocol.READ_STACKS,
+                        (request, caller) ->
+                                details(request.job(), caller).thenCompose(job -> stacks.read(job, request.attempt())))
+                .on(
+                        LogProtocol.SEND_STACK,
+                        (stack, caller) -> CompletableFuture.completedFuture(stacks.answered(stack)))
+                .on(
                         QueueProtocol.LIST,
                         (request, caller) -> ask(caller, new JobCommand.ListQueues(), QueueProtocol.QueueList.class))
                 .on(
@@ -313,7 +316,8 @@ private final StackRequests stacks = new StackRequests(workerPolls::wake);
         workerAddresses.admit(request, caller);
         return workerPolls.ask(
                 request.worker(),
-                () -> ask(caller, new JobCommand.Poll(request, caller.levels()), Work.class).thenApply(work -> work.withStacks(stacks.takeFor(request.worker()))),
+                () -> ask(caller, new JobCommand.Poll(request, caller.levels()), Work.class)
+                        .thenApply(work -> work.withStacks(stacks.takeFor(request.worker()))),
                 Work::worthwhile,
                 longestPoll);
     }

@@ -42,7 +42,8 @@ final class StackRequests {
                 .filter(one -> one.state().equals(AttemptRun.Outcome.RUNNING.name()) && selected.test(one.attempt()))
                 .sorted(Comparator.comparingLong(AttemptInfo::started))
                 .toList();
-        List<CompletableFuture<TaskStack>> answers = running.stream().limit(MAX_STACKS).map(this::ask).toList();
+        List<CompletableFuture<TaskStack>> answers =
+                running.stream().limit(MAX_STACKS).map(this::ask).toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                 .thenApply(all -> new LogProtocol.Stacks(
                         answers.stream().map(CompletableFuture::join).toList(), running.size() - answers.size()));
@@ -50,7 +51,8 @@ final class StackRequests {
 
     private CompletableFuture<TaskStack> ask(AttemptInfo attempt) {
         AttemptId id = attempt.attempt();
-        Asked asked = open.computeIfAbsent(id, first -> new Asked(attempt.worker(), new AtomicBoolean(), new CompletableFuture<>()));
+        Asked asked = open.computeIfAbsent(
+                id, first -> new Asked(attempt.worker(), new AtomicBoolean(), new CompletableFuture<>()));
         wakeWorker.accept(attempt.worker());
         return asked.answer()
                 .completeOnTimeout(TaskStack.unanswered(id), ANSWER_SECONDS, TimeUnit.SECONDS)
@@ -69,7 +71,9 @@ final class StackRequests {
     }
 
     WorkerProtocol.Acknowledged answered(TaskStack stack) {
-        Optional.ofNullable(stack.attempt()).map(open::get).ifPresent(asked -> asked.answer().complete(stack));
+        Optional.ofNullable(stack.attempt())
+                .map(open::get)
+                .ifPresent(asked -> asked.answer().complete(stack));
         return new WorkerProtocol.Acknowledged();
     }
 }

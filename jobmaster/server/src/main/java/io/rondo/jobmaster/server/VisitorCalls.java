@@ -28,7 +28,8 @@ record VisitorCalls(RpcServices checked) {
             ClientProtocol.ATTEMPTS,
             ClientProtocol.WORKERS,
             QueueProtocol.LIST,
-            LogProtocol.READ, LogProtocol.READ_STACKS);
+            LogProtocol.READ,
+            LogProtocol.READ_STACKS);
 
     CompletionStage<ClientProtocol.VisitorReply> serve(ClientProtocol.VisitorCall call, Caller web) {
         // A caller without a name would count as the owner of a cluster without certificates.

@@ -241,7 +241,7 @@ public enum SettingKey {
             "0",
             SettingRule.SIZE,
             "The heap of the process that runs one job's tasks on a worker, unless the job asks for more;"
-                    + " 0 means the size of the worker's own heap."),
+                    + " 0 means a size that follows the worker's memory and slots."),
     RUN_DIRECTORY(
             "rondo.run-directory",
             "",

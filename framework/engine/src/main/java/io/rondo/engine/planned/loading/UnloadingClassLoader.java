@@ -28,6 +28,11 @@ public class UnloadingClassLoader extends URLClassLoader {
         super(urls, parent);
     }
 
+    /** Whether code of this loader has used a class, such as one of the JDK. */
+    public boolean hasUsed(String className) {
+        return findLoadedClass(className) != null;
+    }
+
     @Override
     public void close() throws IOException {
         try {
@@ -42,7 +47,7 @@ public class UnloadingClassLoader extends URLClassLoader {
     /** Runs the job's code, so the jars must still be open. */
     private void release() throws IOException {
         releaseThreads();
-        if (findLoadedClass("java.sql.DriverManager") != null) { // one of our classes has referred to it
+        if (hasUsed("java.sql.DriverManager")) {
             removeDrivers();
         }
         ResourceBundle.clearCache(this);

@@ -28,7 +28,9 @@ public final class ShuffleCounters {
     /** The totals of a job without these counters and those of steps and heaps, whose sums over several stages mean nothing. */
     public static Map<String, Long> without(Map<String, Long> totals) {
         Map<String, Long> others = new TreeMap<>(totals);
-        others.keySet().removeIf(name -> name.startsWith(PREFIX) || name.startsWith(StepRows.PREFIX) || name.startsWith(HeapUse.PREFIX));
+        others.keySet()
+                .removeIf(name ->
+                        name.startsWith(PREFIX) || name.startsWith(StepRows.PREFIX) || name.startsWith(HeapUse.PREFIX));
         return others;
     }
 }

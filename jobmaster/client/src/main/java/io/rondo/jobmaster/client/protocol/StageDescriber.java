@@ -33,7 +33,7 @@ record StageDescriber(StageGraph graph, StageNumbers numbers) {
         final Set<String> names = new LinkedHashSet<>();
         final Set<String> runs = new LinkedHashSet<>();
         String note = "";
-int lastStep = PlanNode.NONE;
+        int lastStep = PlanNode.NONE;
     }
 
     StageDescription describe(Stage stage) {
@@ -59,7 +59,7 @@ int lastStep = PlanNode.NONE;
                 }
             }
             work.names.addAll(places(operator));
-work.lastStep = Math.max(work.lastStep, operator.step());
+            work.lastStep = Math.max(work.lastStep, operator.step());
             if (!operator.reason().isEmpty()) {
                 work.runs.add(operator.reason());
             }
@@ -137,7 +137,8 @@ work.lastStep = Math.max(work.lastStep, operator.step());
                 work.note,
                 shortened(call.file()),
                 call.line(),
-                shortened(String.join(", ", work.runs)), rows.numberOf(work.lastStep));
+                shortened(String.join(", ", work.runs)),
+                rows.numberOf(work.lastStep));
     }
 
     private static String shortened(String name) {

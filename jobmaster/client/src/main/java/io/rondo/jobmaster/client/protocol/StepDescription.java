@@ -21,7 +21,14 @@ import java.util.Optional;
  * @param rowCounter the number of the counter of its rows, or 0
  */
 public record StepDescription(
-        String verb, List<String> names, int moreNames, String note, String file, int line, String runs, int rowCounter) {
+        String verb,
+        List<String> names,
+        int moreNames,
+        String note,
+        String file,
+        int line,
+        String runs,
+        int rowCounter) {
     private static final int SHORT_NAME = 24;
 
     public StepDescription {
@@ -31,7 +38,8 @@ public record StepDescription(
         runs = requireNonNullElse(runs, "");
     }
 
-    public StepDescription(String verb, List<String> names, int moreNames, String note, String file, int line, String runs) {
+    public StepDescription(
+            String verb, List<String> names, int moreNames, String note, String file, int line, String runs) {
         this(verb, names, moreNames, note, file, line, runs, 0);
     }
 

@@ -24,6 +24,9 @@ public final class StepRows {
     /** Later steps of a stage are not counted, since the engine's counters are limited in number. */
     private static final int MAX_STEPS = 20;
 
+    private static final Set<OperatorKind> COUNT_THEMSELVES =
+            Set.of(OperatorKind.SCAN, OperatorKind.SCAN_BYTES, OperatorKind.WRITE, OperatorKind.WRITE_COLUMNS);
+
     /** By step, in the order of their numbers: the nodes that take all its rows, unless a join's strategy leaves them out. */
     private final Map<Integer, List<Integer>> takers = new LinkedHashMap<>();
 
@@ -31,14 +34,18 @@ public final class StepRows {
         List<PlanNode> nodes = graph.physical().nodesOf(stage);
         Map<Integer, Set<Integer>> sources = new HashMap<>();
         for (PlanNode node : nodes) {
-            node.consumers().forEach(id -> sources.computeIfAbsent(id, first -> new HashSet<>()).add(node.step()));
+            node.consumers()
+                    .forEach(id -> sources.computeIfAbsent(id, first -> new HashSet<>())
+                            .add(node.step()));
         }
         for (PlanNode node : nodes) {
-            Set<Integer> from = sources.getOrDefault(node.id(), Set.of(node.step()));
-            if (from.size() == 1 && !from.contains(node.step()) && node.operator() != OperatorKind.REJECTS) {
+            Set<Integer> from = sources.getOrDefault(node.id(), new HashSet<>());
+            from.remove(node.step());
+            if (from.size() == 1
+                    && node.operator() != OperatorKind.REJECTS) { // after a union it has several steps' rows
                 add(from.iterator().next(), node);
             }
-            if (node.operator() == OperatorKind.WRITE || node.operator() == OperatorKind.WRITE_COLUMNS) {
+            if (COUNT_THEMSELVES.contains(node.operator())) {
                 add(node.step(), node);
             }
         }
@@ -63,7 +70,9 @@ public final class StepRows {
     public Map<String, Long> counters(IntToLongFunction taken) {
         Map<String, Long> counters = new LinkedHashMap<>();
         for (List<Integer> nodes : takers.values()) {
-            counters.put(counter(counters.size() + 1), nodes.stream().mapToLong(taken::applyAsLong).max().orElse(0));
+            counters.put(
+                    counter(counters.size() + 1),
+                    nodes.stream().mapToLong(taken::applyAsLong).max().orElse(0));
         }
         return counters;
     }

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a running attempt does at this moment. 
+ * What a running attempt does at this moment.
  *
  * @param state of its thread, with the lock that it waits for; or why there are no frames
  * @param frames the innermost first
@@ -21,8 +21,10 @@ public record TaskStack(AttemptId attempt, String state, List<String> frames, Op
     }
 
     public static TaskStack unanswered(AttemptId attempt) {
-        return new TaskStack(attempt, "no answer: its process may be collecting garbage, or its worker is unreachable or older than 0.5.0", List.of(), Optional.empty());
+        return new TaskStack(
+                attempt,
+                "no answer: its process may be collecting garbage, or its worker is unreachable or older than 0.5.0",
+                List.of(),
+                Optional.empty());
     }
-
-    
 }

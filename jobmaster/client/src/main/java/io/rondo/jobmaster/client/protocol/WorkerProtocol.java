@@ -81,7 +81,8 @@ public final class WorkerProtocol {
             boolean leaving,
             boolean isolating,
             WorkerHealth health,
-            String version, TaskMemory memory) {
+            String version,
+            TaskMemory memory) {
         /** A poll that tells nothing of the machine. */
         public Poll(
                 String worker,
@@ -108,7 +109,8 @@ public final class WorkerProtocol {
                     leaving,
                     isolating,
                     null,
-                    Release.VERSION, null);
+                    Release.VERSION,
+                    null);
         }
     }
 
@@ -211,8 +213,16 @@ public final class WorkerProtocol {
             List<AttemptId> cancel,
             List<String> forget,
             List<MapLocation> take,
-            boolean left, List<AttemptId> stacks) {
-        public Work(long epoch, boolean register, List<Assignment> start, List<AttemptId> cancel, List<String> forget, List<MapLocation> take, boolean left) {
+            boolean left,
+            List<AttemptId> stacks) {
+        public Work(
+                long epoch,
+                boolean register,
+                List<Assignment> start,
+                List<AttemptId> cancel,
+                List<String> forget,
+                List<MapLocation> take,
+                boolean left) {
             this(epoch, register, start, cancel, forget, take, left, List.of());
         }
 
@@ -227,7 +237,13 @@ public final class WorkerProtocol {
 
         /** Whether there is anything to do, so that the poll must be answered now. */
         public boolean worthwhile() {
-            return register || left || !start.isEmpty() || !cancel.isEmpty() || !forget.isEmpty() || !take.isEmpty() || !stacks.isEmpty();
+            return register
+                    || left
+                    || !start.isEmpty()
+                    || !cancel.isEmpty()
+                    || !forget.isEmpty()
+                    || !take.isEmpty()
+                    || !stacks.isEmpty();
         }
     }
 

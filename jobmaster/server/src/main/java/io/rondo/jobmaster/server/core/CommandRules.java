@@ -50,7 +50,9 @@ final class CommandRules {
         require(poll.version() == null || poll.version().length() <= MAX_NAME, "the version is very long");
         require(poll.slots() >= 0 && poll.slots() <= MAX_SLOTS, poll.slots() + " is not a valid number of slots");
         TaskMemory memory = poll.memory();
-        require(memory == null || (memory.total() >= 0 && memory.sharedHeap() > 0 && memory.singleHeap() > 0), "the memory is not valid");
+        require(
+                memory == null || (memory.total() >= 0 && memory.sharedHeap() > 0 && memory.singleHeap() > 0),
+                "the memory is not valid");
         checkAll(poll.running());
         poll.held()
                 .forEach(outputs ->

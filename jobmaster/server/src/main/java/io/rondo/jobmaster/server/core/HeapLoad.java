@@ -56,7 +56,8 @@ final class HeapLoad {
             return UNLIMITED;
         }
         if (job.submission().jvmPerTask()) {
-            return (int) Math.min(UNLIMITED, Math.max(0, free()) / size(job, true).heap());
+            return (int)
+                    Math.min(UNLIMITED, Math.max(0, free()) / size(job, true).heap());
         }
         if (!fitsSharedProcess(job)) {
             return 0;
@@ -82,7 +83,8 @@ final class HeapLoad {
     }
 
     private boolean hasSharedProcess(Job job) {
-        return committing.contains(job.id()) || (tasksByJob.containsKey(job.id()) && !job.submission().jvmPerTask());
+        return committing.contains(job.id())
+                || (tasksByJob.containsKey(job.id()) && !job.submission().jvmPerTask());
     }
 
     private long free() {
@@ -92,7 +94,9 @@ final class HeapLoad {
         for (String id : jobs) {
             Job job = state.job(id);
             free -= hasSharedProcess(job) ? size(job, false).heap() : 0;
-            free -= job.submission().jvmPerTask() ? tasksByJob.getOrDefault(id, 0) * size(job, true).heap() : 0;
+            free -= job.submission().jvmPerTask()
+                    ? tasksByJob.getOrDefault(id, 0) * size(job, true).heap()
+                    : 0;
         }
         return free;
     }

@@ -257,7 +257,8 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
             effects.add(wakeups.forTasks(shares.wantedUnderLimits()));
         }
         if (!workers.reservations().isEmpty()) { // the job may have found room elsewhere
-            effects.add(new JobEffect.Wake(Set.of(), new TreeSet<>(workers.reservations().keySet())));
+            effects.add(new JobEffect.Wake(
+                    Set.of(), new TreeSet<>(workers.reservations().keySet())));
         }
         memory.toForget(state).ifPresent(job -> forget(job, records, effects, now));
         retention

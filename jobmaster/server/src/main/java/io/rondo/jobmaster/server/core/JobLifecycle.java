@@ -177,7 +177,8 @@ final class JobLifecycle {
         if (largest.isEmpty()) {
             return List.of();
         }
-        String message = "The job asks for " + Quantities.bytes(job.submission().requests().memory())
+        String message = "The job asks for "
+                + Quantities.bytes(job.submission().requests().memory())
                 + " for each task, and the largest worker has " + Quantities.bytes(largest.getAsLong())
                 + " for tasks. Lower rondo.task-memory, or add a larger worker.";
         return abort(job, new Failure("RESOURCE", "too-much-memory", message, "", "", "", ""), now);

@@ -82,7 +82,9 @@ final class PollHandler {
                 poll.isolating(),
                 poll.health(),
                 Release.describe(poll.version()),
-                levels, poll.memory());
+                levels,
+                poll.memory());
+        JobEffect[] advances = abortsThatMayEnd(workers.find(worker.id()), worker);
         workers.registered(worker);
         List<JobRecord> records =
                 missing(poll, now).limit(Results.MAX_LOST).collect(Collectors.toCollection(ArrayList::new));
@@ -98,7 +100,7 @@ final class PollHandler {
             TaskScheduler.Choices choices =
                     new TaskScheduler(state, workers, localMaps, stragglers, shares, live, worker, now).choose();
             workers.reserve(worker.id(), choices.reservedFor());
-for (Attempt early : choices.cancel()) {
+            for (Attempt early : choices.cancel()) {
                 records.add(Preemption.yielded(early, now));
                 cancel.add(early.id());
             }
@@ -109,7 +111,7 @@ for (Attempt early : choices.cancel()) {
             take = migrations.orders(worker, now);
         }
         boolean left = poll.leaving() && records.isEmpty() && migrations.drained(worker.id());
-        return Results.changed(records, new Work(epoch, more, start, cancel, over(poll), take, left));
+        return Results.changed(records, new Work(epoch, more, start, cancel, over(poll), take, left), advances);
     }
 
     /**
@@ -131,6 +133,19 @@ for (Attempt early : choices.cancel()) {
             }
         }
         return List.of();
+    }
+
+    /** An abort waits until the job's attempts have stopped, which only a poll tells. */
+    private JobEffect[] abortsThatMayEnd(Workers.Worker before, Workers.Worker now) {
+        return Stream.ofNullable(before)
+                .flatMap(worker -> worker.running().stream())
+                .filter(id -> !now.running().contains(id))
+                .map(AttemptId::job)
+                .filter(job -> state.job(job) != null && state.job(job).state() == JobState.ABORTING)
+                .sorted()
+                .distinct()
+                .map(JobEffect.Advance::new)
+                .toArray(JobEffect[]::new);
     }
 
     private WorkerProtocol.Assignment assignment(AttemptId id) {

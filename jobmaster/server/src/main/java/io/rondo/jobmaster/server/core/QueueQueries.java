@@ -126,7 +126,8 @@ final class QueueQueries {
                 && workersFor(job.job(), true).stream().allMatch(this::isFull)) {
             return new JobWait(Reason.SLOTS, tasks, newerWorker(job.job(), "every worker with a free slot"));
         }
-        if (workers.reservations().containsValue(job.job().id()) || (!scarce && !workers.reservations().isEmpty())) {
+        if (workers.reservations().containsValue(job.job().id())
+                || (!scarce && !workers.reservations().isEmpty())) {
             return forMemory(job.job(), tasks);
         }
         if (!scarce) {
@@ -146,9 +147,12 @@ final class QueueQueries {
 
     private JobWait forMemory(Job job, int tasks) {
         Collection<String> waiting = workers.reservations().values();
-        return new JobWait(Reason.SLOTS, tasks, waiting.contains(job.id())
-                ? "memory: running tasks leave too little on the workers"
-                : "memory: " + waiting.iterator().next() + " gets it first");
+        return new JobWait(
+                Reason.SLOTS,
+                tasks,
+                waiting.contains(job.id())
+                        ? "memory: running tasks leave too little on the workers"
+                        : "memory: " + waiting.iterator().next() + " gets it first");
     }
 
     private String holders() {

@@ -58,7 +58,7 @@ final class TaskScheduler {
     private final Workers.Worker worker;
     private final long now;
     private final WorkerLoad load;
-private final HeapLoad heaps;
+    private final HeapLoad heaps;
     private final Set<AttemptId> chosen = new LinkedHashSet<>();
     private final List<Attempt> yielding = new ArrayList<>();
 
@@ -92,7 +92,7 @@ private final HeapLoad heaps;
         this.worker = worker;
         this.now = now;
         this.load = new WorkerLoad(state.atWorkers().running(worker.id()));
-this.heaps = new HeapLoad(state, worker);
+        this.heaps = new HeapLoad(state, worker);
     }
 
     private Set<String> eligible() {
@@ -214,7 +214,9 @@ this.heaps = new HeapLoad(state, worker);
             return 0;
         }
         int needed = load.takenFor(job, stage) - worker.slots() + 1;
-        List<Attempt> early = waitingReduces().filter(one -> !one.id().job().equals(job.id())).limit(needed)
+        List<Attempt> early = waitingReduces()
+                .filter(one -> !one.id().job().equals(job.id()))
+                .limit(needed)
                 .toList();
         if (early.size() < needed || shares.shortage(now) == 0 || chooseTasks(job, stage, 1) == 0) {
             return 0;
@@ -289,7 +291,10 @@ this.heaps = new HeapLoad(state, worker);
         }
         for (Job job : state.active()) {
             QueuedJob queued = shares.find(job);
-            if (queued != null && queued.room() > queued.queue().demand().waiting() && jobMayRun(job, worker.id()) && heaps.room(job) > 0) {
+            if (queued != null
+                    && queued.room() > queued.queue().demand().waiting()
+                    && jobMayRun(job, worker.id())
+                    && heaps.room(job) > 0) {
                 stragglers.find(job, worker.id(), now).ifPresent(chosen::add);
             }
             if (!chosen.isEmpty()) {
@@ -329,10 +334,10 @@ this.heaps = new HeapLoad(state, worker);
                 Task task = job.outputTasks().at(number);
                 if (task.idle() && task.readyFor(now) >= 0) {
                     if (heaps.admitStep(job, output)) {
-chosen.add(new AttemptId(job.id(), StageKind.OUTPUT.stage(), number, task.tried()));
-} else {
-reservedFor = job;
-}
+                        chosen.add(new AttemptId(job.id(), StageKind.OUTPUT.stage(), number, task.tried()));
+                    } else {
+                        reservedFor = job;
+                    }
                 }
             }
         }
@@ -357,7 +362,7 @@ reservedFor = job;
             }
         }
         load.add(id, chosen.size() - before);
-heaps.add(job, chosen.size() - before);
+        heaps.add(job, chosen.size() - before);
         return chosen.size() - before;
     }
 

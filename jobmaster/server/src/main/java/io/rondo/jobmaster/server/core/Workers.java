@@ -57,7 +57,8 @@ final class Workers {
             boolean isolating,
             WorkerHealth health,
             String version,
-            FeatureLevels levels, TaskMemory memory) {}
+            FeatureLevels levels,
+            TaskMemory memory) {}
 
     /** How often an output could not be fetched, and which reduce reported that last, and when. */
     private record FetchFailures(int count, AttemptId last, long at) {}
@@ -129,7 +130,7 @@ final class Workers {
         }
         sequences.keySet().retainAll(lastPolls.keySet());
         reservations.keySet().retainAll(lastPolls.keySet());
-prefetch.retain(lastPolls.keySet());
+        prefetch.retain(lastPolls.keySet());
     }
 
     void mapsFinished(String worker, int maps, long now) {
@@ -182,14 +183,17 @@ prefetch.retain(lastPolls.keySet());
     }
 
     private static boolean hasMemoryFor(Worker worker, Job job) {
-        return worker.memory() == null || worker.memory().suffices(job.submission().requests());
+        return worker.memory() == null
+                || worker.memory().suffices(job.submission().requests());
     }
 
     /** The memory of the largest worker, if even that is too small for a task of the job. */
     OptionalLong tooSmallFor(Job job) {
         return known.values().stream().anyMatch(worker -> hasMemoryFor(worker, job))
                 ? OptionalLong.empty()
-                : known.values().stream().mapToLong(worker -> worker.memory().total()).max();
+                : known.values().stream()
+                        .mapToLong(worker -> worker.memory().total())
+                        .max();
     }
 
     void reserve(String worker, Optional<String> job) {

@@ -181,7 +181,11 @@ final class CoreDriver {
                         running,
                         jobs,
                         HeldOutputs.of(held),
-                        leaving, false, null, Release.VERSION, memory.get(worker)),
+                        leaving,
+                        false,
+                        null,
+                        Release.VERSION,
+                        memory.get(worker)),
                 levels.getOrDefault(worker, FeatureLevels.SUPPORTED)));
     }
 

@@ -23,7 +23,8 @@ class MemoryAdmissionTest {
     }
 
     private String submit(String user, int maps, int reduces, String memory) {
-        return driver.submit(Graphs.of(user, Map.of("rondo.task-memory", memory), CoreDriver.submission(maps, reduces, "rondo:/" + user)));
+        return driver.submit(Graphs.of(
+                user, Map.of("rondo.task-memory", memory), CoreDriver.submission(maps, reduces, "rondo:/" + user)));
     }
 
     private static List<String> jobs(List<AttemptId> attempts) {
@@ -41,7 +42,8 @@ class MemoryAdmissionTest {
 
     @Test
     void eachJvmOfATaskCounts() {
-        driver.submit(Graphs.of("ann", Map.of("rondo.jvm-per-task", "true"), CoreDriver.submission(9, 0, "rondo:/ann")));
+        driver.submit(
+                Graphs.of("ann", Map.of("rondo.jvm-per-task", "true"), CoreDriver.submission(9, 0, "rondo:/ann")));
 
         assertEquals(1, join("small", 3).size());
         assertEquals(2, join("large", 4).size());

@@ -1,6 +1,8 @@
 package io.rondo.jobmaster.server.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.jobmaster.client.protocol.AttemptId;
@@ -32,6 +34,19 @@ class PollWakeupsTest {
 
     private static JobCommand says(String worker, Report report) {
         return new JobCommand.Report(new WorkerProtocol.Reports(worker, List.of(report)));
+    }
+
+    @Test
+    void anAbortGoesOnWithThePollThatLacksItsAttemptsAndWaitsForNoTick() {
+        CoreDriver master = new CoreDriver();
+        String job = master.submit(1, 0, "rondo:/out");
+        master.poll("w", master.join("w").get(0));
+        master.send(new JobCommand.Kill(job, "enough", "ann"));
+        assertFalse(master.effects.contains(new JobEffect.FinishInStore(job)));
+
+        master.poll("w");
+
+        assertTrue(master.effects.contains(new JobEffect.FinishInStore(job)));
     }
 
     @Test

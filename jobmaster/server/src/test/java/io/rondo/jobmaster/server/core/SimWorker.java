@@ -46,9 +46,9 @@ final class SimWorker {
     private final boolean failing;
 
     /** For how many jobs at once it has memory; 0 for any number. */
-private final int heaps;
+    private final int heaps;
 
-private boolean reporting;
+    private boolean reporting;
     private boolean registering = true;
     private boolean leaving;
     private long sequence;
@@ -68,7 +68,7 @@ private boolean reporting;
         this.slots = slots;
         this.slowness = simulation.onceIn(5) ? 20 : 1;
         this.failing = simulation.onceIn(8);
-this.heaps = simulation.onceIn(3) ? (slots + 1) / 2 : 0;
+        this.heaps = simulation.onceIn(3) ? (slots + 1) / 2 : 0;
     }
 
     /** Stops when the master allows it, as after SIGTERM. */
@@ -102,7 +102,11 @@ this.heaps = simulation.onceIn(3) ? (slots + 1) / 2 : 0;
                 List.copyOf(running),
                 jobsHere(),
                 registering ? HeldOutputs.of(held) : List.of(),
-                leaving, false, null, Release.VERSION, new TaskMemory(heaps, 1, 1, 1));
+                leaving,
+                false,
+                null,
+                Release.VERSION,
+                new TaskMemory(heaps, 1, 1, 1));
         world.call(new JobCommand.Poll(poll), answer -> ((WorkerProtocol.Work) answer).worthwhile(), answer -> {
             if (!alive) {
                 return;
