@@ -20,6 +20,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -137,6 +138,23 @@ class BatchWritingTest {
         List<Sale> sales = List.of(new Sale(0, null, "é", null, null), new Sale(1, null, "\uDC80", null, null));
         assertThrows(IllegalArgumentException.class, () -> writeBatch(writer, sales, 0, 1));
         assertEquals(1, ((BatchWriter) writer).refusedRow());
+    }
+
+    @Test
+    void theCodesOfAReadersDictionaryHoldOnlyForThatDictionary() throws IOException {
+        record Name(String name) {}
+        List<Name> expected = new ArrayList<>();
+        try (var writer = Parquet.rows("out").format().forValues(Name.class).open(file)) {
+            for (String[] names : new String[][] {{"a", "b", "a"}, {"b", "c", "b"}}) {
+                Column column = Column.ofCompact(Compact.TEXT, names.length);
+                Compact.TEXT.convert(names, Column.ALL_ROWS, 0, names.length, Column.ALL_ROWS, column);
+                column.codes = new long[] {0, 1, 0};
+                column.strings = new String[2];
+                ((BatchWriter) writer).write(new Column[] {column}, Column.ALL_ROWS, names.length);
+                Arrays.stream(names).map(Name::new).forEach(expected::add);
+            }
+        }
+        assertEquals(expected, new MemoryFile("part", file.toByteArray()).rows(Parquet.rows("in", Name.class)));
     }
 
     @Test

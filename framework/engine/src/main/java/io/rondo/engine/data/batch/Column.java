@@ -45,6 +45,12 @@ public final class Column {
      */
     public long[] codes;
 
+    /**
+     * Null unless compact texts come from a dictionary. Then {@link #codes} has their places here, where the string of each is kept
+     * once a function has asked for it.
+     */
+    public String[] strings;
+
     /** Has the objects that {@link #asObjects} has made last. */
     private Column expanded;
 

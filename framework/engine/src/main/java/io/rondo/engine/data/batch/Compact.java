@@ -70,7 +70,17 @@ public enum Compact {
     // Generated getters call these four by their names.
 
     public static String getString(Column column, int row) {
-        return column.isNull(row) ? null : Utf8.decode(column.packed.bytes, column.start(row), column.length(row));
+        if (column.isNull(row)) {
+            return null;
+        }
+        String text = column.strings == null ? null : column.strings[(int) column.codes[row]];
+        if (text == null) {
+            text = Utf8.decode(column.packed.bytes, column.start(row), column.length(row));
+            if (column.strings != null) {
+                column.strings[(int) column.codes[row]] = text;
+            }
+        }
+        return text;
     }
 
     public static BigDecimal getBigDecimal(Column column, int row) {

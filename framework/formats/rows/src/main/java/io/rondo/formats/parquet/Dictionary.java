@@ -13,6 +13,9 @@ final class Dictionary {
 
     private static final int ROWS_PER_SHARED_TEXT = 8;
 
+    /** More strings do not stay in the processor's cache, so that each use of one waits for memory. */
+    private static final int MAX_EAGER_TEXTS = 1024;
+
     /** A batch is sized by the bytes of its pages, so a longer entry must not be copied for each of its rows. */
     private static final int MAX_COPIED_BYTES = 4096;
 
@@ -20,6 +23,7 @@ final class Dictionary {
     private final boolean hasLongEntry;
     private final long[] raw;
     private Object[] objects;
+    private String[] strings;
 
     /** Reads the current page. */
     @SuppressWarnings("deprecation") // writers of the format's first version go on using PLAIN_DICTIONARY
@@ -52,6 +56,16 @@ final class Dictionary {
     /** Whether the rows of a chunk should share the strings of these texts: they repeat often, or one is long. */
     boolean isWorthObjects(long rows) {
         return raw.length <= rows / ROWS_PER_SHARED_TEXT || hasLongEntry;
+    }
+
+    /** Whether shared texts pass as bytes, and get their {@link #strings} only for a function that reads them. */
+    boolean sharesLazily() {
+        return raw.length > MAX_EAGER_TEXTS && !hasLongEntry;
+    }
+
+    String[] strings() {
+        strings = strings != null ? strings : new String[raw.length];
+        return strings;
     }
 
     long raw(int index) {

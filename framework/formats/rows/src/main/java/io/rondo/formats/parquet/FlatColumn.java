@@ -77,6 +77,7 @@ final class FlatColumn implements ColumnReader {
     public void read(long first, int[] rows, int count, Column target) {
         target.nulls = null;
         target.codes = null;
+        target.strings = null;
         if (target.compact != null) {
             target.compact = null;
             target.packed = null;
@@ -102,8 +103,11 @@ final class FlatColumn implements ColumnReader {
 
                 readInPage(rows, from, to, (int) (first - pageStart), target);
                 if (isCompact && conversion.compact == Compact.TEXT) {
-                    compact.packed =
-                            to - from == count ? new ByteOutput(values.bytes, 0, 0) : keepTexts(rows, from, to);
+                    compact.packed = to - from == count ? new ByteOutput(textBytes(), 0, 0) : keepTexts(rows, from, to);
+                    if (sharing && to - from == count) {
+                        target.codes = spareNumbers;
+                        target.strings = dictionary.strings();
+                    }
                 }
                 from = to;
             }
@@ -123,13 +127,17 @@ final class FlatColumn implements ColumnReader {
         }
     }
 
+    private byte[] textBytes() {
+        return sharing ? dictionary.bytes : values.bytes;
+    }
+
     /** Copies the texts of a batch that crosses pages, since the next page takes the place of this one. */
     private ByteOutput keepTexts(int[] rows, int from, int to) {
         ByteOutput texts = from == 0 ? new ByteOutput(Column.BATCH_ROWS) : compact.packed;
         for (int i = from; i < to; i++) {
             if (!compact.isNull(rows[i])) {
                 int start = texts.position;
-                texts.write(values.bytes, compact.start(rows[i]), compact.length(rows[i]));
+                texts.write(textBytes(), compact.start(rows[i]), compact.length(rows[i]));
                 compact.numbers[rows[i]] = Column.span(start, texts.position);
             }
         }
@@ -173,6 +181,12 @@ final class FlatColumn implements ColumnReader {
     }
 
     private boolean staysCompact(long[] raw, int[] rows, int from, int to) {
+        if (isCompact && sharing && dictionary.sharesLazily()) {
+            for (int i = from; i < to; i++) {
+                compact.numbers[rows[i]] = dictionary.raw((int) raw[rows[i]]);
+            }
+            return conversion.toCompact(compact.numbers, dictionary.bytes, rows, from, to, compact.numbers);
+        }
         return isCompact && !sharing && conversion.toCompact(raw, values.bytes, rows, from, to, compact.numbers);
     }
 

@@ -10,6 +10,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.formats.MemoryFile;
 import io.rondo.formats.Parquet;
 import io.rondo.plan.compress.UnreadableInput;
@@ -144,5 +145,21 @@ class LazyColumnsTest {
     private static void assertRefused(String part, Executable read) {
         String message = assertThrows(UnreadableInput.class, read).getMessage();
         assertTrue(message.contains(part), message);
+    }
+
+    @Test
+    void manyRepeatedTextsPassAsBytesAndShareTheirStrings() throws Exception {
+        record City(String name) {}
+        List<City> cities = IntStream.range(0, 25_000)
+                .mapToObj(i -> new City(i % 7 == 6 ? null : "c" + i / 2 % 1500))
+                .toList();
+        MemoryFile file = MemoryFile.of(Parquet.rows("out"), City.class, cities);
+        assertEquals(cities, file.rows(Parquet.rows("in", City.class)));
+        try (var reader = open(file, City.class, Where.ALL)) {
+            ((BatchReader) reader).nextBatch(new int[Column.BATCH_ROWS]);
+            Column names = ((BatchReader) reader).column(0, Column.ALL_ROWS, 2);
+            assertEquals(Compact.TEXT, names.compact);
+            assertSame(names.get(0, String.class), names.get(1, String.class));
+        }
     }
 }

@@ -78,11 +78,15 @@ final class BinaryChunkWriter extends ChunkWriter {
 
     /** Stops at a text that is not UTF-8, and returns where. Only a text that the dictionary lacks is checked and copied. */
     private int addIds(Column texts, int[] rows, int from, int to) {
+        int[] known = dictionary.idsByCode(texts);
         byte[] bytes = texts.packed.bytes;
         for (int i = from; i < to; i++) {
             int row = rows[i];
             if (texts.isNull(row)) {
                 addNull(0, 0);
+                continue;
+            } else if (known != null && known[(int) texts.codes[row]] > 0) {
+                ids[values++] = known[(int) texts.codes[row]] - 1;
                 continue;
             }
             int id = dictionary.find(bytes, texts.start(row), texts.length(row));
@@ -94,6 +98,9 @@ final class BinaryChunkWriter extends ChunkWriter {
                 id = dictionary.addLast();
             }
             ids[values++] = id;
+            if (known != null) {
+                known[(int) texts.codes[row]] = id + 1;
+            }
         }
         return to;
     }

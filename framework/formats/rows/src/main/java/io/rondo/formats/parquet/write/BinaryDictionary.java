@@ -41,6 +41,20 @@ final class BinaryDictionary {
 
     private int[] recentIds = new int[recent.length];
 
+    /** The {@link Column#strings} that stand for the last dictionary of a reader, and the ids of its entries. */
+    private String[] source;
+
+    private int[] sourceIds;
+
+    /** By the codes of a reader's dictionary: an id plus one, or 0. The caller fills it in. Null if the texts have no codes. */
+    int[] idsByCode(Column texts) {
+        if (texts.strings != null && texts.strings != source) {
+            source = texts.strings;
+            sourceIds = new int[source.length];
+        }
+        return texts.strings == null ? null : sourceIds;
+    }
+
     int size() {
         return size;
     }
