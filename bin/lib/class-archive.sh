@@ -92,7 +92,8 @@ archive_flags() {
 
 make_class_archive() { # directory, Java's major version
   local work name=classes.jsa trained=$classpath
-  printf 'Preparing a quick start at this place, once...\n' >&2
+  # A second archive may be made in the middle of a script, which takes what it prints for the command's errors.
+  if [[ -z $preloaded || -t 2 ]]; then printf 'Preparing a quick start at this place, once...\n' >&2; fi
   rm -f "$1/classes.of" "$1/classes.jsa" "$1/classes.aot" || return 1
   work=$(mktemp -d) || return 0
   engine_flags 256
@@ -113,9 +114,9 @@ make_class_archive() { # directory, Java's major version
     trained=$(jars_in_order "$jars/engine" | LINK=$1/jars awk '{ print ENVIRON["LINK"] substr($0, 2) }' | paste -s -d : -)
   fi
   # The user's settings may name a cluster or certificates, so the run has a home of its own.
-  if RONDO_SETTINGS='' RONDO_USER_HOME='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${quiet_flags[@]}" \
+  if RONDO_SETTINGS='' HADOOP_CONF_DIR='' RONDO_USER_HOME='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${quiet_flags[@]}" \
     -Duser.home="$work" -Djava.util.logging.config.file="$root/bin/lib/logging.properties" -cp "$trained" \
-    io.rondo.cli.TrainingRun "$work" </dev/null >/dev/null 2>&1; then
+    "${training[@]}" "$work" </dev/null >/dev/null 2>&1; then
     # The first move may be a copy, which the tasks of a running worker must not see half done. The archive's time must come from
     # the same clock as that of classes.of.
     { mv -f "$work/$name" "$1/$name.new" && touch "$1/$name.new" && mv -f "$1/$name.new" "$1/$name"; } 2>/dev/null || rm -f "$1/$name.new"

@@ -5,7 +5,7 @@
 
 set -euo pipefail
 root=$(cd "${BASH_SOURCE[0]%/*}/../.." && pwd -P)
-installed='' jars=$root/.rondo archive='' preloaded=''
+installed='' jars=$root/.rondo archive='' preloaded='' training=(io.rondo.cli.TrainingRun)
 if [ -d "$root/lib/engine" ]; then installed=1 jars=$root/lib; fi
 
 json=
@@ -150,8 +150,16 @@ engine_flags() { # heap in MiB, unless the user's options limit it; why these, s
   case "$huge_pages" in *'[madvise]'*) flags+=(-XX:+UseTransparentHugePages) ;; esac
 }
 
+# Most of a client's code runs only while it starts, so compiling early costs more than it saves. Netty's native code is never used.
 client_flags() {
-  flags=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx512m)
+  flags=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx512m
+    -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000
+    -Dsun.reflect.inflationThreshold=1000 -Dio.netty.transport.noNative=true)
+}
+
+# At a random address, each page of the class archive is copied and corrected. Daemons, which start once and serve a network, keep one.
+map_archive_in_place() {
+  if [[ $archive == *.jsa ]]; then flags+=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0); fi
 }
 
 # The same results, file names and messages in each language and alphabet, also for what is started from here. Java takes them from the
@@ -200,11 +208,12 @@ prepare() {
   archive_classes
 }
 
-# Called before prepare, for a job that is sure to need an integration. An archive saves little on classes that are not on the class
+# Called before prepare, for a command that is sure to need an integration. An archive saves little on classes that are not on the class
 # path, so these jars go there, and get a second archive. That is only worth making where it lasts, and where the first needs no copies.
-preload() { # integration
+preload() { # integration, the main class and arguments of another training run
   if [[ $jars != *[!A-Za-z0-9/._-]* ]] && [[ -z $installed || -d $jars/$1 ]] && is_writable "$root/.rondo/with-$1"; then
     preloaded=$1
+    if [ $# -gt 1 ]; then training=("${@:2}"); fi
   fi
 }
 

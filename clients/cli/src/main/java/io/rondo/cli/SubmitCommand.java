@@ -235,7 +235,12 @@ public final class SubmitCommand extends Command {
         } else if (line.hasOption("detach")) {
             throw new UsageException("A job in this process ends with it: --detach needs --cluster.", null);
         }
-        if (spark || settings.has(SettingKey.CLUSTER) || line.hasOption("explain") || line.hasOption("mark-read")) {
+        if (settings.has(SettingKey.CLUSTER) && !spark && !line.hasOption("explain")) {
+            try (EarlyConnection cluster = new EarlyConnection(settings)) {
+                return submit(line, words.get(), job, settings, cluster, interruption, lastStep);
+            }
+        }
+        if (spark || line.hasOption("explain") || line.hasOption("mark-read")) {
             Supplier<Engine> opening = () -> spark
                     ? EngineProvider.named(SPARK, "rondo-spark").start(settings)
                     : ClusterEngine.connect(settings);

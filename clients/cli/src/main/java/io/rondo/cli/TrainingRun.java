@@ -57,7 +57,7 @@ final class TrainingRun {
     }
 
     /** Loads the classes of TLS, which each task's process on a network needs. */
-    private static void shakeHands(Path directory) throws GeneralSecurityException, IOException {
+    static void shakeHands(Path directory) throws GeneralSecurityException, IOException {
         Address loopback = new Address("127.0.0.1", 0);
         Authority.create(directory);
         try (Closer closer = new Closer()) {

@@ -66,7 +66,16 @@ public final class TcpBulkNetwork implements BulkNetwork {
         }
     }
 
-    private record IdleConnection(FrameChannel connection, long sinceNanos) {}
+    /** No record: it is compared by identity, and a record's first comparison would delay the end of each command. */
+    private static final class IdleConnection {
+        private final FrameChannel connection;
+        private final long sinceNanos;
+
+        IdleConnection(FrameChannel connection, long sinceNanos) {
+            this.connection = connection;
+            this.sinceNanos = sinceNanos;
+        }
+    }
 
     public TcpBulkNetwork(PeerRole role, Secrets secrets) {
         this(role, secrets, "");
@@ -126,7 +135,7 @@ public final class TcpBulkNetwork implements BulkNetwork {
         }
         ConcurrentLinkedDeque<IdleConnection> connections = fresh ? null : idle.get(peer);
         IdleConnection known = connections == null ? null : connections.pollFirst();
-        return known != null ? known.connection() : connect(peer);
+        return known != null ? known.connection : connect(peer);
     }
 
     private FrameChannel connect(Peer peer) throws IOException {
@@ -195,7 +204,7 @@ public final class TcpBulkNetwork implements BulkNetwork {
 
     private static void closeIdleSince(long nanos, ConcurrentLinkedDeque<IdleConnection> connections) {
         for (IdleConnection last = connections.peekLast();
-                last != null && last.sinceNanos() - nanos <= 0;
+                last != null && last.sinceNanos - nanos <= 0;
                 last = connections.peekLast()) {
             if (connections.removeLastOccurrence(last)) { // false if another thread has taken it
                 close(last);
@@ -206,7 +215,7 @@ public final class TcpBulkNetwork implements BulkNetwork {
     /** A failure to close is only logged. */
     private static void close(IdleConnection connection) {
         Closer closing = new Closer();
-        closing.add(connection.connection());
+        closing.add(connection.connection);
         closing.close();
     }
 
