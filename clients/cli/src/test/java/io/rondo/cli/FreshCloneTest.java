@@ -70,6 +70,7 @@ class FreshCloneTest {
                         "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g -Xmn600m -Dmaven.repo.local="
                                 + directory.resolve("m2"));
         bash.environment().put("RONDO_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Duser.home=" + directory);
+        bash.environment().remove("RONDO_USER_HOME"); // or other tests' commands would find its minicluster
         return bash.redirectErrorStream(true);
     }
 
