@@ -37,8 +37,19 @@ final class DaemonProcesses implements AutoCloseable {
     }
 
     Starting spawn(String name, Class<? extends DaemonCommand> command, int heapMegabytes, String... arguments) {
+        return spawn(name, command, heapMegabytes, List.of(), arguments);
+    }
+
+    /** @param options of the JVM, which yield to the user's */
+    Starting spawn(
+            String name,
+            Class<? extends DaemonCommand> command,
+            int heapMegabytes,
+            List<String> options,
+            String... arguments) {
         List<String> flags = new ArrayList<>(JvmFlags.ofEveryChild());
         flags.add("-XX:+UseParallelGC");
+        flags.addAll(options);
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(UserOptions.ofDaemon(flags, (long) heapMegabytes << 20));

@@ -505,6 +505,7 @@ public final class MiniCluster implements AutoCloseable {
                 networks.secrets()
                         .map(secrets -> TaskProcesses.onOwnMachine(
                                 shape.settings(), masterAddresses(), storeSettings(shape.settings()), secrets))
+                        .map(processes -> processes.sharedBy(shape.workers()))
                         .map(networks.isolatesTasks() ? settings::with : settings::withOnRequest)
                         .orElse(settings),
                 networks.calls(PeerRole.WORKER),

@@ -1,5 +1,6 @@
 package io.rondo.minicluster;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.disk.DataDirectory;
@@ -23,6 +24,7 @@ import io.rondo.worker.WorkerCommand;
 import io.rondo.worker.WorkerSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -295,10 +297,14 @@ public final class ProcessCluster implements AutoCloseable {
     private DaemonProcesses.Starting spawnWorker(int number) {
         String name = "worker-" + number;
         int heap = (int) Math.max(256, Math.min(1_536, (Runtime.getRuntime().maxMemory() >> 20)));
+        long machine =
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+        List<String> share = shape.workers() > 1 ? List.of("-XX:MaxRAM=" + machine / shape.workers()) : List.of();
         return processes.spawn(
                 name,
                 WorkerCommand.class,
                 heap,
+                share,
                 with(name, "--cluster", addresses(), "--scratch", directory("scratch/" + name)));
     }
 
