@@ -77,16 +77,30 @@ unlock() {
   exec 9<&-
 }
 
-# A quarter of the memory, between 256 MiB and 2 GiB, but never more than half.
+# A quarter of the memory, but from 256 MiB to 1 GiB for each processor, and never more than half. One processor may have as much as two.
+# Beyond 31 GiB, each reference would take twice the space.
 # shellcheck disable=SC2120
 heap_megabytes() { # root of /proc and /sys, for tests
-  local total heap
+  local total heap most
   total=$(memory_megabytes "$@")
-  heap=$((total / 4))
-  [ "$heap" -lt 256 ] && heap=256
-  [ "$heap" -gt 2048 ] && heap=2048
-  [ "$heap" -gt $((total / 2)) ] && heap=$((total / 2))
-  echo "$heap"
+  count_processors "$@"
+  heap=$((total / 4 > 256 * processors ? total / 4 : 256 * processors))
+  most=$((1024 * (processors < 2 ? 2 : processors > 31 ? 31 : processors)))
+  heap=$((heap < most ? heap : most))
+  echo $((heap < total / 2 ? heap : total / 2))
+}
+
+# Sets processors to those that the JVM will count: as the user's options say, or the machine's within a container's quota.
+count_processors() { # as above
+  local quota='' period='' groups=${1:-}/sys/fs/cgroup
+  read_user_options
+  if has_user_option '-XX:ActiveProcessorCount=[1-9][0-9]*$'; then
+    processors=${user_option#*=}
+    return
+  fi
+  processors=$(OMP_NUM_THREADS='' nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2)
+  { read -r quota period <"$groups/cpu.max" || { read -r quota <"$groups/cpu/cpu.cfs_quota_us" && read -r period <"$groups/cpu/cpu.cfs_period_us"; }; } 2>/dev/null || true
+  if [[ "$quota $period" =~ ^[1-9][0-9]*\ [1-9][0-9]*$ ]] && ((quota < processors * period)); then processors=$(((quota + period - 1) / period)); fi
 }
 
 # The machine's memory, or less if a container or another control group limits it.
@@ -128,16 +142,17 @@ if [ -t 1 ]; then quiet_flags+=(-Dio.rondo.terminal-output=true); fi # see Termi
 
 engine_flags() { # heap in MiB, unless the user's options limit it; why these, see JvmFlags.java
   heap_is_chosen=${RONDO_HEAP_MB:-}
-  read_user_options
+  count_processors ''
   find_heap_limit "$1"
   set -- "${heap_limit:-$1}"
-  # A large heap starts with room for the table of a broadcast join, which otherwise causes a full collection.
+  local young=$((96 * (processors < 2 ? 2 : processors)))
+  # A large heap starts with room for tables and sorts, which otherwise cause full collections.
   flags=(-XX:+UseParallelGC -XX:+UseCondCardMark -XX:TLABSize=128k
     -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000
     -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=200
     -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=2000000 -XX:InlineSmallCode=1000
     -Dsun.reflect.inflationThreshold=1000
-    "-Xms$(($1 < 256 ? $1 : $1 < 1024 ? 256 : 512))m" "-Xmx${1}m" "-Xmn$(($1 < 768 ? $1 / 4 : 192))m")
+    "-Xms$(($1 < 256 ? $1 : $1 < 1024 ? 256 : $1 / 2))m" "-Xmx${1}m" "-Xmn$(($1 / 4 < young ? $1 / 4 : young))m")
   flags+=(-XX:CompileCommand=quiet)
   local methods
   for methods in engine.executed.operator.{'*::accept',Batch::columns,'Batch::*Keys','JoinProbe::*','ChunkEmitter*::*'} \

@@ -7,7 +7,6 @@ import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
 import io.rondo.client.engine.ClusterEngine;
-import io.rondo.client.engine.Engine;
 import io.rondo.command.Printout;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.storage.Storages;
@@ -32,13 +31,13 @@ final class Explanation {
 
     private Explanation() {}
 
-    /** A cluster that the settings name is asked for the sizes of the inputs. */
+    /** A cluster that the settings name is asked for the sizes of the inputs and of its workers. */
     static Printout of(JobRequest request, Settings settings) {
         if (!settings.has(SettingKey.CLUSTER)) {
             return withoutCluster(request);
         }
-        try (Engine cluster = ClusterEngine.connect(settings)) {
-            return printout(cluster::storage, cluster.paths(), request);
+        try (ClusterEngine cluster = ClusterEngine.connect(settings)) {
+            return printout(cluster::storage, cluster.paths(), cluster.onWorkers(request));
         }
     }
 

@@ -34,7 +34,11 @@ class LaunchScriptTest {
     }
 
     private int heap() throws IOException, InterruptedException {
-        Process bash = bash("heap_megabytes \"$1\"");
+        return heap("nproc() { echo 2; }");
+    }
+
+    private int heap(String machine) throws IOException, InterruptedException {
+        Process bash = bash(machine + "; heap_megabytes \"$1\"");
         String output = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, bash.waitFor());
         return Integer.parseInt(output.strip());
@@ -49,6 +53,18 @@ class LaunchScriptTest {
     }
 
     @Test
+    void theHeapGrowsWithTheProcessorsThatTheJvmMayUse() throws Exception {
+        write("proc/meminfo", "MemTotal:       67108864 kB");
+        assertEquals(8 << 10, heap("nproc() { echo 8; }"));
+        assertEquals(16 << 10, heap("RONDO_JAVA_OPTS=-XX:ActiveProcessorCount=32"));
+        assertEquals(24 << 10, heap("nproc() { echo 96; }"));
+        write("sys/fs/cgroup/cpu.max", "350000 100000");
+        assertEquals(4 << 10, heap("nproc() { echo 96; }"));
+        write("sys/fs/cgroup/cpu.max", "max 100000");
+        assertEquals(31 << 10, heap("nproc() { echo 256; }"));
+    }
+
+@Test
     void theMemoryLimitOfControlGroupsVersion1IsUsed() throws Exception {
         write("proc/meminfo", "MemTotal:       16777216 kB");
         write("proc/self/cgroup", "5:cpu,cpuacct:/docker/1f\n4:memory:/docker/1f\n0::/");

@@ -1,5 +1,6 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 
@@ -66,7 +67,10 @@ final class KeyComponent implements Codec<Object> {
     /** Escapes the bytes from {@code start} on where they lie, from the last to the first. */
     private void escape(int start, ByteOutput out) {
         BytesCodec.requireSize(out.position - start, what);
-        int zeros = 0;
+        if (find((byte) 0, out.bytes, start, out.position) == out.position) {
+return;
+}
+int zeros = 0;
         for (int i = start; i < out.position; i++) {
             zeros += out.bytes[i] == 0 ? 1 : 0;
         }
@@ -109,12 +113,24 @@ final class KeyComponent implements Codec<Object> {
         if (fixed >= 0) {
             return from + mark + (mark > 0 && bytes[from] == flip ? 0 : fixed);
         }
-        for (int i = from; i + 1 < limit; i++) {
-            if (bytes[i] == flip && (bytes[++i] ^ flip) != ESCAPED) {
-                return i + 1;
+        for (int i = find(flip, bytes, from, limit); i + 1 < limit; i = find(flip, bytes, i + 2, limit)) {
+            if ((bytes[i + 1] ^ flip) != ESCAPED) {
+                return i + 2;
             }
         }
         throw new IllegalArgumentException("an encoded component has no end");
+    }
+
+    /** The first position of a byte whose bits are all alike, or else the limit. It tests eight bytes at a time. */
+    private static int find(byte wanted, byte[] bytes, int from, int limit) {
+        for (int at = from; at < limit; at += Long.BYTES) {
+            long word = wanted ^ (at + Long.BYTES <= bytes.length ? ByteScan.word(bytes, at) : ByteScan.partialWord(bytes, at, limit - at));
+            long zeros = (word - 0x0101010101010101L) & ~word & 0x8080808080808080L;
+            if (zeros != 0) {
+                return Math.min(limit, at + Long.numberOfTrailingZeros(zeros) / Byte.SIZE);
+            }
+        }
+        return limit;
     }
 
     @Override

@@ -21,7 +21,8 @@ import java.util.List;
  * has done so far decides how it goes on:
  *
  * <ul>
- *   <li>Hardly any key came twice: the next tables only collect rows, without a search.
+ *   <li>Hardly any key came twice: the next tables only collect rows, without a search. Those of a top need
+ *       no table at all.
  *   <li>Equal keys came side by side: a small table folds them as well as a large one, so it is emptied.
  *   <li>Keys came back later: it grows as far as its memory allows. But a few words of a text are frequent and most are
  *       rare, so a table of such keys that has folded well is emptied when it outgrows the cache that the cores share.
@@ -57,7 +58,10 @@ final class FoldSender implements BatchOperator {
     /** Null unless the keys are packed. */
     private final EncodedKey encodedKey;
 
-    private int unsearched;
+    /** The keys of the batch that is passing the table by; otherwise null. */
+private Column[] passingKeys;
+
+private int unsearched;
     private boolean growing;
     private long rows;
     private long runs;
@@ -127,24 +131,43 @@ final class FoldSender implements BatchOperator {
                         ranking.rank(),
                         fold.values(),
                         ranking.ranks(),
-                        ranked -> table.mergeStates(
-                                Schema.concat(ranked.keysInAnyForm(ranking.ranks()), ranked.values(fold.values())),
-                                ranked.rows(),
-                                ranked.count(),
-                                ranked.enter(host.cursor())));
+                        ranked -> {
+                            Column[] states = Schema.concat(ranked.keysInAnyForm(ranking.ranks()), ranked.values(fold.values()));
+                            if (passingKeys == null) {
+                                table.mergeStates(states, ranked.rows(), ranked.count(), ranked.enter(host.cursor()));
+                            } else {
+                                chunks.add(Schema.concat(passingKeys, states), ranked.rows(), ranked.count());
+                            }
+                        });
+    }
+
+    /** Sends the rows of a top as they are, since each is its own state. */
+    private void pass(Batch batch) throws Exception {
+        passingKeys = batch.groupKeys(fold.keys());
+        merge.accept(batch);
+        passingKeys = null;
+        if (rows >= CACHED_GROUPS) {
+            unsearched--;
+            rows = 0;
+        }
     }
 
     @Override
     public void accept(Batch batch) throws Exception {
-        int before = table.size();
+        offered += batch.count();
+        rows += batch.count();
+        if (unsearched > 0 && chunks != null && fold.columnar().ranking().isPresent()) {
+            pass(batch);
+            return;
+        }
+int before = table.size();
         table.group(
                 table.comparesBytes() ? batch.keysInAnyForm(fold.keys()) : batch.groupKeys(fold.keys()),
                 batch.rows(),
                 batch.count(),
                 unsearched == 0);
         merge.accept(batch);
-        offered += batch.count();
-        rows += batch.count();
+        
         runs += table.size() > CACHED_GROUPS / 64 ? table.runs(batch.count()) : batch.count();
         boolean large = !growing && table.size() >= CACHED_GROUPS;
         boolean enough = table.comparesBytes()

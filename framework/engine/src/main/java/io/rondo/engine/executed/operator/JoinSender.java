@@ -2,7 +2,6 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.Column;
-import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.JoinTable;
 import io.rondo.engine.executed.table.KeyFilter;
 import io.rondo.engine.executed.table.KeyHashes;
@@ -14,14 +13,10 @@ import java.util.Optional;
 
 /** Sends one side of a join in chunks, with only the columns that the join and later steps need. */
 final class JoinSender implements BatchOperator {
-    /** Rows are collected until there are this many, or this many bytes, so that a chunk has some hundred. */
-    private static final int ROWS = 1 << 16;
-
-    private static final long BYTES = 4 << 20;
+    
 
     private final Layout layout;
-    private final Schema schema;
-    private final ColumnBuffer buffer;
+    
     private final BatchHost host;
 
     private final ChunkEmitter out;
@@ -32,7 +27,7 @@ final class JoinSender implements BatchOperator {
     private Emitter<Object, Object> size = (key, bytes) -> {};
     private long offered;
 
-    private long waiting;
+    
 
     /**
      * @param onlyKeys whether the join only asks if a key is there, so that its repetitions can stay behind
@@ -46,11 +41,10 @@ final class JoinSender implements BatchOperator {
             Shuffle shuffle,
             Emitter<Object, Object> out) {
         this.layout = layout;
-        this.schema = Schema.of(layout);
-        this.buffer = new ColumnBuffer(schema.width(), Column.BATCH_ROWS);
+        
         this.host = host;
 
-        this.out = new ChunkEmitter(layout.keys(), schema, shuffle, out);
+        this.out = new ChunkEmitter(layout.keys(), Schema.of(layout), shuffle, out);
         this.onlyKeys = onlyKeys;
         this.filter = filter;
     }
@@ -63,16 +57,10 @@ final class JoinSender implements BatchOperator {
             some = some.withRows(kept, filter.get().passing(keys, some.rows(), some.count(), kept, hashes));
         }
         offered += batch.count();
-        if (some.count() == 0) {
-            return;
-        }
-        int before = buffer.size();
-        buffer.append(Schema.concat(keys, some.values(layout.values())), some.rows(), some.count());
-        waiting += schema.weigh(buffer.columns(), before, buffer.size());
-        if (buffer.size() >= ROWS || waiting >= BYTES) {
-            flush();
-        }
-    }
+        if (some.count() > 0) {
+out.add(Schema.concat(keys, some.values(layout.values())), some.rows(), some.count());
+}
+}
 
     private int withoutRuns(Column[] keys, int[] rows, int count) {
         kept[0] = rows[0];
@@ -93,17 +81,12 @@ final class JoinSender implements BatchOperator {
         return found;
     }
 
-    private void flush() throws IOException {
-        out.emit(buffer.columns(), buffer.size());
-
-        waiting = 0;
-        buffer.clear();
-    }
+    
 
     @Override
     public void finish() throws IOException {
-        flush();
-        host.sent(offered);
+        out.flush();
+host.sent(offered);
         size.emit(TableWeight.CONTENT.key(), (double) out.tableBytes());
     }
 

@@ -56,19 +56,20 @@ final class Senders {
         RowSender<Object, Object> sender = sender(context, flat);
         SortKeys keys = new SortKeys(context);
         BatchHost host = context.batchHost();
+        Column[] others = new Column[flat.layout().keys().width() + flat.layout().values().width()];
+        // Rows may share one large object, whose bytes each of them then gets.
+        BatchSizer sizer = new BatchSizer(flat.layout().keys(), flat.layout().values());
+        BatchOperator inParts = sizer.around(new Column[0], () -> others, sent -> host.sent(sent.count()), weighing -> batch -> {
+            Column normalised = keys.of(batch);
+            Column[] columns = Schema.concat(batch.keysInAnyForm(flat.layout().keys()), batch.values(flat.layout().values()));
+            System.arraycopy(columns, 0, others, 0, others.length);
+            sender.add(flat.flatten(normalised, others, batch.rows(), batch.count()), batch.rows(), batch.count(), batch.enter(host.cursor()));
+            weighing.accept(batch);
+        });
         return new BatchOperator() {
             @Override
             public void accept(Batch batch) throws Exception {
-                Column normalised = keys.of(batch);
-                Column[] others = Schema.concat(
-                        batch.keysInAnyForm(flat.layout().keys()),
-                        batch.values(flat.layout().values()));
-                sender.add(
-                        flat.flatten(normalised, others, batch.rows(), batch.count()),
-                        batch.rows(),
-                        batch.count(),
-                        batch.enter(host.cursor()));
-                host.sent(batch.count());
+                inParts.accept(batch);
             }
 
             @Override

@@ -26,4 +26,7 @@ public interface KeySort {
 
     /** Sorts {@code pointers[from..to)} in place. */
     void sort(int[] pointers, int from, int to);
+
+/** Gives up the arrays that it keeps between sorts. */
+default void release() {}
 }

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.sort;
 
+import io.rondo.engine.executed.table.SpareArrays;
 import java.util.Arrays;
 
 /**
@@ -35,7 +36,7 @@ final class PointerSort implements KeySort {
         }
         pointers = all;
         if (prefixes == null || prefixes.length < to) {
-            prefixes = new long[all.length]; // once for all ranges of one array
+            prefixes = SpareArrays.longs(all.length); // once for all ranges of one array
         }
         sort(from, to, commonPrefix(from, to, 0));
         while (pending > 0) {
@@ -44,7 +45,15 @@ final class PointerSort implements KeySort {
         }
     }
 
-    /** Sorts keys that share their first {@code depth} bytes, by the next eight. Ties are sorted later. */
+    @Override
+    public void release() {
+        SpareArrays.offer(prefixes, otherPrefixes, otherPointers);
+        prefixes = null;
+        otherPrefixes = null;
+        otherPointers = null;
+    }
+
+/** Sorts keys that share their first {@code depth} bytes, by the next eight. Ties are sorted later. */
     private void sort(int from, int to, int depth) {
         if (to - from <= INSERTION) {
             insertionSort(from, to, depth);
@@ -201,9 +210,9 @@ final class PointerSort implements KeySort {
 
     /** Orders a range by one digit, stably. Returns where each bucket ends. */
     private int[] distribute(int from, int to, int shift, int mask) {
-        if (otherPrefixes == null || otherPrefixes.length < to - from) {
-            otherPrefixes = new long[to - from];
-            otherPointers = new int[to - from];
+        if (otherPrefixes == null || Math.min(otherPrefixes.length, otherPointers.length) < to - from) {
+            otherPrefixes = SpareArrays.longs(to - from);
+            otherPointers = SpareArrays.ints(to - from);
         }
         System.arraycopy(prefixes, from, otherPrefixes, 0, to - from);
         System.arraycopy(pointers, from, otherPointers, 0, to - from);

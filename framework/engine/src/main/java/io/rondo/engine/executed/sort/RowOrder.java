@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.sort;
 
+import io.rondo.engine.executed.table.SpareArrays;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.EncodedOrder;
@@ -41,7 +42,8 @@ final class RowOrder {
     private final Codec<?> codec;
     private final KeySort sort;
     private final KeyPrefetch ahead;
-    private final int[] rows;
+    private final int size;
+private final int[] rows;
 
     /** Of a batch of rows: the parts of their keys that name their groups, and the numbers of these groups. */
     private final Column groupKeys = Column.ofNumbers(Column.BATCH_ROWS);
@@ -78,26 +80,28 @@ final class RowOrder {
         this.keys = keys;
         this.codec = codec;
         this.sort = KeySort.of(new Spans(keys), ownOrder);
-        this.rows = new int[size];
+        this.size = size;
+this.rows = SpareArrays.ints(size);
         this.ahead = new KeyPrefetch(new Spans(keys), rows);
         keys.packed.ensure(1);
         groupKeys.packed = keys.packed;
         if (ownOrder.isPresent() || size < MIN_ROWS || !seemToRepeat() || !sortGroups()) {
             Arrays.setAll(rows, row -> row);
             sort.sort(rows, 0, size);
+sort.release();
             sorted = size;
         }
     }
 
     /** As with birthdays: s rows, drawn from n in groups of m, have about m s² / 2n pairs that are of one group. */
     private boolean seemToRepeat() {
-        int drawn = (int) Math.sqrt(2.0 * PAIRS * rows.length);
+        int drawn = (int) Math.sqrt(2.0 * PAIRS * size);
         ByteKeys table = new ByteKeys(false);
         SplittableRandom random = new SplittableRandom(0);
         for (int from = 0; from < drawn; from += found.length) {
             int count = Math.min(found.length, drawn - from);
             for (int i = 0; i < count; i++) {
-                groupKeys.numbers[i] = groupKey(random.nextInt(rows.length));
+                groupKeys.numbers[i] = groupKey(random.nextInt(size));
             }
             table.add(new Column[] {groupKeys}, Column.ALL_ROWS, count, found);
         }
@@ -114,10 +118,10 @@ final class RowOrder {
     /** Returns false if the groups are too many after all, as when one key is frequent and the others are unique. */
     private boolean sortGroups() {
         ByteKeys table = new ByteKeys(false);
-        int[] groups = new int[rows.length];
-        for (int from = 0; from < rows.length; from += found.length) {
-            findGroups(table, from, Math.min(found.length, rows.length - from), groups);
-            if (table.bytes() > (long) (BYTES_PER_ROW - 2 * Integer.BYTES) * rows.length) {
+        int[] groups = SpareArrays.ints(size);
+        for (int from = 0; from < size; from += found.length) {
+            findGroups(table, from, Math.min(found.length, size - from), groups);
+            if (table.bytes() > (long) (BYTES_PER_ROW - 2 * Integer.BYTES) * size) {
                 return false;
             }
         }
@@ -125,20 +129,22 @@ final class RowOrder {
         int[] inOrder = IntStream.range(0, table.size()).toArray();
         new PointerSort(new Spans(distinct)).sort(inOrder, 0, inOrder.length);
         int[] next = new int[inOrder.length];
-        for (int from = 0; from < rows.length; from += found.length) {
-            count(groups, from, Math.min(rows.length, from + found.length), next);
+        for (int from = 0; from < size; from += found.length) {
+            count(groups, from, Math.min(size, from + found.length), next);
         }
         ends = new int[inOrder.length];
         for (int i = 0, start = 0; i < inOrder.length; start = ends[i++]) {
             ends[i] = start + next[inOrder[i]];
             next[inOrder[i]] = start;
         }
-        for (int from = 0; from < rows.length; from += found.length) {
-            place(groups, from, Math.min(rows.length, from + found.length), next, distinct.numbers);
+        for (int from = 0; from < size; from += found.length) {
+            place(groups, from, Math.min(size, from + found.length), next, distinct.numbers);
         }
-        if (!keysGoOn) {
-            keys.packed = distinct.packed;
-            sorted = rows.length;
+        SpareArrays.offer(groups);
+if (!keysGoOn) {
+SpareArrays.offer(keys.packed.bytes);
+keys.packed = distinct.packed;
+            sorted = size;
         }
         return true;
     }
@@ -172,11 +178,17 @@ final class RowOrder {
         while (sorted < from + count) {
             int end = ends[nextRange++];
             for (int i = sorted; i < Math.min(end, sorted + Column.BATCH_ROWS); i++) {
-                ahead.pointer(i, rows.length);
+                ahead.pointer(i, size);
             }
             sort.sort(rows, sorted, end);
             sorted = end;
         }
         System.arraycopy(rows, from, target, 0, count);
+    }
+
+    /** Gives up its arrays. To be called once, last. */
+    void release() {
+        sort.release();
+        SpareArrays.offer(rows);
     }
 }

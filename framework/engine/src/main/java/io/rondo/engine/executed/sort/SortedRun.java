@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.sort;
 
+import io.rondo.engine.executed.table.SpareArrays;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.executed.table.ColumnBuffer;
@@ -15,6 +16,7 @@ final class SortedRun implements Run {
     private final Column[] batch;
     private final int[] listed = new int[Column.BATCH_ROWS];
     private int given;
+private boolean closed;
 
     @SuppressWarnings("unused") // see Column.readAhead
     private long touched;
@@ -84,5 +86,20 @@ final class SortedRun implements Run {
     @Override
     public Column[] columns() {
         return batch;
+    }
+
+    /** Leaves the arrays of the rows to later sorts. */
+    @Override
+    public void close() {
+        if (order != null && !closed) {
+            closed = true;
+            given = rows.size();
+            order.release();
+            for (Column column : rows.columns()) {
+                if (column != null) {
+                    SpareArrays.offer(column.numbers, column.packed == null ? null : column.packed.bytes);
+                }
+            }
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.table;
 
+import java.util.HashMap;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
@@ -54,11 +55,13 @@ public final class Chunks {
     /** A column of a chunk on its way from objects or into a buffer. */
     private final Map<Compact, Column> passing = new EnumMap<>(Compact.class);
 
-    private final Column decoded = Column.ofObjects(Column.BATCH_ROWS);
+    private final Map<Integer, Column> packedTexts = new HashMap<>();
+private final Column decoded = Column.ofObjects(Column.BATCH_ROWS);
     private final ByteOutput texts = new ByteOutput(256);
     private final ByteInput in = new ByteInput();
     private final long[] numbers = new long[Column.BATCH_ROWS];
-    private final String[] strings = new String[SLOTS];
+    private final long[] spans = new long[Column.BATCH_ROWS];
+private final String[] strings = new String[SLOTS];
     private final DateNumbers dates = new DateNumbers();
     private String[] shared;
     private long objectBytes;
@@ -129,7 +132,22 @@ public final class Chunks {
         return column;
     }
 
-    /** Whether the first strings have few different values. Such a column stays objects, which its rows share. */
+    /**
+     * Replaces the strings of a batch that would travel as bytes anyway by these bytes, now that they are in the cache.
+     * The new columns are valid until the next call.
+     */
+    public void packTexts(Column[] batch, int[] rows, int count) {
+        for (int i = 0; i < batch.length; i++) {
+            if (batch[i] != null && batch[i].numbers == null && schema.compact(i) == Compact.TEXT && !schema.isKey(i) && !mostlyRepeat(batch[i].objects, rows, 0, count)) {
+                Column texts = packedTexts.computeIfAbsent(i, first -> Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS));
+                texts.packed.position = 0;
+                Compact.TEXT.convert(batch[i].objects, rows, 0, count, rows, texts);
+                batch[i] = texts;
+            }
+        }
+    }
+
+/** Whether the first strings have few different values. Such a column stays objects, which its rows share. */
     private boolean mostlyRepeat(Object[] objects, int[] rows, int from, int count) {
         Arrays.fill(strings, null);
         int sample = Math.min(count, SLOTS / 2);
@@ -151,14 +169,15 @@ public final class Chunks {
             return;
         }
         for (int i = 0; i < count; i++) {
-            numbers[i] = column.length(rows[from + i]);
+            spans[i] = column.numbers[rows[from + i]];
+numbers[i] = (int) spans[i];
         }
         writeGathered(column.nulls, rows, from, count);
         int before = out.position;
-        byte[] bytes = column.packed.bytes;
-        for (int i = 0; i < count; i++) {
-            out.write(bytes, numbers[i] == 0 ? 0 : column.start(rows[from + i]), (int) numbers[i]);
+        for (int i = 0; column.nulls != null && i < count; i++) {
+            spans[i] &= -numbers[i] >> (Long.SIZE - 1); // none for null, whose length has become 0
         }
+        Texts.copy(column.packed.bytes, spans, 0, count, out);
         objectBytes += count * Schema.weigh("") + out.position - before;
     }
 

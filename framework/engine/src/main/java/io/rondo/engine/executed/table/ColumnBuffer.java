@@ -134,12 +134,15 @@ public final class ColumnBuffer {
         out.write(given.packed.bytes, given.start(0), length);
     }
 
-    /** Makes room at once for a multiple of its present rows and texts, since each growth leaves large arrays behind. */
+    /** Makes room at once for a multiple of its rows and texts, since each growth leaves arrays behind. Not for objects. */
     public void reserveTimes(double factor) {
         capacity = Math.max(capacity, (int) (size * factor) + Column.BATCH_ROWS);
         for (Column column : columns) {
             if (column != null) {
-                column.resize(capacity);
+                long[] numbers = SpareArrays.longs(capacity);
+                System.arraycopy(column.numbers, 0, numbers, 0, size);
+                column.numbers = numbers;
+                column.nulls = column.nulls == null ? null : Arrays.copyOf(column.nulls, capacity);
                 if (column.packed != null) {
                     reserve(column.packed, (long) (column.packed.position * factor));
                 }
@@ -149,7 +152,9 @@ public final class ColumnBuffer {
 
     private static void reserve(ByteOutput out, long bytes) {
         if (bytes + SPARE_BYTES > out.limit) {
-            out.bytes = Arrays.copyOf(out.bytes, Math.toIntExact(bytes + SPARE_BYTES));
+            byte[] larger = SpareArrays.bytes(Math.toIntExact(bytes + SPARE_BYTES));
+System.arraycopy(out.bytes, 0, larger, 0, out.position);
+out.bytes = larger;
             out.limit = out.bytes.length;
         }
     }
@@ -193,14 +198,10 @@ public final class ColumnBuffer {
 
     /** Copies the bytes that a range of spans names into the column's own, and points the spans there. */
     private static void adoptText(byte[] bytes, Column column, int from, int to) {
-        ByteOutput out = column.packed;
-        for (int row = from; row < to; row++) {
-            int start = out.position;
-            if (!column.isNull(row)) {
-                out.write(bytes, column.start(row), column.length(row));
-            }
-            column.numbers[row] = Column.span(start, out.position);
+        for (int row = from; column.nulls != null && row < to; row++) {
+            column.numbers[row] = column.nulls[row] ? 0 : column.numbers[row];
         }
+        Texts.copy(bytes, column.numbers, from, to, column.packed);
     }
 
     /** Copies the first {@code count} of the listed rows to the listed places, which it has already. */
@@ -216,16 +217,25 @@ public final class ColumnBuffer {
                 to.copy(from, rows, places, count);
             }
             if (to != null && to.compact == Compact.TEXT) {
-                for (int i = 0; i < count; i++) {
-                    adoptText(from.packed.bytes, to, places[i], places[i] + 1);
-                }
+                adoptText(from.packed.bytes, to, places, count);
                 repackIfWasteful(index);
             }
         }
         settled |= count > 0;
     }
 
-    private void repackIfWasteful(int index) {
+    private static void adoptText(byte[] bytes, Column column, int[] places, int count) {
+        long[] spans = new long[count];
+        for (int i = 0; i < count; i++) {
+            spans[i] = column.isNull(places[i]) ? 0 : column.numbers[places[i]];
+        }
+        Texts.copy(bytes, spans, 0, count, column.packed);
+        for (int i = 0; i < count; i++) {
+            column.numbers[places[i]] = spans[i];
+        }
+    }
+
+private void repackIfWasteful(int index) {
         Column column = columns[index];
         repackAt = repackAt == null ? new int[columns.length] : repackAt;
         if (column.packed.position > Math.max(repackAt[index], MIN_REPACKED_BYTES)) {
@@ -269,10 +279,14 @@ public final class ColumnBuffer {
         if (target.nulls != null) {
             Arrays.fill(target.nulls, at, at + count, false);
         }
-        for (int i = 0; source != null && i < count; i++) {
+        int i = 0;
+        for (; source != null && target.nulls == null && i < count; i++) {
             if (source[rows[i]]) {
                 target.setNull(at + i);
             }
+        }
+        for (; source != null && i < count; i++) {
+            target.nulls[at + i] = source[rows[i]];
         }
     }
 

@@ -17,7 +17,7 @@ public final class Scatter {
     }
 
     /** A column of this many numbers fits into a core's own cache. */
-    private static final int WINDOW = 1 << 16;
+    private static final int WINDOW = 1 << 15;
 
     private static final int MIN_CHUNK_ROWS = 256;
     private static final int MAX_PIECES = 256;

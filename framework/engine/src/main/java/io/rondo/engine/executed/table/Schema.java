@@ -27,6 +27,7 @@ public final class Schema {
     private static final int LONG_DIGITS = 18;
 
     private final Class<?>[] types;
+private final Compact[] forms;
     private final List<Supplier<Codec<Object>>> makers = new ArrayList<>();
     private final List<Delimited<Object>> codecs = new ArrayList<>();
 
@@ -76,7 +77,9 @@ public final class Schema {
             }
         }
         this.types = all.toArray(new Class<?>[0]);
-        this.arrayBytes = bytes;
+        this.forms = new Compact[types.length];
+Arrays.setAll(forms, column -> Compact.of(types[column]));
+this.arrayBytes = bytes;
         this.firstWidth = shapes.isEmpty() ? 0 : shapes.get(0).width();
         this.weighed = Arrays.copyOf(objects, count);
     }
@@ -94,7 +97,7 @@ public final class Schema {
 
     /** The form in which a column may travel, or null. */
     Compact compact(int column) {
-        Compact form = Compact.of(types[column]);
+        Compact form = forms[column];
         return !isKey(column) || (compactTextKeys && form == Compact.TEXT) ? form : null;
     }
 
@@ -136,11 +139,29 @@ public final class Schema {
     public long weigh(Column[] columns, int from, int to) {
         long bytes = (long) arrayBytes * (to - from);
         for (int column : weighed) {
-            for (int row = from; row < to; row++) {
-                bytes += weigh(column, columns[column], row);
-            }
+            bytes += weigh(column, columns[column], from, to);
         }
         return bytes;
+    }
+
+    private long weigh(int index, Column column, int from, int to) {
+        long bytes = 0;
+        if (column.compact == null || column.nulls != null) {
+            for (int row = from; row < to; row++) {
+                bytes += weigh(index, column, row);
+            }
+        } else if (column.compact == Compact.TEXT) {
+            for (int row = from; row < to; row++) {
+                bytes += weighText(column.length(row));
+            }
+        } else {
+            bytes = (long) (OBJECT + ARRAY) * (to - from);
+        }
+        return bytes;
+    }
+
+    private static long weighText(int length) {
+        return (long) length + Math.max(OBJECT, length);
     }
 
     /** The part of a row's weight that its strings take besides their characters. */
@@ -172,7 +193,7 @@ public final class Schema {
             return 0;
         }
         return column.compact == Compact.TEXT
-                ? (long) column.length(row) + Math.max(OBJECT, column.length(row))
+                ? weighText(column.length(row))
                 : OBJECT + ARRAY;
     }
 

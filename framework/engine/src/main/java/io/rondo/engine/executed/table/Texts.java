@@ -1,0 +1,51 @@
+package io.rondo.engine.executed.table;
+
+import java.lang.invoke.MethodHandles;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.engine.data.batch.Column;
+import java.nio.ByteOrder;
+import java.lang.invoke.VarHandle;
+
+/** Copies many short texts, whose lengths the processor cannot predict. */
+final class Texts {
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+    /** A text of up to this length is copied as four words, and the next text overwrites what is too much. */
+    private static final int SHORT = 4 * Long.BYTES;
+
+    @SuppressWarnings("unused") // see Column.readAhead
+    private static int touched;
+
+    private Texts() {}
+
+    /** Appends the texts of a range of {@linkplain Column#span spans} to another array, and points the spans there. */
+    static void copy(byte[] source, long[] spans, int from, int to, ByteOutput out) {
+        long bytes = 0;
+        int sum = 0;
+        for (int i = from; i < to && source.length > 0; i++) {
+            bytes += (int) spans[i];
+            sum += source[Math.min(source.length - 1, (int) (spans[i] >>> Integer.SIZE) + ((int) spans[i] >> 1))];
+        }
+        if (sum == Integer.MIN_VALUE) { // hardly ever, so that the threads do not compete for the field
+            touched = sum;
+        }
+        out.ensure(Math.toIntExact(bytes + SHORT));
+        byte[] target = out.bytes;
+        int at = out.position;
+        for (int i = from; i < to; i++) {
+            int start = (int) (spans[i] >>> Integer.SIZE);
+            int length = (int) spans[i];
+            if (length <= SHORT && start <= source.length - SHORT) {
+                LONGS.set(target, at, (long) LONGS.get(source, start));
+                LONGS.set(target, at + 8, (long) LONGS.get(source, start + 8));
+                LONGS.set(target, at + 16, (long) LONGS.get(source, start + 16));
+                LONGS.set(target, at + 24, (long) LONGS.get(source, start + 24));
+            } else if (length > 0) {
+                System.arraycopy(source, start, target, at, length);
+            }
+            spans[i] = Column.span(at, at + length);
+            at += length;
+        }
+        out.position = at;
+    }
+}
