@@ -121,7 +121,8 @@ public enum SettingKey {
             "rondo.split-size",
             "64m",
             SettingRule.POSITIVE_SIZE,
-            "The input size of one map task. Smaller blocks are combined up to this size, and larger ones are cut."),
+            "The input size of one map task. Smaller blocks are combined up to this size, and larger ones are cut."
++ " Unless it is set, splits get smaller to keep all slots busy."),
     MAX_RECORD_SIZE(
             "rondo.max-record-size",
             "0",
@@ -144,7 +145,7 @@ public enum SettingKey {
             "0",
             SettingRule.SIZE,
             "Bytes of keys that a task folds in memory before the shuffle; the fold may take up to eight"
-                    + " times as much memory. 0 means 2m on a cluster, and a share of the heap without one."),
+                    + " times as much memory. 0 means a twelfth of a task's part of rondo.worker-memory."),
     REDUCERS(
             "rondo.reducers",
             "0",

@@ -231,7 +231,7 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
                         + percent(share) + " of its tasks' time.",
                 "Give tasks more memory with rondo.task-memory, or less data with "
                         + (readsPartitions() ? "more partitions" : "a smaller rondo.split-size")
-                        + ". Filter or fold records before the shuffle; a fold spills less often with a larger rondo.fold-buffer.");
+                        + ". Filter or fold records before the shuffle.");
     }
 
     private Optional<Finding> waste() {
