@@ -39,7 +39,6 @@ public final class Litterer implements Program {
         void run() throws Exception;
     }
 
-    @SuppressWarnings("ImmutableEnumChecker")
     enum Trace {
         NONE(true, () -> {}, () -> false),
         STATIC_FIELD(true, () -> KEPT.add(MARK), () -> !KEPT.isEmpty()),

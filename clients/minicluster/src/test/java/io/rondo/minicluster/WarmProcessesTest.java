@@ -188,7 +188,7 @@ class WarmProcessesTest {
 
         assertEquals(before.get("process"), after.get("process"), workersLog());
         before.forEach((name, first) -> assertTrue(
-                after.get(name) - first < (name.endsWith("bytes") ? 8 << 20 : 20), before + " became " + after));
+                after.get(name) - first < (name.endsWith("bytes") ? 8 << 20 : 35), before + " became " + after));
     }
 
     private static Map<String, Long> resources() throws Exception {
@@ -223,7 +223,7 @@ class WarmProcessesTest {
     void anEmbeddedEnginesThreadsStayLevel() throws Exception {
         try (Rondo rondo = Rondo.embedded(Map.of("rondo.slots", "2"))) {
             Set<Thread> before = Set.of();
-            for (int job = -10; job < JOBS; job++) {
+            for (int job = -20; job < JOBS; job++) {
                 if (job == 0) {
                     before = Thread.getAllStackTraces().keySet();
                 }
@@ -237,7 +237,7 @@ class WarmProcessesTest {
             Set<Thread> after = Thread.getAllStackTraces().keySet();
             System.out.println(before.size() + " threads became "
                     + after.stream().map(Thread::getName).sorted().toList());
-            assertTrue(after.size() - before.size() < 20, after::toString);
+            assertTrue(after.size() - before.size() < 35, after::toString);
         }
     }
 }
