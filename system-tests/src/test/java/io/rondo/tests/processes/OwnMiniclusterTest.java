@@ -96,7 +96,7 @@ class OwnMiniclusterTest {
 
     @Test
     void noTaskEndsTheClusterAndPlainPathsWork() throws Exception {
-        String address = startCluster("--data data");
+        String address = startCluster("--data data -D rondo.task-heap=128m");
         Map<String, String> secrets =
                 Map.of("rondo.secrets", directory.resolve("data/secrets/client").toString());
         try (Rondo rondo = Rondo.connect(address, secrets)) {
