@@ -1,5 +1,7 @@
 package io.rondo.cli;
 
+import io.rondo.api.Emitter;
+import io.rondo.api.Mapper;
 import static io.rondo.command.ExitCode.BAD_USE;
 import static io.rondo.command.ExitCode.SUCCEEDED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -56,7 +58,20 @@ class HabitsTest extends DailyRuns {
         }
     }
 
-    public static final class Habits implements Program {
+    private static final Set<Long> FILLED = new HashSet<>();
+
+    public static final class Filling implements Mapper<Long, Sale, Long, Id> {
+        public Filling() {
+            FILLED.add(199L);
+        }
+
+        @Override
+        public void map(Long key, Sale sale, Emitter<Long, Id> out) {
+            out.emit(key, new Id(sale.id()));
+        }
+    }
+
+public static final class Habits implements Program {
         private static final Logger LOG = Logger.getLogger("habits");
         private static final Map<String, String> NAMES = Map.of("north", "North");
         private long first;
@@ -115,7 +130,9 @@ class HabitsTest extends DailyRuns {
                             })
                             .map(id);
                 }
-                case "join" -> {
+                case "filled" -> sales.filter(sale -> FILLED.contains(sale.id())).map(Filling.class);
+                case "first" -> sales.check("ids are not 5", sale -> 10 / (sale.id() - 6) != -10).map(id);
+case "join" -> {
                     var last = sales.filter(sale -> sale.id() == 199).keyBy(Sale::id);
                     yield last.join(last, Both::new)
                             .map(both -> new Id(both.other().id()));
@@ -172,5 +189,16 @@ class HabitsTest extends DailyRuns {
         assertSays("calls Counter.add", run(SUCCEEDED, "--explain", "counter"));
         assertSays("calls String.matches", run(SUCCEEDED, "--explain", "pattern"));
         assertSays("uses Habits.first, which may change", run(SUCCEEDED, "--explain", "changing"));
+    }
+
+    @Test
+    void aFilterSeesWhatTheConstructorOfAMapperHasFilled() throws IOException {
+        run(SUCCEEDED, "", "filled");
+        assertEquals(List.of("199"), rows("filled"));
+    }
+
+    @Test
+    void aCheckTestsNoRowAfterTheFirstBadOne() throws IOException {
+        assertSays("has failed for Sale[id=5,", run(BAD_USE, "", "first"));
     }
 }

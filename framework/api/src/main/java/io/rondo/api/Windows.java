@@ -51,7 +51,8 @@ public final class Windows {
 
     /**
      * The aggregate of the present value and its neighbours. {@code moving(mean(Day::sales), 6, 0)} is the mean of the
-     * last seven values, or of fewer at the start of a group. The frame must fit into a task's memory.
+     * last seven values, or of fewer at the start of a group. The frame must fit into a task's memory. That of a percentile
+     * or an exact distinct count has at most 1,000 values.
      *
      * @param preceding 0 or more values before the present one
      * @param following 0 or more values after it
@@ -60,7 +61,7 @@ public final class Windows {
         return new Window<>(Window.Kind.MOVING, null, aggregate, preceding, following);
     }
 
-    /** The aggregate of the whole group. The group need not be sorted, and need not fit into memory. */
+    /** The aggregate of the whole group, which need not be sorted. Only the aggregate itself must fit into memory. */
     public static <V, A> Window<V, A> total(Aggregate<V, A> aggregate) {
         return new Window<>(Window.Kind.TOTAL, null, aggregate, 0, 0);
     }

@@ -29,6 +29,7 @@ final class SplitInput implements TaskInput {
     private final TaskAttempt task;
     private final RunningAttempt attempt;
     private final SplitReader reader;
+private final int inputNumber;
     private long records;
     private long files;
 
@@ -44,7 +45,7 @@ final class SplitInput implements TaskInput {
             attempt.timer().switchTo(before);
             return new TimedInputFile(file, attempt.timer());
         });
-        reader.skipOutside(FilterRanges.of(plan, split.input()));
+        this.inputNumber = split.input();
         attempt.position().reading(input, reader);
     }
 
@@ -71,6 +72,8 @@ final class SplitInput implements TaskInput {
     @Override
     public void feed(SourceOperator first) throws Exception {
         try (reader) {
+// Only now, since making a mapper may have filled what a filter reads.
+reader.skipOutside(FilterRanges.of(task.plan(), inputNumber));
             if (first.batches().isPresent()) {
                 feedBatches(first);
             }

@@ -205,7 +205,7 @@ final class TaskAttempt implements TaskHost {
     private MapOutputBuilder openMapOutput() {
         boolean sorts = stage.sends().stream().anyMatch(Shuffle::presorted);
         WorkerMemory.Share pages =
-                services.mapOutputs().kept().isPresent() ? services.memory().ofKeptOutputs() : memory;
+                keptOutputs().isPresent() ? services.memory().ofKeptOutputs() : memory;
         return new MapOutputBuilder(plan(), stage.sends(), settings(sorts), pages);
     }
 
@@ -218,11 +218,17 @@ final class TaskAttempt implements TaskHost {
                         graph.skipped(stage, choice).stream().map(numbers::of).toList()));
     }
 
-    /** Makes the map output readable: where it lies if only this process reads it, and otherwise as one file. */
+    /** Empty if the output needs a file: for other processes, or since the lists of the stage's chunks would be too many. */
+    private Optional<KeptOutputs> keptOutputs() {
+        long buckets = stage.sends().stream().mapToLong(shuffle -> (long) shuffle.partitions() * shuffle.buckets()).sum();
+        return services.mapOutputs().kept().filter(kept -> stage.tasks() * buckets * KeptOutputs.MEMORY_PER_BUCKET <= services.memory().equalShare());
+    }
+
+/** Makes the map output readable: where it lies if only this process reads it, and otherwise as one file. */
     private MapOutput store(MapOutputBuilder builder) throws IOException {
         Path file = scratch.resolve(id.name());
         MapOutputBuilder.Finished output = builder.finish();
-        Optional<KeptOutputs> kept = services.mapOutputs().kept();
+        Optional<KeptOutputs> kept = keptOutputs();
         if (kept.isPresent()) {
             kept.get().add(id, output);
         } else {
@@ -343,8 +349,8 @@ final class TaskAttempt implements TaskHost {
         return counters;
     }
 
-    /** Takes memory until the attempt ends. */
-    void reserve(long bytes) {
+    @Override
+public void reserve(long bytes) {
         memory.need(bytes);
     }
 

@@ -13,7 +13,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * as their tasks have left them: in memory if there was room. Thread-safe.
  */
 public final class KeptOutputs {
-    private final Map<AttemptId, MapOutputBuilder.Finished> outputs = new ConcurrentHashMap<>();
+    /** The list of an output's chunks for one bucket takes some 250 bytes, and all may take an eighth of a task's memory. */
+public static final int MEMORY_PER_BUCKET = 2 << 10;
+
+private final Map<AttemptId, MapOutputBuilder.Finished> outputs = new ConcurrentHashMap<>();
 
     public void add(AttemptId map, MapOutputBuilder.Finished output) {
         outputs.put(map, output);

@@ -100,7 +100,7 @@ class FailureReportsTest {
         assertEquals(
                 ErrorKind.RETRYABLE,
                 report(new UserCode.Failed(thrownBy(
-                                "io.rondo.engine.executed.merge.ReduceInput",
+                                "io.rondo.engine.executed.shuffle.ReduceInput",
                                 new UncheckedIOException("broken", new IOException("x")))))
                         .kind());
         assertEquals(ErrorKind.RETRYABLE, report(new IOException("x")).kind());

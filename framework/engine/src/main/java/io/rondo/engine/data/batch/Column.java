@@ -31,8 +31,8 @@ public final class Column {
 
     /**
      * Null unless the column is packed, or compact text. Then its values are in these bytes, and each of its
-     * {@link #numbers} is the {@linkplain #span span} of one. Only the keys of a fold are packed, on their way into a
-     * sorted shuffle. The bytes may be those of a page, a chunk or a table, and last only as long as the batch.
+     * {@link #numbers} is the {@linkplain #span span} of one. Packed are the encodings of keys and values in a
+     * sorted shuffle, and on their way there. The bytes may be those of a page, a chunk or a table, and last only as long as the batch.
      */
     public ByteOutput packed;
 

@@ -1,5 +1,7 @@
 package io.rondo.engine.data.batch;
 
+import java.time.LocalDate;
+import java.time.LocalTime;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import java.math.BigDecimal;
@@ -36,7 +38,14 @@ public enum Compact {
     private static final int NANOS_PER_MICRO = 1_000;
     private static final long MAX_SECONDS = Long.MAX_VALUE / MICROS_PER_SECOND - 1;
 
-    private final Class<?> type;
+    private static final long MICROS_PER_DAY = 86_400 * MICROS_PER_SECOND;
+
+    private record Day(long number, LocalDate date) {}
+
+    /** Recent days, since finding a day's year and month takes many divisions. Threads may race for an element. */
+    private static final Day[] DAYS = new Day[1 << 14];
+
+private final Class<?> type;
 
     Compact(Class<?> type) {
         this.type = type;
@@ -98,9 +107,17 @@ public enum Compact {
 
     public static LocalDateTime getLocalDateTime(Column column, int row) {
         long micros = column.numbers[row];
-        return column.isNull(row)
-                ? null
-                : LocalDateTime.ofEpochSecond(Math.floorDiv(micros, MICROS_PER_SECOND), nanos(micros), ZoneOffset.UTC);
+        return column.isNull(row) ? null : LocalDateTime.of(day(Math.floorDiv(micros, MICROS_PER_DAY)), LocalTime.ofNanoOfDay(Math.floorMod(micros, MICROS_PER_DAY) * NANOS_PER_MICRO));
+    }
+
+    private static LocalDate day(long number) {
+        int slot = (int) number & (DAYS.length - 1);
+        Day known = DAYS[slot];
+        if (known == null || known.number != number) {
+            known = new Day(number, LocalDate.ofEpochDay(number));
+            DAYS[slot] = known;
+        }
+        return known.date;
     }
 
     private static int nanos(long micros) {

@@ -7,8 +7,9 @@ public abstract class FilterLoop {
     Function1<Object, Object> test;
     RowGetter values;
 
-    public static FilterLoop of(Function1<Object, Object> test, RowGetter values) {
-        FilterLoop loop = Loops.copy(FilterLoop.class, Template.class, test, values);
+    /** @param stops whether it ends at the first row that does not pass */
+public static FilterLoop of(Function1<Object, Object> test, RowGetter values, boolean stops) {
+        FilterLoop loop = Loops.copy(FilterLoop.class, stops ? Stopping.class : Template.class, test, values);
         loop.test = test;
         loop.values = values;
         return loop;
@@ -28,6 +29,20 @@ public abstract class FilterLoop {
                 passed += (Boolean) test.apply(values.get(row)) ? 1 : 0;
             }
             return passed;
+        }
+    }
+
+    static final class Stopping extends FilterLoop {
+        @Override
+        public int run(int[] rows, int count, int[] kept, Cursor cursor) throws Exception {
+            for (int i = 0; i < count; i++) {
+                cursor.row = rows[i];
+                kept[i] = rows[i];
+                if (!(Boolean) test.apply(values.get(rows[i]))) {
+                    return i;
+                }
+            }
+            return count;
         }
     }
 }

@@ -4,7 +4,6 @@ import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.reject.TooManyRejects;
-import java.util.Arrays;
 
 /** Fails at the first row that does not pass a test. Only that row is decoded whole, for the message. */
 final class CheckOperator implements BatchOperator {
@@ -16,21 +15,18 @@ final class CheckOperator implements BatchOperator {
     /** How many rows from the start of the batch have passed. */
     private int passed;
 
-    private int[] rows;
+    
 
     CheckOperator(Form.Check check, Shape values, Cursor cursor) {
         this.check = check;
         this.values = values;
         this.cursor = cursor;
-        this.filter = new NarrowSteps(cursor).filter(check.test(), values, kept -> {
-            int first = Arrays.mismatch(rows, 0, kept.count(), kept.rows(), 0, kept.count());
-            passed = first < 0 ? kept.count() : first;
-        });
+        this.filter = new NarrowSteps(cursor).filter(check.test(), values, true, kept -> passed = kept.count());
     }
 
     @Override
     public void accept(Batch batch) throws Exception {
-        rows = batch.rows();
+        int[] rows = batch.rows();
         passed = 0;
         filter.accept(batch);
         if (passed < batch.count()) {

@@ -6,7 +6,6 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.shuffle.KeySample;
 import io.rondo.engine.executed.table.Chunks;
-import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.recorded.graph.Action;
 
@@ -24,7 +23,7 @@ final class KeySampling extends ObjectOperator {
     private static final int MAX_KEY_BYTES = 512;
 
     private final Chunks chunks = new Chunks(FlatRows.schemaOfKeys());
-    private final ColumnBuffer decoded = new ColumnBuffer(1, Column.BATCH_ROWS);
+    private final Column[] columns = new Column[1];
     private final KeySample sample;
     private final Emitter<Object, Object> out;
 
@@ -40,12 +39,11 @@ final class KeySampling extends ObjectOperator {
 
     @Override
     public void emit(Object partition, Object chunk) {
-        decoded.clear();
-        chunks.decode((ByteView) chunk, decoded);
-        rows += decoded.size();
-        Column all = decoded.columns()[FlatRows.KEYS];
+        int count = chunks.view((ByteView) chunk, columns);
+rows += count;
+Column all = columns[FlatRows.KEYS];
         ByteView key = new ByteView();
-        for (int row = 0; row < decoded.size(); row++) {
+        for (int row = 0; row < count; row++) {
             sample.addEncoded(key.set(all.packed.bytes, all.start(row), all.length(row)), keys);
         }
     }

@@ -30,16 +30,21 @@ record NarrowSteps(Cursor cursor) {
     }
 
     BatchOperator filter(Function1<Object, Object> test, Shape values, BatchOperator next) {
+        return filter(test, values, false, next);
+    }
+
+    /** @param stops whether a batch ends at its first row that does not pass */
+    BatchOperator filter(Function1<Object, Object> test, Shape values, boolean stops, BatchOperator next) {
         Shape read = readUnlessThrown(test, values);
         RowGetter getter = read.getter();
-        FilterLoop loop = FilterLoop.of(test, getter);
+        FilterLoop loop = FilterLoop.of(test, getter, stops);
         int[] kept = new int[Column.BATCH_ROWS];
         return batch -> {
             getter.bind(batch.values(read));
             int count;
             try {
                 count = loop.run(batch.rows(), batch.count(), kept, batch.enter(cursor));
-            } catch (Exception | AssertionError e) {
+            } catch (Exception | Error e) {
                 repeatWithWholeRow(test, values, batch);
                 throw e;
             }
@@ -110,7 +115,7 @@ record NarrowSteps(Cursor cursor) {
             getter.bind(batch.values(read));
             try {
                 loop.run(batch.rows(), batch.count(), batch.enter(cursor));
-            } catch (Exception | AssertionError e) {
+            } catch (Exception | Error e) {
                 repeatWithWholeRow(function, values, batch);
                 throw e;
             }

@@ -70,7 +70,7 @@ public final class Operators {
             case RESCATTER -> Senders.rescatter(context);
             case SEND -> Senders.send(context);
             case RESTORE_COLUMNS -> SortedRows.restoring(context);
-            case WINDOW -> new WindowOperator(context);
+            case WINDOW, WINDOW_BY_ROW -> new WindowOperator(context);
             case WRITE ->
                 new SinkOperator(
                         context.host().write(context.action(Action.Write.class).output()), () -> {});

@@ -6,7 +6,6 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.shuffle.RowSender;
 import io.rondo.engine.executed.table.Chunks;
-import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.table.Schema;
@@ -42,8 +41,10 @@ final class Senders {
         boolean views = task.host().passesViews();
         int first = shuffle.content() == Shuffle.Content.UNRANGED ? context.ownPartition(shuffle.partitions()) : 0;
         Emitter<Object, Object> out = context.objects();
-        return new RowSender<>(
-                views ? shape.ofViews() : shape, flat, (partition, chunk) -> out.emit(first + partition, chunk));
+        long allowed = context.buffers().foldBuffer() / task.stage().sends().size();
+RowSender<Object, Object> sender = new RowSender<>(views ? shape.ofViews() : shape, flat, allowed, (partition, chunk) -> out.emit(first + partition, chunk));
+task.host().reserve(sender.memory());
+return sender;
     }
 
     static Operator encode(OperatorContext context) {
@@ -83,14 +84,13 @@ final class Senders {
         FlatRows flat = FlatRows.of(context.shuffle(), context.plan());
         RowSender<Object, Object> sender = sender(context, flat);
         Chunks chunks = new Chunks(flat.schema());
-        ColumnBuffer decoded = new ColumnBuffer(flat.width(), Column.BATCH_ROWS);
+        Column[] columns = new Column[flat.width()];
         return new ChunkReceiver(context.batchHost()) {
             @Override
             void add(ByteView chunk) {
-                decoded.clear();
-                chunks.decode(chunk, decoded);
-                sender.add(decoded.columns(), Column.ALL_ROWS, decoded.size(), host.cursor());
-                host.sent(decoded.size());
+                int count = chunks.view(chunk, columns);
+sender.add(columns, Column.ALL_ROWS, count, host.cursor());
+host.sent(count);
             }
 
             @Override

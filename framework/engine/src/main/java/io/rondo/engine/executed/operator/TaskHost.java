@@ -61,7 +61,10 @@ public interface TaskHost {
     /** An existing directory for temporary files. */
     Path scratch() throws IOException;
 
-    /** Adds to one of the engine's counters. */
+    /** Takes memory until the attempt ends. */
+default void reserve(long bytes) {}
+
+/** Adds to one of the engine's counters. */
     default void count(String counter, long amount) {}
 
     /** Names the key at which a step has failed, for the message. The task's input may be some records further. */

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.api.Function2;
 import io.rondo.api.Window;
 import io.rondo.engine.data.loop.Cursor;
@@ -32,6 +33,7 @@ import java.util.function.Consumer;
  */
 final class WindowOperator extends ObjectOperator {
     private final Cursor cursor;
+private final boolean byRow;
 
     // The batch of the first and of the second step.
     private final SortedRows arriving;
@@ -64,6 +66,7 @@ final class WindowOperator extends ObjectOperator {
     WindowOperator(OperatorContext context) {
         Form.Windows form = context.form(Form.Windows.class);
         this.cursor = context.cursor();
+this.byRow = context.node().operator() == OperatorKind.WINDOW_BY_ROW;
         this.arriving = new SortedRows(context);
         this.framed = new SortedRows(context);
         this.awaitingTotals = new HeldBatches(arriving.flat(), context.batchHost());
@@ -88,7 +91,10 @@ final class WindowOperator extends ObjectOperator {
     @Override
     public void emit(Object none, Object batch) {
         try {
-            cutAndSum((SortedBatch) batch);
+            SortedBatch sorted = (SortedBatch) batch;
+            for (int row = 0; row < (byRow ? sorted.count() : 1); row++) {
+                cutAndSum(byRow ? sorted.only(row) : sorted);
+            }
             cursor.leave();
         } catch (Exception e) {
             throw Unchecked.rethrow(e);

@@ -26,4 +26,17 @@ public record SortedBatch(Column[] columns, byte[] changes, int count) {
         Column keys = columns[FlatRows.KEYS];
         return Arrays.copyOfRange(keys.packed.bytes, keys.start(row), keys.start(row) + keys.length(row));
     }
+
+    /** A batch of one of its rows, which shares its bytes. */
+    public SortedBatch only(int row) {
+        Column[] one = new Column[columns.length];
+        for (int i = 0; i < one.length; i++) {
+            if (columns[i] != null) {
+                one[i] = columns[i].alike(1);
+                one[i].packed = columns[i].packed;
+                one[i].copy(columns[i], new int[] {row}, Column.ALL_ROWS, 1);
+            }
+        }
+        return new SortedBatch(one, new byte[] {changes[row]}, 1);
+    }
 }

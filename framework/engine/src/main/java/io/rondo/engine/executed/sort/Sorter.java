@@ -63,7 +63,7 @@ public final class Sorter implements Closeable {
         try (BucketReader reader = new BucketReader(segments, 1)) {
             while (reader.next()) {
                 settings.progress().run();
-                if (load.isFull() && !load.grow()) {
+                if (load.isLopsided() || (load.isFull() && !load.grow())) {
                     runs.add(spill(new SortedRun(load.buffer, keys)));
                     load = new Load(load.expected - load.encoded);
                 }
@@ -111,7 +111,12 @@ public final class Sorter implements Closeable {
             return buffer.bytes() + (long) RowOrder.BYTES_PER_ROW * buffer.size();
         }
 
-        boolean isFull() {
+        /** Whether later rows were so unlike the first that some arrays have grown while others stay empty. */
+        boolean isLopsided() {
+            return buffer.allocated() > FIRST_BYTES + (settings.memoryBytes() + granted) / 4 * 5;
+        }
+
+boolean isFull() {
             return bytes() > maxBytes || buffer.size() > maxRows;
         }
 

@@ -4,7 +4,6 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.executed.segment.BucketReader;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.table.Chunks;
-import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.Schema;
 import java.io.IOException;
 import java.util.List;
@@ -13,26 +12,22 @@ import java.util.List;
 public final class StoredRun implements Run {
     private final BucketReader reader;
     private final Chunks chunks;
-    private final ColumnBuffer rows;
+    private final Column[] columns;
 
     public StoredRun(List<? extends SegmentSource> segments, Schema schema) {
         this.reader = new BucketReader(segments, 1);
         this.chunks = new Chunks(schema);
-        this.rows = new ColumnBuffer(schema.width(), Column.BATCH_ROWS);
+        this.columns = new Column[schema.width()];
     }
 
     @Override
     public int next() throws IOException {
-        rows.clear();
-        if (reader.next()) {
-            chunks.decode(reader.chunk(), rows);
-        }
-        return rows.size();
+        return reader.next() ? chunks.view(reader.chunk(), columns) : 0;
     }
 
     @Override
     public Column[] columns() {
-        return rows.columns();
+        return columns;
     }
 
     @Override

@@ -326,15 +326,30 @@ numbers[i] = (int) spans[i];
         }
     }
 
-    /** The spans of a text point into the chunk. */
+    /** Reads a chunk of {@link FlatRows} without a copy of its texts, and returns its rows. It uses the columns again. */
+    public int view(ByteView chunk, Column[] columns) {
+        in.reset(chunk.bytes, chunk.offset, chunk.length);
+        int count = in.readLength();
+        for (int i = 0; i < columns.length; i++) {
+            int form = in.bytes[in.position];
+            in.position += form == MISSING || form == COMPACT ? 1 : 0;
+            columns[i] = form == MISSING ? null : read(columns[i] != null ? columns[i] : Column.ofCompact(schema.compact(i), Column.BATCH_ROWS), count);
+        }
+        return count;
+    }
+
     private Column readCompact(Compact form, int count) {
-        Column column = emptied(form);
+        return read(emptied(form), count);
+    }
+
+    /** The spans of a text point into the chunk. */
+    private Column read(Column column, int count) {
         boolean nullable = in.bytes[in.position++] == NULLABLE;
         column.nulls = nullable ? new boolean[Column.BATCH_ROWS] : null;
         readNulls(column.nulls, 0, count, nullable);
         unpack(column.numbers, 0, count);
-        if (form == Compact.TEXT) {
-            column.packed = new ByteOutput(in.bytes, in.limit, in.limit);
+        if (column.compact == Compact.TEXT) {
+column.packed = new ByteOutput(in.bytes, in.limit, in.limit);
             int start = in.position;
             for (int row = 0; row < count; row++) {
                 int end = start + (int) column.numbers[row];

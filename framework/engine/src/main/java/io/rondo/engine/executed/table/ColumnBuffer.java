@@ -164,7 +164,16 @@ out.bytes = larger;
         return capacity;
     }
 
-    /** The bytes that its rows take in the arrays. Objects do not count. */
+    /** The bytes of its arrays, with their room for further rows. Objects do not count. */
+    public long allocated() {
+        long bytes = 0;
+        for (Column column : columns) {
+            bytes += column == null ? 0 : (long) Long.BYTES * capacity + (column.packed == null ? 0 : column.packed.limit);
+        }
+        return bytes;
+    }
+
+/** The bytes that its rows take in the arrays. Objects do not count. */
     public long bytes() {
         long bytes = 0;
         for (Column column : columns) {

@@ -1,5 +1,8 @@
 package io.rondo.engine.planned.job;
 
+import io.rondo.engine.planned.io.RowGroups;
+import java.util.SortedSet;
+import java.util.NavigableSet;
 import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.Increment;
@@ -220,11 +223,14 @@ final class InputSplitter {
             packer.add(new FileSlice(file.uri(), file.identity(), 0, 0, 0, List.of()));
         } else if (format.splittable() && named.isEmpty() && !whole) {
             // Blocks that lie on no host are no reason for an uneven cut.
-            (hosts.isEmpty() && packer.most < splitBytes ? List.of(all) : blocks)
-                    .forEach(block -> cut(block, compression, most, 1, packer));
+            boolean fitted = packer.most < splitBytes;
+            NavigableSet<Long> groups = fitted && file.length() > most ? rowGroups(format, storage, all) : null;
+            for (FileSlice block : fitted && hosts.isEmpty() ? List.of(all) : blocks) {
+                cut(block, compression, most, 1, groups, packer);
+            }
         } else if (format.splittable() && !whole && cuttable(storage, blocks.get(0), named.get())) {
             // Compressed bytes take longer to process, so the pieces are smaller.
-            blocks.forEach(block -> cut(block, compression, Math.max(1, packer.most / GROWTH), GROWTH, packer));
+            blocks.forEach(block -> cut(block, compression, Math.max(1, packer.most / GROWTH), GROWTH, null, packer));
         } else {
             packer.add(all, named.isPresent() || whole ? GROWTH * file.length() : file.length());
         }
@@ -248,11 +254,32 @@ final class InputSplitter {
         }
     }
 
-    /** Cuts a block into slices of at most this many bytes, each of which counts {@code growth} times. */
-    private static void cut(FileSlice block, Optional<String> compression, long most, int growth, Packer packer) {
+    /** Null if they are not known. */
+    private static NavigableSet<Long> rowGroups(InputFormat<?, ?> format, Storage storage, FileSlice whole) {
+        if (!(format instanceof RowGroups groups)) {
+            return null;
+        }
+        try (InputFile file = storage.open(whole)) {
+            return groups.offsets(file);
+        } catch (IOException | RuntimeException unreadable) {
+            return null; // its task says what is wrong with the file
+        }
+    }
+
+    /**
+     * Cuts a block into slices of this many bytes, each of which counts {@code growth} times.
+     *
+     * @param groups unless it is null, a slice is made longer where it, or the rest, would have no row group
+     */
+    private static void cut(FileSlice block, Optional<String> compression, long most, int growth, NavigableSet<Long> groups, Packer packer) {
         long end = block.start() + block.length();
-        for (long start = block.start(); start < end; start += Math.min(most, end - start)) {
-            long length = Math.min(most, end - start);
+        for (long start = block.start(), length; start < end; start += length) {
+            length = Math.min(most, end - start);
+            if (groups != null) {
+                SortedSet<Long> ahead = groups.subSet(start, end);
+                length = ahead.isEmpty() ? length : Math.max(length, ahead.first() + 1 - start);
+                length = ahead.isEmpty() || ahead.last() < start + length ? end - start : length;
+            }
             packer.add(
                     new FileSlice(
                             block.uri(),

@@ -209,7 +209,8 @@ public final class Layouts {
     /** The columns in which the records of a sorted shuffle travel. Empty if each value is encoded whole. */
     Optional<RowColumns> sortedColumns(Step step) {
         if (!(step.action() instanceof Action.Gather gather)
-                || gather.format().fold().isPresent()
+                || takesRowsInTurn(step)
+|| gather.format().fold().isPresent()
                 || (gather.format().callsFunctions() && !step.lookups().isEmpty())
                 || (passesOn(gather) && after(endOfSort(step)).isEmpty())) {
             return Optional.empty();
@@ -221,7 +222,12 @@ public final class Layouts {
                         start, 0, new Layout(in.keys(), in.values().with(needed.ofSide(step.id(), 0)))));
     }
 
-    /** Whether a shuffle leaves the records that it takes. */
+    /** Whether a step has windows whose functions must all have seen a row before any sees the next. */
+    boolean takesRowsInTurn(Step step) {
+        return takingObjects.get(step.id()) && step.form() instanceof Form.Windows windows && windows.hasOtherFunctions() && !windows.looksAhead();
+    }
+
+/** Whether a shuffle leaves the records that it takes. */
     static boolean passesOn(Action.Gather gather) {
         return !gather.reduces() || gather.form() instanceof Form.InOrder;
     }

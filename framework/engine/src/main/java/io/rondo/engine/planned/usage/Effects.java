@@ -20,6 +20,7 @@ public final class Effects {
     private String shared;
     private boolean changes;
     private boolean logs;
+private boolean counts;
     private boolean compares;
     private boolean asksForInput;
     private boolean seen = true;
@@ -119,7 +120,16 @@ public final class Effects {
         changes = true;
     }
 
-    void log() {
+    /** Whether they may use one of the job's counters. */
+boolean counts() {
+return counts;
+}
+
+void count() {
+counts = true;
+}
+
+void log() {
         logs = true;
     }
 

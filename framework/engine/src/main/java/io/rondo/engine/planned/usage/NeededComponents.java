@@ -83,11 +83,12 @@ public final class NeededComponents {
     public static BitSet readUnlessThrownBy(Object function, Class<?> record) {
         if (PlainRecords.isPlain(record) && FunctionUse.of(function, 0, record).escapes()) {
             FunctionUse use = FunctionUse.of(function, 0, Subject.unlessThrown(record));
-            if (!use.escapes()
-                    && !use.returned()
-                    && !Effects.of(List.of(function)).leavesTrace()) {
-                return use.read();
-            }
+            if (!use.escapes() && !use.returned()) {
+Effects effects = Effects.of(List.of(function));
+if (!effects.leavesTrace() && !effects.counts()) {
+return use.read();
+}
+}
         }
         return readBy(function, 0, record);
     }

@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.usage;
 
+import io.rondo.api.Counter;
 import io.rondo.api.Program;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.bytecode.ClassFile;
@@ -209,7 +210,9 @@ final class ReachableCode {
             effects.log();
         } else if (named.isArray() || KnownClasses.isOfJdk(named)) {
             callOfJdk(call);
-        } else if (named == TaskContext.class && call.name.startsWith("input")) {
+        } else if (named == Counter.class) {
+effects.count();
+} else if (named == TaskContext.class && call.name.startsWith("input")) {
             effects.askForInput();
         } else if (!KnownClasses.isOfRondo(named)) {
             Callee callee = calls.target(caller, call, null);

@@ -123,7 +123,17 @@ public sealed interface Form {
             Function2<Object, Object, Object> result,
             boolean named)
             implements Form {
-        public List<Reader> allReaders() {
+        /** Whether a row's results may depend on later rows. */
+        public boolean looksAhead() {
+            return windows.stream().anyMatch(window -> window.following() > 0 || window.kind() == Window.Kind.TOTAL);
+        }
+
+        /** Whether a function of the user runs before the one that makes the result. */
+        public boolean hasOtherFunctions() {
+            return allReaders().stream().anyMatch(reader -> reader.function() != result);
+        }
+
+public List<Reader> allReaders() {
             List<Reader> all = new ArrayList<>(readersOf(split));
             readers.forEach(all::addAll);
             all.add(new Reader(result, 0));

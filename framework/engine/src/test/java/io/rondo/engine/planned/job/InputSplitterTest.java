@@ -1,5 +1,13 @@
 package io.rondo.engine.planned.job;
 
+import java.util.Collections;
+import java.util.NavigableSet;
+import io.rondo.engine.recorded.reject.RejectingFormat;
+import java.io.RandomAccessFile;
+import io.rondo.engine.planned.io.RowGroups;
+import io.rondo.api.io.RecordReader;
+import io.rondo.api.io.InputFormat;
+import java.util.TreeSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -182,5 +190,50 @@ class InputSplitterTest {
         InputSplitter splitter = new InputSplitter(uri -> new Folder(), 1, Map.of(), 1);
         RondoException refusal = assertThrows(RondoException.class, () -> split(splitter, program));
         assertEquals("too-many-tasks", refusal.code());
+    }
+
+    /** A format with a row group in each 40 MB. */
+    private static final class InGroups implements InputFormat<Long, String>, RejectingFormat, RowGroups {
+        @Override
+        public RecordReader<Long, String> open(InputFile file, FileSlice slice) {
+            throw new AssertionError("no row is read to cut a file");
+        }
+
+        @Override
+public String name() {
+return "groups";
+}
+
+@Override
+        public boolean splittable() {
+            return true;
+        }
+
+        @Override
+        public boolean hasRowsAtOffsets() {
+            return false;
+        }
+
+        @Override
+        public NavigableSet<Long> offsets(InputFile file) {
+            return new TreeSet<>(List.of(20L << 20, 60L << 20, 100L << 20, 140L << 20));
+        }
+    }
+
+    @Test
+    void eachSlotGetsEquallyMuchDownToRowGroups(@TempDir Path directory) throws IOException {
+        String uri = directory.resolve("in").toUri().toString();
+        try (RandomAccessFile sparse = new RandomAccessFile(directory.resolve("in").toFile(), "rw")) {
+            sparse.setLength(160 << 20);
+        }
+        assertEquals(List.of(64L, 64L, 32L), megabytes(Text.lines(uri), 1));
+        assertEquals(Collections.nCopies(4, 40L), megabytes(Text.lines(uri), 2));
+        assertEquals(Collections.nCopies(10, 16L), megabytes(Text.lines(uri), 32));
+        assertEquals(List.of(20L, 40L, 40L, 59L), megabytes(new Input<>(List.of(uri), new InGroups(), Long.class, String.class), 32));
+    }
+
+    private static List<Long> megabytes(Input<Long, String> input, int slots) {
+        return split(new InputSplitter(uri -> new LocalStorage(), 64 << 20, Map.of(), slots), (plan, args) -> plan.read(input).write(Text.table("out")))
+                .stream().map(split -> split.length() >> 20).toList();
     }
 }

@@ -1,5 +1,8 @@
 package io.rondo.formats.parquet;
 
+import io.rondo.engine.planned.io.RowGroups;
+import java.util.TreeSet;
+import java.util.NavigableSet;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.RowInput;
@@ -10,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the rows of Parquet files that meet a condition as records. */
-public final class ParquetInput<R> extends RowInput<R> {
+public final class ParquetInput<R> extends RowInput<R> implements RowGroups {
     private final Where condition;
     private final RowFilter filter;
     private final Optional<TableView> table;
@@ -45,10 +48,19 @@ public final class ParquetInput<R> extends RowInput<R> {
         return new ParquetBatches(file, slice, table.isPresent() ? type : columns, filter, table);
     }
 
-    /** With a condition, nobody knows how many rows of a row group belong to the input. */
+    @Override
+    public NavigableSet<Long> offsets(InputFile file) throws IOException {
+        NavigableSet<Long> middles = new TreeSet<>();
+        for (Footer.RowGroup group : Footer.of(file, true).groups) {
+            middles.add(group.start() + group.bytes() / 2);
+        }
+        return middles;
+    }
+
+/** With a condition, nobody knows how many rows of a row group belong to the input. A conversion must see all. */
     @Override
     public boolean skips() {
-        return filter.fields().isEmpty();
+        return filter.fields().isEmpty() && !type.hasStoredForms();
     }
 
     @Override

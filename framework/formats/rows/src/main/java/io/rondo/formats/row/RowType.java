@@ -357,4 +357,9 @@ public final class RowType<R> implements ColumnType {
     public String toString() {
         return (javaClass.isRecord() || rowClass == null ? "the record " : "the class ") + javaClass.getSimpleName();
     }
+
+    /** Whether a component is converted from its column, by code that may refuse a value. */
+    public boolean hasStoredForms() {
+        return Arrays.stream(forms).anyMatch(Objects::nonNull);
+    }
 }
