@@ -29,6 +29,9 @@ final class Batch<C, R, E> {
 
     int durableEntries;
 
+    /** The number of reads that were answered early while this batch waited to be sent. */
+    int overtakingReads;
+
     record Reply(CompletableFuture<Object> future, Object value, Object replyIfRefused) {}
 
     /** @param external the effects that the core does not handle itself */

@@ -58,12 +58,12 @@ final class Compaction {
         if (running) {
             return false;
         }
-        return full() ? clock.nanos() - failedAt >= PAUSES.nanos(failures) : journal.tailLength() >= dueAt;
+        return full(0) ? clock.nanos() - failedAt >= PAUSES.nanos(failures) : journal.tailLength() >= dueAt;
     }
 
     /** Returns true if nothing may be appended before a snapshot has succeeded. */
-    boolean full() {
-        return journal.tailLength() >= limits.full();
+    boolean full(int entriesInFlight) {
+        return journal.tailLength() + entriesInFlight >= limits.full();
     }
 
     /** Stores a snapshot of the state that the entries before {@code end} lead to. They must be durable. */

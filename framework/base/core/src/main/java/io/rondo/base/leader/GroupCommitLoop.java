@@ -58,6 +58,9 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
     /** The maximum number of batches in flight. */
     private static final int MAX_IN_FLIGHT = 4;
 
+    /** After so many reads have passed the open batch, it is sent although more commands wait. */
+    private static final int MAX_OVERTAKING_READS = 128;
+
     private final String name;
     private final Core<C, R, E> core;
     private final Journal journal;
@@ -242,6 +245,9 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
             decide(followUp);
             return true;
         }
+        if (open.overtakingReads >= MAX_OVERTAKING_READS && send()) {
+            return true;
+        }
         PendingCommand<C> pending = next();
         if (pending != null) {
             decideOrFail(pending);
@@ -296,6 +302,8 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         }
         if (!isRead(pending, decision) || !answerEarly(pending, decision.reply())) {
             accept(pending, decision);
+        } else if (!open.isEmpty()) {
+            open.overtakingReads++;
         }
     }
 
@@ -401,7 +409,7 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
             refuse(pending, failed(pending, e));
             return false;
         }
-        if ((guarded || encoded.length > 0) && compaction.full()) {
+        if ((guarded || encoded.length > 0) && compaction.full(entriesInFlight())) {
             refuse(
                     pending,
                     RondoException.retryable(
@@ -422,6 +430,14 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         }
         open.add(decision, external, encoded, pending.reply());
         return true;
+    }
+
+    private int entriesInFlight() {
+        int entries = 0;
+        for (Batch<C, R, E> batch : inFlight) {
+            entries += batch.entries - batch.durableEntries;
+        }
+        return entries;
     }
 
     /** After a temporary refusal, the client sends the same request again. */

@@ -152,4 +152,29 @@ class OverlappingAppendsTest {
         loop = start(LoopLimits.DEFAULTS);
         assertEquals(4L, submit(new Command.Read()).getNow(null));
     }
+
+    @Test
+    void endlessReadsDoNotHoldAWriteBack() {
+        loop.submit(new Command.Add(0));
+        readForEver();
+        for (int step = 0; step < 1_000; step++) {
+            loop.runOnce();
+        }
+        assertEquals(1, journal.appends.size());
+    }
+
+    private void readForEver() {
+        loop.submit(new Command.Peek()).thenRun(this::readForEver);
+    }
+
+    @Test
+    void entriesInFlightCountTowardsAFullJournal() {
+        loop = start(new LoopLimits(1, 2, Duration.ofDays(1)).overlappingEagerly());
+        add(1);
+        add(1);
+        CompletableFuture<Object> third = add(1);
+        finishOldest();
+        finishOldest();
+        assertEquals("journal-full", failure(third));
+    }
 }
