@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.rondo.api.SaveMode;
 import io.rondo.base.config.Settings;
@@ -25,9 +26,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -144,7 +145,10 @@ class WarmProcessesTest {
     void whatFailsInAWarmProcessIsRetriedInAFreshOne() throws Exception {
         long warm = run(Trace.NONE).process();
 
-        assertNotEquals(warm, run("ann", Trace.NONE, Map.of(), warm).process());
+        assertNotEquals(
+                warm,
+                run("ann", Trace.NONE, Map.of("mapreduce.map.maxattempts", "1"), warm)
+                        .process());
     }
 
     @Test
@@ -173,7 +177,7 @@ class WarmProcessesTest {
     @Test
     @Timeout(1_800)
     void manyJobsWithDifferingJarsLeaveTheWorkerLevel() throws Exception {
-        for (int job = 0; job < 10; job++) {
+        for (int job = 0; job < 20; job++) {
             run(Trace.STATIC_FIELD);
         }
         Map<String, Long> before = resources();
@@ -188,7 +192,7 @@ class WarmProcessesTest {
 
         assertEquals(before.get("process"), after.get("process"), workersLog());
         before.forEach((name, first) -> assertTrue(
-                after.get(name) - first < (name.endsWith("bytes") ? 8 << 20 : 35), before + " became " + after));
+                after.get(name) - first < (name.endsWith("bytes") ? 8 << 20 : 20), before + " became " + after));
     }
 
     private static Map<String, Long> resources() throws Exception {
@@ -218,26 +222,32 @@ class WarmProcessesTest {
         }
     }
 
+    /** Cached pools grow to their peak of concurrent calls and stay there, while a leak adds threads in every round. */
     @Test
     @Timeout(1_800)
     void anEmbeddedEnginesThreadsStayLevel() throws Exception {
         try (Rondo rondo = Rondo.embedded(Map.of("rondo.slots", "2"))) {
-            Set<Thread> before = Set.of();
-            for (int job = -20; job < JOBS; job++) {
-                if (job == 0) {
-                    before = Thread.getAllStackTraces().keySet();
+            List<Integer> threads = new ArrayList<>(List.of(threadsAfter(20, rondo)));
+            for (int round = 0; round < 3; round++) {
+                threads.add(threadsAfter(JOBS, rondo));
+                if (threads.get(round + 1) - threads.get(round) < 20) {
+                    return;
                 }
-                rondo.jars(newJar())
-                        .run(
-                                Litterer.class,
-                                "NONE",
-                                directory.resolve("out" + job).toString(),
-                                "0");
             }
-            Set<Thread> after = Thread.getAllStackTraces().keySet();
-            System.out.println(before.size() + " threads became "
-                    + after.stream().map(Thread::getName).sorted().toList());
-            assertTrue(after.size() - before.size() < 35, after::toString);
+            fail("The threads reach no plateau: " + threads + " "
+                    + Thread.getAllStackTraces().keySet());
         }
+    }
+
+    private static int threadsAfter(int runs, Rondo rondo) throws Exception {
+        for (int job = 0; job < runs; job++) {
+            rondo.jars(newJar())
+                    .run(
+                            Litterer.class,
+                            "NONE",
+                            directory.resolve("out" + count).toString(),
+                            "0");
+        }
+        return Thread.getAllStackTraces().size();
     }
 }

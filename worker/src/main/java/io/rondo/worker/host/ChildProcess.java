@@ -13,6 +13,7 @@ import io.rondo.engine.data.storage.BucketGrant;
 import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskStack;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -83,8 +84,8 @@ final class ChildProcess {
     /** The answer to {@link #endJob}. */
     private volatile CompletableFuture<Optional<String>> vacated = new CompletableFuture<>();
 
-    /** Whether an attempt has failed in a way that an earlier job may have caused. */
-    private volatile boolean suspect;
+    /** Whether the job goes on in a fresh process, since an earlier job may have caused a failure. */
+    private volatile boolean retired;
 
     /** Whether an attempt has failed or was cancelled, and so may have left the process in any state. */
     private volatile boolean troubled;
@@ -188,9 +189,24 @@ final class ChildProcess {
         return outputs.job();
     }
 
-    /** Whether it takes no further attempt. What an earlier job has left may be the cause of a failure, so a retry starts afresh. */
+    /** Whether it takes no further attempt. */
     boolean gone() {
-        return stopping || exit != null || !process.isAlive() || suspect;
+        return stopping || exit != null || !process.isAlive() || retired;
+    }
+
+    /** Takes no further attempt if it has served an earlier job. */
+    void retireIfInherited() {
+        if (inherited) {
+            retired = true;
+        }
+    }
+
+    /** Whether all its attempts are reduces of other stages, which may never end unless this attempt runs. */
+    boolean mayWaitFor(AttemptId attempt) {
+        return !pending.isEmpty()
+                && pending.keySet().stream()
+                        .allMatch(own -> own.kind() == StageKind.REDUCE
+                                && !(own.job().equals(attempt.job()) && own.stage() == attempt.stage()));
     }
 
     boolean isAlive() {
@@ -270,7 +286,8 @@ final class ChildProcess {
                 && !attempt.cancelled()
                 && report instanceof Report.Failed failed
                 && failed.kind() != ErrorKind.RETRYABLE) {
-            suspect = true;
+            retired = true;
+            return ExitReport.inWarmProcess(failed);
         }
         return report;
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +49,9 @@ final class ProcessPool {
     /** Processes without a job, the latest first. */
     private final Deque<Member> warm = new ArrayDeque<>();
 
+    /** Workspaces that are being discarded. That may take minutes, so it happens outside the monitor. */
+    private final Set<Workspace> discarding = ConcurrentHashMap.newKeySet();
+
     private boolean closed;
 
     /** Starts a process, which has no job yet. */
@@ -67,7 +71,12 @@ final class ProcessPool {
             long heapBytes,
             boolean single,
             Launcher launcher,
-            BiConsumer<ChildProcess, Workspace> begin) {}
+            BiConsumer<ChildProcess, Workspace> begin) {
+        /** A retry needs a process that has served no other job. */
+        boolean isRetry() {
+            return attempt.id().attempt() > 0;
+        }
+    }
 
     /** A process in the pool. */
     static final class Member {
@@ -99,7 +108,26 @@ final class ProcessPool {
     }
 
     /** Returns the job's process, a warm one or a new one. The caller must {@link #release} it. */
-    synchronized Member acquire(Request request) throws IOException, InterruptedException {
+    Member acquire(Request request) throws IOException, InterruptedException {
+        while (true) {
+            List<Workspace> unwanted = new ArrayList<>();
+            try {
+                Optional<Member> member = tryAcquire(request, workspace -> {
+                    discarding.add(workspace);
+                    unwanted.add(workspace);
+                });
+                if (member.isPresent()) {
+                    return member.get();
+                }
+            } finally {
+                unwanted.forEach(this::discard);
+            }
+        }
+    }
+
+    /** Returns empty if a workspace must be discarded first. */
+    private synchronized Optional<Member> tryAcquire(Request request, Consumer<Workspace> toDiscard)
+            throws IOException, InterruptedException {
         String job = request.attempt().id().job();
         long begun = System.nanoTime();
         while (true) {
@@ -108,18 +136,34 @@ final class ProcessPool {
                 throw new IOException(closed ? "the worker is stopping" : "the attempt was cancelled");
             }
             Workspace own = byJob.get(job);
-            Optional<Member> found =
-                    own == null ? takeWarm(job, request) : request.single() ? Optional.empty() : sharedIn(own);
+            if (own == null && discarding.stream().anyMatch(other -> other.hasJob() || lacksUser())) {
+                wait(); // for its system user, or for what may be this job's directory
+                continue;
+            }
+            if (request.isRetry()) {
+                allIn(own).forEach(member -> member.process.retireIfInherited());
+            }
+            Optional<Member> found = own == null
+                    ? takeWarm(job, request, toDiscard)
+                    : request.single() ? Optional.empty() : sharedIn(own);
             boolean awaitsHandover = own == null
                     && leaving.values().stream().anyMatch(other -> suits(other, request))
                     && System.nanoTime() - begun < HANDOVER_TIME.toNanos();
-            if (found.isPresent() || (!awaitsHandover && makeRoom(request.heapBytes()))) {
-                Member member = found.isPresent() ? found.get() : start(job, request);
+            if (own == null && found.isEmpty() && !awaitsHandover && lacksUser() && !warm.isEmpty()) {
+                toDiscard.accept(warm.removeLast().workspace);
+                return Optional.empty();
+            }
+            if (found.isPresent() || (!awaitsHandover && makeRoom(request))) {
+                Member member = found.isPresent() ? found.get() : start(job, request, toDiscard);
                 member.uses++;
-                return member;
+                return Optional.of(member);
             }
             wait(HANDOVER_TIME.toMillis());
         }
+    }
+
+    private boolean lacksUser() {
+        return users.isPresent() && users.get().allTaken();
     }
 
     synchronized void release(Member member) {
@@ -137,10 +181,12 @@ final class ProcessPool {
     }
 
     private static boolean suits(Workspace workspace, Request request) {
-        return request.kind().isPresent() && request.kind().equals(workspace.kind());
+        return !request.isRetry()
+                && request.kind().isPresent()
+                && request.kind().equals(workspace.kind());
     }
 
-    private List<Member> allIn(Workspace workspace) {
+    private synchronized List<Member> allIn(Workspace workspace) {
         return members.stream().filter(one -> one.workspace.equals(workspace)).toList();
     }
 
@@ -150,34 +196,31 @@ final class ProcessPool {
                 .findAny();
     }
 
-    private Optional<Member> takeWarm(String job, Request request) throws IOException {
+    private Optional<Member> takeWarm(String job, Request request, Consumer<Workspace> toDiscard) throws IOException {
         Optional<Member> found = warm.stream()
                 .filter(member -> suits(member.workspace, request) && !member.process.gone())
                 .findFirst();
         if (found.isPresent()) {
             warm.remove(found.get());
-            enter(job, found.get().workspace);
+            enter(job, found.get().workspace, toDiscard);
             request.begin().accept(found.get().process, found.get().workspace);
         }
         return found;
     }
 
-    private void enter(String job, Workspace workspace) throws IOException {
+    private void enter(String job, Workspace workspace, Consumer<Workspace> toDiscard) throws IOException {
         try {
             workspace.enter(job);
         } catch (IOException e) {
-            discard(workspace);
+            toDiscard.accept(workspace);
             throw e;
         }
         byJob.put(job, workspace);
     }
 
-    private Member start(String job, Request request) throws IOException {
+    private Member start(String job, Request request, Consumer<Workspace> toDiscard) throws IOException {
         if (!byJob.containsKey(job)) {
-            if (users.isPresent() && users.get().allTaken() && !warm.isEmpty()) {
-                discard(warm.removeLast().workspace);
-            }
-            enter(job, new Workspace(scratch, users, request.kind()));
+            enter(job, new Workspace(scratch, users, request.kind()), toDiscard);
         }
         Workspace workspace = byJob.get(job);
         allIn(workspace).forEach(earlier -> earlier.process.spareSiblings());
@@ -191,12 +234,17 @@ final class ProcessPool {
 
     /**
      * Ends processes for a new heap, and returns whether enough have exited. Warm ones go first. A job whose idle process
-     * goes keeps its files, and gets a new process for its next attempt. A process that is being replaced goes last, with
-     * its attempts, since they may be waiting for the new one's.
+     * goes keeps its files, and gets a new process for its next attempt. A process that is being replaced goes last, and
+     * only when all its remaining attempts may be waiting for the new one's.
      */
-    private boolean makeRoom(long heapBytes) {
+    private boolean makeRoom(Request request) {
+        long heapBytes = request.heapBytes();
         List<Member> dispensable = members.stream()
-                .filter(one -> stays(one) && (one.uses == 0 || one.process.gone()))
+                .filter(one -> stays(one)
+                        && (one.uses == 0
+                                || (one.process.gone()
+                                        && one.process.mayWaitFor(
+                                                request.attempt().id()))))
                 .sorted(Comparator.comparing((Member one) -> one.uses > 0).thenComparing(one -> !warm.contains(one)))
                 .toList();
         long idle = dispensable.stream().filter(one -> one.uses == 0).count();
@@ -229,7 +277,8 @@ final class ProcessPool {
         synchronized (this) {
             workspace = byJob.remove(job);
             all = allIn(workspace);
-            reusable = all.size() == 1 && all.get(0).uses == 0 && workspace.kind().isPresent();
+            reusable =
+                    all.size() == 1 && all.get(0).uses == 0 && workspace.kind().isPresent();
         }
         boolean kept;
         try {
@@ -261,24 +310,34 @@ final class ProcessPool {
     }
 
     /** Ends the warm processes that have been idle for so long or are of an unwanted kind, and clears away dead ones. */
-    synchronized void endWarm(Duration idle, Predicate<Workspace.Kind> unwanted) {
+    void endWarm(Duration idle, Predicate<Workspace.Kind> unwanted) {
+        removeWarm(idle, unwanted).forEach(this::discard);
+    }
+
+    private synchronized List<Workspace> removeWarm(Duration idle, Predicate<Workspace.Kind> unwanted) {
+        List<Workspace> removed = new ArrayList<>();
         for (Member member : List.copyOf(warm)) {
             if (member.process.gone()
                     || System.nanoTime() - member.warmSinceNanos >= idle.toNanos()
                     || !Files.isDirectory(member.workspace.workingDirectory())
                     || unwanted.test(member.workspace.kind().orElseThrow())) {
                 warm.remove(member);
-                discard(member.workspace);
+                removed.add(member.workspace);
             }
         }
+        discarding.addAll(removed);
+        return removed;
     }
 
     private void discard(Workspace workspace) {
-        allIn(workspace).forEach(member -> member.process.close());
         try {
+            allIn(workspace).forEach(member -> member.process.close());
             workspace.close();
         } catch (IOException e) {
             LOG.warn("The files in {} cannot be removed: {}", workspace.workingDirectory(), e.toString());
+        } finally {
+            discarding.remove(workspace);
+            changed();
         }
     }
 

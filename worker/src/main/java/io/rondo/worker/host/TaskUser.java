@@ -5,6 +5,8 @@ import io.rondo.base.security.PrivateFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,7 +73,8 @@ record TaskUser(int id, int killer) {
 
     /**
      * Makes a directory that this user owns, in one that only the worker and this user can enter. Only the worker can
-     * write to the outer one, so the job cannot put a link in the place of its own.
+     * write to the outer one afterwards, so the job cannot put a link in the place of its own. A warm process could do so
+     * meanwhile; then it is killed, and this throws.
      */
     void makeDirectory(Path own) throws IOException {
         Path outer = own.getParent();
@@ -78,10 +82,43 @@ record TaskUser(int id, int killer) {
         run(List.of("setpriv", "--regid=" + id, "--clear-groups", "chgrp", "+" + id, outer.toString()), COMMAND_TIME);
         Files.setPosixFilePermissions(outer, PosixFilePermissions.fromString("rwxrwx---"));
         try {
-            run(command(List.of("mkdir", own.toString())), COMMAND_TIME);
-        } finally {
-            Files.setPosixFilePermissions(outer, PosixFilePermissions.fromString("rwxr-x---"));
+            try {
+                run(command(List.of("mkdir", own.toString())), COMMAND_TIME);
+            } finally {
+                Files.setPosixFilePermissions(outer, PosixFilePermissions.fromString("rwxr-x---"));
+            }
+            requireNothingPlanted(own);
+        } catch (IOException e) {
+            killAll();
+            throw e;
         }
+    }
+
+    /** Throws unless this is a real directory of this user, and everything beside it is the worker's. */
+    void requireNothingPlanted(Path own) throws IOException {
+        if (!Files.isDirectory(own, LinkOption.NOFOLLOW_LINKS) || owner(own) != id) {
+            throw new IOException("a task has replaced the directory " + own);
+        }
+        int worker = owner(own.getParent());
+        try (Stream<Path> entries = Files.list(own.getParent())) {
+            for (Path entry : entries.toList()) {
+                if (!entry.equals(own) && isForeign(entry, worker)) {
+                    throw new IOException("a task has put a file beside the directory " + own);
+                }
+            }
+        }
+    }
+
+    private static boolean isForeign(Path entry, int worker) throws IOException {
+        try {
+            return owner(entry) != worker;
+        } catch (NoSuchFileException e) {
+            return false; // only the worker can have deleted it
+        }
+    }
+
+    private static int owner(Path file) throws IOException {
+        return (Integer) Files.getAttribute(file, "unix:uid", LinkOption.NOFOLLOW_LINKS);
     }
 
     /**

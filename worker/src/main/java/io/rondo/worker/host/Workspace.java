@@ -65,6 +65,10 @@ final class Workspace {
         return user;
     }
 
+    boolean hasJob() {
+        return job != null;
+    }
+
     Path workingDirectory() {
         return writable(root);
     }

@@ -219,6 +219,9 @@ final class ReportHandler {
     }
 
     private Verdict verdict(Job job, Task task, Report.Failed failed, String message) {
+        if (failed.code().equals(RetryPolicy.PROCESS_LOST)) {
+            return Verdict.RETRY_UNCOUNTED; // also for a step of an output
+        }
         if (failed.kind() != ErrorKind.USER && OutputActionPlanner.cleansReservedSink(job, failed.attempt())) {
             return Verdict.RETRY_FOREVER;
         }

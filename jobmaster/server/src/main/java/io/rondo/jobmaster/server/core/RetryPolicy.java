@@ -23,8 +23,10 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
 
     private static final Backoff PAUSES = Backoff.doubling(Duration.ofMillis(500), Duration.ofSeconds(32));
 
+    static final String PROCESS_LOST = "task-process-lost";
+
     /** Codes of failures that another task or a shutdown has caused. */
-    private static final Set<String> UNCOUNTED_CODES = Set.of("task-process-lost", "cancelled");
+    private static final Set<String> UNCOUNTED_CODES = Set.of(PROCESS_LOST, "cancelled");
 
     /** Codes of failures that every attempt would meet. */
     private static final Set<String> REFUSAL_CODES = Set.of(
