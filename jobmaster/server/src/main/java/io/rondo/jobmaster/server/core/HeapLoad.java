@@ -66,6 +66,14 @@ final class HeapLoad {
         return atOnce < worker.slots() ? Math.max(0, atOnce - tasksByJob.getOrDefault(job.id(), 0)) : UNLIMITED;
     }
 
+    /** Whether a job without {@link #room} would have some if the other jobs' attempts ended. */
+    boolean isKeptOutByOthers(Job job) {
+        return job.submission().jvmPerTask()
+                ? (tasksByJob.getOrDefault(job.id(), 0) + 1) * size(job, true).heap()
+                        <= worker.memory().total()
+                : !hasSharedProcess(job);
+    }
+
     /** Counts a step of an output if it fits, and returns whether it does. */
     boolean admitStep(Job job, int output) {
         if (!isLimited() || !isSink(job, output)) {

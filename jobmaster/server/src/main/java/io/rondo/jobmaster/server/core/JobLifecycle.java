@@ -22,6 +22,7 @@ import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import io.rondo.jobmaster.server.core.JobRecord.StateChanged;
 import io.rondo.jobmaster.server.core.JobRecord.StoreStepDone;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -171,10 +172,13 @@ final class JobLifecycle {
                 refused);
     }
 
-    /** Fails a running job whose tasks fit no worker. All workers must have had time to register. */
+    /**
+     * Fails a job whose tasks fit no worker. All workers must have had time to register. A job that has started a task
+     * waits for its worker to return.
+     */
     List<JobRecord> refuseIfTooLarge(Job job, long now) {
         OptionalLong largest = job.state() == JobState.RUNNING ? workers.tooSmallFor(job) : OptionalLong.empty();
-        if (largest.isEmpty()) {
+        if (largest.isEmpty() || hasStartedATask(job)) {
             return List.of();
         }
         String message = "The job asks for "
@@ -182,6 +186,12 @@ final class JobLifecycle {
                 + " for each task, and the largest worker has " + Quantities.bytes(largest.getAsLong())
                 + " for tasks. Lower rondo.task-memory, or add a larger worker.";
         return abort(job, new Failure("RESOURCE", "too-much-memory", message, "", "", "", ""), now);
+    }
+
+    private static boolean hasStartedATask(Job job) {
+        return Arrays.stream(job.stageNumbers())
+                .anyMatch(stage ->
+                        stage != StageKind.OUTPUT.stage() && job.tasks(stage).count(StageTasks.Condition.TRIED) > 0);
     }
 
     /** Begins to abort a job, unless it is over or decided. */

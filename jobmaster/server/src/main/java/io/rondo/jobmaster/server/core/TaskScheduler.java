@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * {@link WorkerLoad}. They do so for one job at a time, while no other job waits, and give their slots up when it is
  * another job's turn.
  *
- * <p>A task also needs memory: see {@link HeapLoad}. If the job whose turn it is finds too little, the worker is reserved
+ * <p>A task also needs memory: see {@link HeapLoad}. If others leave too little to the job whose turn it is, the worker is reserved
  * for it, or smaller tasks would keep it out for ever. No other task starts there, and early reduces give way, since the
  * tasks that they wait for might never start.
  *
@@ -155,7 +155,7 @@ final class TaskScheduler {
             int allowed = job.tasks(stage).count(Condition.IDLE) == 0 ? 0 : allowed(job, stage.kind());
             int fitting = allowed == 0 ? 0 : Math.min(allowed, heaps.room(job));
             if (allowed > 0 && fitting == 0 && taken == 0 && anyMayRun(job, stage)) {
-                reservedFor = job;
+                awaitMemory(queued);
                 break;
             }
             if (fitting > 0) {
@@ -170,6 +170,28 @@ final class TaskScheduler {
             shares.started(queued, taken);
         }
         return taken > 0;
+    }
+
+    private void awaitMemory(QueuedJob queued) {
+        Job job = queued.job();
+        if (heaps.isKeptOutByOthers(job)) {
+            reserve(job, Math.min(queued.demand().waiting(), queued.room()));
+        } else {
+            yielding.addAll(waitingReduces()
+                    .filter(one -> one.id().job().equals(job.id()))
+                    .toList());
+        }
+    }
+
+    /** Reserves this worker, unless the job has another for each waiting task. */
+    private void reserve(Job job, int waitingTasks) {
+        long elsewhere = workers.reservations().entrySet().stream()
+                .filter(held ->
+                        held.getValue().equals(job.id()) && !held.getKey().equals(worker.id()))
+                .count();
+        if (elsewhere < waitingTasks) {
+            reservedFor = job;
+        }
     }
 
     private boolean anyMayRun(Job job, Stage stage) {
@@ -336,7 +358,7 @@ final class TaskScheduler {
                     if (heaps.admitStep(job, output)) {
                         chosen.add(new AttemptId(job.id(), StageKind.OUTPUT.stage(), number, task.tried()));
                     } else {
-                        reservedFor = job;
+                        reserve(job, 1);
                     }
                 }
             }

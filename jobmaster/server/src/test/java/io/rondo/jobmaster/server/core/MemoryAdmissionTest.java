@@ -107,4 +107,45 @@ class MemoryAdmissionTest {
                         + " rondo.task-memory, or add a larger worker.",
                 driver.status(job).failure().message());
     }
+
+    @Test
+    void aJobAtItsOwnLimitLeavesTheRestToOthers() {
+        submit("ann", 9, 0, "7g");
+        String small = submit("bob", 9, 0, "0");
+        driver.memory.put("w", new TaskMemory(12 * GIB, 2 * GIB, 2 * GIB, GIB));
+
+        List<String> started = driver.work("w", 4, true, List.of(), List.of()).start().stream()
+                .map(one -> one.attempt().job())
+                .toList();
+
+        assertEquals(3, started.stream().filter(small::equals).count());
+    }
+
+    @Test
+    void oneLargeTaskReservesOneWorker() {
+        String small = submit("ann", 99, 0, "0");
+        List<AttemptId> first = join("v", 8);
+        List<AttemptId> second = join("w", 8);
+        submit("bob", 1, 0, "8g");
+
+        driver.report("v", driver.end(first.get(0)));
+        assertEquals(List.of(), driver.poll("v", first.get(1)));
+        driver.report("w", driver.end(second.get(0)));
+        assertEquals(List.of(small), jobs(driver.poll("w", second.get(1))));
+        assertEquals(List.of(), driver.poll("v", first.get(1)));
+    }
+
+    @Test
+    void aStartedJobWaitsForTheOnlyLargeWorker() {
+        String job = submit("ann", 9, 0, "8g");
+        join("large", 8);
+        join("small", 4);
+        for (int i = 0; i < 6; i++) {
+            driver.pass(CoreDriver.TIMEOUT / 2);
+            driver.poll("small");
+        }
+
+        assertNull(driver.status(job).failure());
+        assertEquals(List.of(job), jobs(join("restarted", 8)));
+    }
 }
