@@ -14,7 +14,7 @@ archive_classes() {
     use_class_archive "$directory" "$key" && return 0
     is_writable "$directory" || return 0
   fi
-  lock "$directory"
+  if announces_archive; then lock "$directory"; else lock "$directory" silently; fi
   if ! use_class_archive "$directory" "$key"; then
     version=$(without_user_options "$java" -version 2>&1 | sed -n 's/.* version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p') || true
     [ "${version:-17}" -ge 17 ] || fail "$java is Java $version, and Rondo needs 17 or newer. Install one, and set JAVA_HOME."
@@ -90,10 +90,14 @@ archive_flags() {
   esac
 }
 
+# A second archive may be made in the middle of a script, which takes what it prints for the command's errors.
+announces_archive() {
+  [[ -z $preloaded || -t 2 ]]
+}
+
 make_class_archive() { # directory, Java's major version
   local work name=classes.jsa trained=$classpath
-  # A second archive may be made in the middle of a script, which takes what it prints for the command's errors.
-  if [[ -z $preloaded || -t 2 ]]; then printf 'Preparing a quick start at this place, once...\n' >&2; fi
+  if announces_archive; then printf 'Preparing a quick start at this place, once...\n' >&2; fi
   rm -f "$1/classes.of" "$1/classes.jsa" "$1/classes.aot" || return 1
   work=$(mktemp -d) || return 0
   engine_flags 256

@@ -58,10 +58,10 @@ is_writable() { # directory, which is made if it is missing
 
 # One build, or one run for a class archive, at a time. The lock is the kernel's, on an open directory: it ends with the processes that
 # hold it, Maven included, however they end.
-lock() { # directory
+lock() { # directory, any word to wait in silence
   exec 9<"$1"
   flocked -n && return 0
-  printf 'Another command is building; waiting for it.\n' >&2
+  [ -n "${2:-}" ] || printf 'Another command is building; waiting for it.\n' >&2
   flocked || printf 'Cannot lock %s: start no other command until this one has built.\n' "$1" >&2
 }
 

@@ -17,6 +17,9 @@ import org.apache.commons.cli.Options;
 
 /** A command for a running cluster. */
 abstract class ClusterCommand extends Command {
+    /** The help of a command that uses {@link #withClusterOrMinicluster}. */
+    static final String MINICLUSTER_HELP = "; by default rondo.cluster, or else your running minicluster";
+
     ClusterCommand(String name, Actions<?> actions, String purpose) {
         super(name, actions, purpose);
     }
@@ -30,12 +33,13 @@ abstract class ClusterCommand extends Command {
     protected Options options() {
         Options options = new Options();
         options.addOption(
-                option(
-                        "cluster",
-                        "ADDRESS",
-                        "host:port of a master, or several with commas; by default rondo.cluster, or else your running minicluster"));
+                option("cluster", "ADDRESS", "host:port of a master, or several with commas" + clusterDefaultHelp()));
         options.addOption(SettingOptions.option());
         return options;
+    }
+
+    String clusterDefaultHelp() {
+        return "";
     }
 
     static ClusterEngine connect(CommandLine line) {
@@ -44,18 +48,29 @@ abstract class ClusterCommand extends Command {
 
     /** Connects to the store alone, which needs no leading master. */
     static RemoteStore openStore(CommandLine line) {
-        Settings settings = withCluster(line);
+        return openStore(withCluster(line));
+    }
+
+    static RemoteStore openStore(Settings settings) {
         return RemoteStore.open(PeerRole.CLIENT, settings.text(SettingKey.CLUSTER), settings)
                 .mustAnswer();
     }
 
     static Settings withCluster(CommandLine line) {
+        return requireCluster(SettingOptions.with(SettingOptions.given(line)));
+    }
+
+    static Settings withClusterOrMinicluster(CommandLine line) {
         Map<String, String> given = SettingOptions.given(line);
         Settings settings = SettingOptions.with(given);
         if (!settings.has(SettingKey.CLUSTER)) { // an empty --cluster, as from an unset variable, stays an error
             given.putIfAbsent(SettingKey.CLUSTER.key(), RunningMiniclusters.byDefault());
             settings = SettingOptions.with(given);
         }
+        return requireCluster(settings);
+    }
+
+    private static Settings requireCluster(Settings settings) {
         if (!settings.has(SettingKey.CLUSTER)) {
             throw RondoException.retryable(
                     ErrorCode.NO_CLUSTER, "Name the cluster with --cluster host:port, or set rondo.cluster.");

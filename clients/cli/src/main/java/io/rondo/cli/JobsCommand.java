@@ -99,6 +99,11 @@ final class JobsCommand extends ClusterCommand {
     }
 
     @Override
+    String clusterDefaultHelp() {
+        return MINICLUSTER_HELP;
+    }
+
+    @Override
     protected Options options() {
         return super.options()
                 .addOption(option("before", "JOB", "list the jobs that were submitted before this one"))
@@ -124,7 +129,7 @@ final class JobsCommand extends ClusterCommand {
     /** @param interruption what to say after a signal */
     private ExitCode talk(Request request, String interruption, Conversation conversation) throws InterruptedException {
         try (JobShutdownHook hook = JobShutdownHook.guard(request.json() ? this::print : document -> {}, interruption);
-                ClusterEngine connection = connect(request.line())) {
+                ClusterEngine connection = ClusterEngine.connect(withClusterOrMinicluster(request.line()))) {
             hook.connected(connection, connection::close);
             return conversation.with(connection.jobs());
         }

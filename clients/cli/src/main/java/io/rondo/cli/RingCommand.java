@@ -88,6 +88,11 @@ final class RingCommand extends ClusterCommand {
     }
 
     @Override
+    String clusterDefaultHelp() {
+        return MINICLUSTER_HELP;
+    }
+
+    @Override
     protected Options options() {
         return ImportAction.addTo(QuotaAction.addTo(super.options()))
                 .addOption(option("timeout", "SECONDS", "with balance: how long to wait at most"));
@@ -114,7 +119,7 @@ final class RingCommand extends ClusterCommand {
     }
 
     private static Printout onStore(CommandLine line, Action action) {
-        try (RemoteStore remote = openStore(line)) {
+        try (RemoteStore remote = openStore(withClusterOrMinicluster(line))) {
             return action.run(new Ring(remote, new NamespaceClient(remote.addresses(), remote.rpc(), FAILOVER)));
         }
     }

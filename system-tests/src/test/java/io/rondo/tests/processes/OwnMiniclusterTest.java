@@ -128,4 +128,18 @@ class OwnMiniclusterTest {
         assertPrints(3, "No minicluster", jobs, "--cluster mini list");
         assertEquals(first, startCluster("--threads"));
     }
+
+    @Test
+    void theClusterAndItsHomeDirectoryAreUsedOnlyWhereTheyAreMeant() throws Exception {
+        startCluster("--threads");
+        Files.writeString(directory.resolve("in"), "a\n");
+        Files.writeString(
+                directory.resolve("site.xml"),
+                "<configuration><property><name>rondo.cluster</name><value>127.0.0.1:1</value></property></configuration>");
+
+        assertPrints(3, "Name the cluster", FsCommand.class, "-conf site.xml -moveFromLocal in /");
+        assertPrints(3, "Name the cluster", Class.forName("io.rondo.cli.CheckCommand"), "--json");
+        assertPrints(0, "", FsCommand.class, "-mkdir /user");
+        assertPrints(0, "", FsCommand.class, "-put in");
+    }
 }

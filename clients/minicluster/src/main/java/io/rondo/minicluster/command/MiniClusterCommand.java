@@ -4,16 +4,13 @@ import io.rondo.authority.Authority;
 import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
-import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.base.rpc.Address;
-import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.text.ShellWords;
 import io.rondo.command.DaemonCommand;
 import io.rondo.command.DaemonKind;
 import io.rondo.command.SettingOptions;
-import io.rondo.dfs.client.RemoteStore;
 import io.rondo.minicluster.LogDirectory;
 import io.rondo.minicluster.Machines;
 import io.rondo.minicluster.MiniClusterSettings;
@@ -170,7 +167,6 @@ public final class MiniClusterCommand extends DaemonCommand {
             cluster.monitored().forEach(this::monitor);
             addresses = cluster.addresses();
         }
-        makeHomeDirectory(addresses);
         webSettings.put(SettingKey.CLUSTER.key(), addresses);
         System.out.println("Pages at " + new WebService(web, Settings.of(webSettings), closer).urlWithToken());
         if (!metricsUrl().isEmpty()) {
@@ -188,17 +184,5 @@ public final class MiniClusterCommand extends DaemonCommand {
                 + " list\nWhile it is your only minicluster, its address is also mini, and bin/fs, bin/jobs and bin/ring need none."
                 + (settings.text(SettingKey.BIND).equals("127.0.0.1") ? "" : "\nIt listens beyond this machine."));
         return addresses;
-    }
-
-    /** Relative paths of {@code bin/fs} begin there. A store that refuses changes must start all the same. */
-    private static void makeHomeDirectory(String addresses) {
-        try (RemoteStore remote = RemoteStore.open(PeerRole.CLIENT, addresses, Settings.of(Map.of()))) {
-            String home = "/user/" + remote.store().user();
-            if (remote.store().status(home).isEmpty()) {
-                remote.store().mkdirs(home);
-            }
-        } catch (RondoException e) {
-            LOG.warn("Your home directory in the store was not made: {}", e.getMessage());
-        }
     }
 }

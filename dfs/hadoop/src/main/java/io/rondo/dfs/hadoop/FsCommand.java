@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileSystem;
@@ -34,7 +35,7 @@ public final class FsCommand {
     public static int execute(String... args) {
         return withJson(
                 args,
-                (words, shell) -> withCluster(words, RunningMiniclusters.byDefault(), (cluster, rest) -> {
+                (words, shell) -> withCluster(words, () -> defaultCluster(words), (cluster, rest) -> {
                     if (rest.isEmpty() || rest.get(0).equals("--help")) {
                         System.out.println("""
                         usage: bin/fs [--cluster ADDRESS] [--json] -COMMAND ...
@@ -64,7 +65,7 @@ public final class FsCommand {
     }
 
     /** Runs a command without its leading {@code --cluster}, and reports what it throws. */
-    static int withCluster(List<String> words, String byDefault, OnCluster command) {
+    static int withCluster(List<String> words, Supplier<String> byDefault, OnCluster command) {
         try {
             String cluster = Settings.load(Settings.file(), Map.of()).text(SettingKey.CLUSTER);
             if (words.size() >= 2 && words.get(0).equals("--cluster")) {
@@ -72,7 +73,7 @@ public final class FsCommand {
             } else if (!words.isEmpty() && words.get(0).startsWith(CLUSTER_IS)) {
                 return command.run(words.get(0).substring(CLUSTER_IS.length()), words.subList(1, words.size()));
             }
-            return command.run(cluster.isEmpty() ? byDefault : cluster, words);
+            return command.run(cluster.isEmpty() ? byDefault.get() : cluster, words);
         } catch (RondoException | IllegalArgumentException e) {
             System.err.println(e.getMessage());
             return e instanceof RondoException known && known.is(ErrorCode.NO_CLUSTER)
@@ -84,6 +85,18 @@ public final class FsCommand {
         }
     }
 
+    /** The user's minicluster, unless Hadoop's settings show that another cluster is meant. */
+    private static String defaultCluster(List<String> words) {
+        String running = RunningMiniclusters.byDefault();
+        if (running.isEmpty()) {
+            return running;
+        }
+        Configuration conf = withConfFiles(SiteConfiguration.ofEnvironment(), words);
+        boolean namesNone = conf.getTrimmed(SettingKey.CLUSTER.key(), "").isEmpty()
+                && FileSystem.getDefaultUri(conf).getScheme().equals("file");
+        return namesNone ? running : "";
+    }
+
     /** The site's default file system; empty if that is the local one. */
     static Optional<String> ofSite() {
         URI named = FileSystem.getDefaultUri(SiteConfiguration.ofEnvironment());
@@ -92,7 +105,11 @@ public final class FsCommand {
 
     /** The default file system that the files of the generic option {@code -conf} name, if any. */
     static Optional<String> ofConfOption(List<String> words) {
-        Configuration files = new Configuration(false);
+        return Optional.ofNullable(
+                withConfFiles(new Configuration(false), words).getTrimmed(FileSystem.FS_DEFAULT_NAME_KEY));
+    }
+
+    private static Configuration withConfFiles(Configuration files, List<String> words) {
         for (int i = 0; i < words.size(); i++) {
             if (words.get(i).matches("--?conf=.+")) {
                 files.addResource(new Path(words.get(i).split("=", 2)[1]));
@@ -100,7 +117,7 @@ public final class FsCommand {
                 files.addResource(new Path(words.get(i + 1)));
             }
         }
-        return Optional.ofNullable(files.getTrimmed(FileSystem.FS_DEFAULT_NAME_KEY));
+        return files;
     }
 
     /** @param defaults the file system of paths without a scheme */

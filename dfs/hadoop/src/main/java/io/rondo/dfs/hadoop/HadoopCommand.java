@@ -35,7 +35,7 @@ public final class HadoopCommand {
         return FsCommand.withJson(
                 args,
                 (words, shell) -> FsCommand.withCluster(
-                        words, "", (cluster, rest) -> run(shell, RunningMiniclusters.require(cluster), rest)));
+                        words, () -> "", (cluster, rest) -> run(shell, RunningMiniclusters.require(cluster), rest)));
     }
 
     private static int run(StoreShell shell, String cluster, List<String> words) throws Exception {

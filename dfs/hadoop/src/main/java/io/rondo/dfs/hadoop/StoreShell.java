@@ -1,5 +1,6 @@
 package io.rondo.dfs.hadoop;
 
+import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.hadoop.fs.CommonConfigurationKeys;
 import org.apache.hadoop.fs.FileSystem;
@@ -142,6 +144,11 @@ final class StoreShell extends FsShell {
             System.err.println(e.getMessage());
             return BAD_USE;
         }
+        try {
+            makeHomeIfNeeded(arguments);
+        } catch (IOException e) {
+            System.err.println("Your home directory in the store was not made: " + e.getMessage());
+        }
         if (!named[0].equals("-cp")) {
             return run(command, named);
         }
@@ -153,6 +160,31 @@ final class StoreShell extends FsShell {
             System.err.println("cp: " + e.getMessage());
             return exitCode(e);
         }
+    }
+
+    /** A user's own minicluster has no administrator who would make it. */
+    private void makeHomeIfNeeded(String... arguments) throws IOException {
+        if (needsHome(arguments)
+                && STORE.equals(getConf().get(CommonConfigurationKeys.FS_DEFAULT_NAME_KEY))
+                && RunningMiniclusters.all().contains(getConf().get(SettingKey.CLUSTER.key(), ""))
+                && !getFS().exists(getFS().getHomeDirectory())) {
+            getFS().mkdirs(getFS().getHomeDirectory());
+        }
+    }
+
+    /** Whether the command lists the home directory, or creates something by a relative path. */
+    private static boolean needsHome(String... arguments) {
+        List<String> paths = paths(arguments).stream().map(at -> arguments[at]).toList();
+        Predicate<String> relative =
+                path -> !path.startsWith("/") && !URI.matcher(path).matches();
+        boolean relativeTarget = paths.size() > 1 && relative.test(paths.get(paths.size() - 1));
+        return switch (arguments[0]) {
+            case "-ls" -> paths.isEmpty() || paths.contains(".");
+            case "-mkdir", "-touch", "-touchz" ->
+                !paths.contains(".") && paths.stream().anyMatch(relative);
+            case "-cp", "-mv" -> relativeTarget;
+            default -> FROM_LOCAL.contains(arguments[0]) && (paths.size() == 1 || relativeTarget);
+        };
     }
 
     private int run(Command command, String[] arguments) {

@@ -9,24 +9,39 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
- * The miniclusters that this user runs. Each has a file with its masters' addresses, which is named by its process id and
- * locked while that process lives, so a killed one does not count.
+ * The miniclusters that this user runs on this host. Each has a file with its masters' addresses, which is locked while
+ * its process lives, so a killed one does not count.
  */
 public final class RunningMiniclusters {
     /** Stands for the addresses of the user's only minicluster. */
     public static final String NAME = "mini";
 
+    /** Random, since processes in different containers may have the same id. */
+    private static final String OWN_FILE =
+            Long.toHexString(ThreadLocalRandom.current().nextLong());
+
     private RunningMiniclusters() {}
 
+    /** Each host has its own, since several may share the user's home. */
     public static Path directory() {
-        return UserHome.directory().resolve("miniclusters");
+        return UserHome.directory().resolve("miniclusters").resolve(host());
+    }
+
+    /** Asks the kernel, since Java would wait for a name server. */
+    private static String host() {
+        try {
+            return Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).get(0);
+        } catch (IOException e) {
+            return "localhost"; // not Linux
+        }
     }
 
     private static Path ownFile() {
-        return directory().resolve(Long.toString(ProcessHandle.current().pid()));
+        return directory().resolve(OWN_FILE);
     }
 
     /** Lets other processes find the minicluster of this one, until the result is closed. */
