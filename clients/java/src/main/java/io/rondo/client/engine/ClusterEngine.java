@@ -129,7 +129,7 @@ public final class ClusterEngine implements Engine {
 
     private List<ClientProtocol.WorkerInfo> workers() {
         try {
-            return jobs.workers();
+            return jobs.workers(Duration.ofSeconds(2));
         } catch (RondoException noLeader) {
             return List.of(); // the submission waits for one, or reports it
         }

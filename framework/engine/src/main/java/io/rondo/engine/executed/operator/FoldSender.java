@@ -24,16 +24,14 @@ import java.util.List;
  *   <li>Hardly any key came twice: the next tables only collect rows, without a search. Those of a top need
  *       no table at all.
  *   <li>Equal keys came side by side: a small table folds them as well as a large one, so it is emptied.
- *   <li>Keys came back later: it grows as far as its memory allows. But a few words of a text are frequent and most are
- *       rare, so a table of such keys that has folded well is emptied when it outgrows the cache that the cores share.
+ *   <li>Keys came back later: it grows as far as its memory allows.
  * </ul>
  */
 final class FoldSender implements BatchOperator {
     private static final int CACHED_GROUPS = 1 << 16;
-    private static final int SHARED_CACHE_GROUPS = 320_000;
+    
 
-    /** With more rows than this for each group, a table has folded well. */
-    private static final int GOOD_FOLDING = 2;
+    
 
     /** With fewer rows or runs than this for each group, keys do not come back. */
     private static final double REPETITION = 1.1;
@@ -160,7 +158,7 @@ private int unsearched;
             pass(batch);
             return;
         }
-int before = table.size();
+
         table.group(
                 table.comparesBytes() ? batch.keysInAnyForm(fold.keys()) : batch.groupKeys(fold.keys()),
                 batch.rows(),
@@ -170,11 +168,7 @@ int before = table.size();
         
         runs += table.size() > CACHED_GROUPS / 64 ? table.runs(batch.count()) : batch.count();
         boolean large = !growing && table.size() >= CACHED_GROUPS;
-        boolean enough = table.comparesBytes()
-                && before < SHARED_CACHE_GROUPS
-                && table.size() >= SHARED_CACHE_GROUPS
-                && rows > (long) GOOD_FOLDING * table.size();
-        boolean full = enough || table.bytes() > maxBytes;
+        boolean full = table.bytes() > maxBytes;
         if (full || (large && runs < REPETITION * table.size())) {
             boolean useless = rows < REPETITION * table.size();
 

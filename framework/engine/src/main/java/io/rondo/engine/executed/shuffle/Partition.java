@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.shuffle;
 
+import io.rondo.engine.executed.sort.KeyOrder;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
@@ -16,7 +17,6 @@ import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.graph.JobPlan;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -140,8 +140,7 @@ public final class Partition implements Closeable {
     }
 
     private byte change(byte[] before, int start, int length, Column all, int row) {
-        int shared = Arrays.mismatch(
-                before, start, start + length, all.packed.bytes, all.start(row), all.start(row) + all.length(row));
+        int shared = KeyOrder.mismatch(before, start, length, all.packed.bytes, all.start(row), all.length(row));
         return shared < 0 ? SortedBatch.SAME_KEY : shared >= groupLength ? SortedBatch.NEW_KEY : beginGroup(all, row);
     }
 

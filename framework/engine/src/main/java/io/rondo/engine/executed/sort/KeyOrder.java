@@ -31,11 +31,18 @@ public final class KeyOrder {
         return prefix;
     }
 
-    /** Compares two keys whose first eight bytes are equal, after padding with zeros. */
-    public static int compareRest(byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength) {
-        if (aLength <= 8 || bLength <= 8) {
-            return Integer.compare(aLength, bLength); // a real zero byte equals padding, so the shorter key comes first
+    
+    /** The number of bytes that two keys share, or -1 if they are equal. Quicker than the JDK's for short keys. */
+    public static int mismatch(byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength) {
+        int common = Math.min(aLength, bLength);
+        if (Math.min(a.length - aOffset, b.length - bOffset) - Long.BYTES < common) {
+            return Arrays.mismatch(a, aOffset, aOffset + aLength, b, bOffset, bOffset + bLength);
         }
-        return Arrays.compareUnsigned(a, aOffset + 8, aOffset + aLength, b, bOffset + 8, bOffset + bLength);
+        int shared = 0;
+        for (long different = 0; different == 0 && shared < common; ) {
+            different = (long) LONGS.get(a, aOffset + shared) ^ (long) LONGS.get(b, bOffset + shared);
+            shared += Long.numberOfLeadingZeros(different) / Byte.SIZE;
+        }
+        return shared < common ? shared : aLength == bLength ? -1 : common;
     }
 }

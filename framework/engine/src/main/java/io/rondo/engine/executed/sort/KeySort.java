@@ -27,6 +27,18 @@ public interface KeySort {
     /** Sorts {@code pointers[from..to)} in place. */
     void sort(int[] pointers, int from, int to);
 
+/**
+     * Begins to sort the first pointers, and may leave to {@link #finish} the work that reads keys out of their order.
+     */
+    default void begin(int[] pointers, int size) {
+        sort(pointers, 0, size);
+    }
+
+    /** Goes on from the pointers that have their places until at least {@code wanted} have, and returns how many have. */
+    default int finish(int placed, int wanted, int size) {
+        return size;
+    }
+
 /** Gives up the arrays that it keeps between sorts. */
 default void release() {}
 }

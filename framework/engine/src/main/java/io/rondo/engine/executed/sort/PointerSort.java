@@ -5,8 +5,9 @@ import java.util.Arrays;
 
 /**
  * Sorts pointers to keys by the keys' bytes. The sort is stable: a radix sort from the most significant digit,
- * over a prefix of eight bytes. Keys with equal prefixes are sorted again by the eight bytes after the
- * bytes that all of them share. Small ranges use insertion sort. Pending ranges are in a list and not on the thread's
+ * over prefixes. A prefix is seven bytes, padded with zeros, and then the number of these, or 8 if the key goes on. So a
+ * short key is never read again. Longer keys with equal prefixes are sorted again by their next prefix.
+ * Small ranges use insertion sort. Pending ranges are in a list and not on the thread's
  * stack, since the keys determine how many levels there are.
  */
 final class PointerSort implements KeySort {
@@ -14,6 +15,10 @@ final class PointerSort implements KeySort {
     private static final int MAX_DIGIT = 11;
 
     private static final int INSERTION = 24;
+private static final int PREFIX = 7;
+
+/** Keys for each call: a method that is called often is compiled much sooner than one long loop. */
+private static final int STRIDE = 1024;
     /** Ints of a pending range: from, to and depth. */
     private static final int RANGE = 3;
 
@@ -25,6 +30,9 @@ final class PointerSort implements KeySort {
     private int[] ranges = new int[RANGE * 32];
     private int pending;
 
+/** The bytes that all keys share, in a sort that has been begun. */
+private int firstDepth;
+
     PointerSort(Keys keys) {
         this.keys = keys;
     }
@@ -34,15 +42,40 @@ final class PointerSort implements KeySort {
         if (to - from < 2) {
             return;
         }
+        use(all);
+        sort(from, to, commonPrefix(from, to, 0));
+        sortPending();
+    }
+
+    private void use(int[] all) {
         pointers = all;
-        if (prefixes == null || prefixes.length < to) {
+        if (prefixes == null || prefixes.length < all.length) {
             prefixes = SpareArrays.longs(all.length); // once for all ranges of one array
         }
-        sort(from, to, commonPrefix(from, to, 0));
+    }
+
+    private void sortPending() {
         while (pending > 0) {
             pending -= RANGE;
             sort(ranges[pending], ranges[pending + 1], ranges[pending + 2]);
         }
+    }
+
+    @Override
+    public void begin(int[] all, int size) {
+        use(all);
+        firstDepth = commonPrefix(0, size, 0);
+        for (int from = 0; from < size; from += STRIDE) {
+            loadPrefixes(from, Math.min(size, from + STRIDE), firstDepth);
+        }
+        radixSort(0, size);
+    }
+
+    @Override
+    public int finish(int placed, int wanted, int size) {
+        int end = sortAllTies(placed, wanted, size, firstDepth);
+        sortPending();
+        return end;
     }
 
     @Override
@@ -53,7 +86,7 @@ final class PointerSort implements KeySort {
         otherPointers = null;
     }
 
-/** Sorts keys that share their first {@code depth} bytes, by the next eight. Ties are sorted later. */
+/** Sorts keys that share their first {@code depth} bytes, by the next prefix. Ties are sorted later. */
     private void sort(int from, int to, int depth) {
         if (to - from <= INSERTION) {
             insertionSort(from, to, depth);
@@ -61,47 +94,40 @@ final class PointerSort implements KeySort {
         }
         loadPrefixes(from, to, depth);
         radixSort(from, to);
-        for (int i = from; i < to; ) {
-            int end = i + 1;
-            while (end < to && prefixes[end] == prefixes[i]) {
+        sortAllTies(from, to, to, depth);
+    }
+
+    /** Sorts the ranges of equal prefixes that begin before {@code wanted}. Returns where the last one ends. */
+    private int sortAllTies(int from, int wanted, int to, int depth) {
+        int start = from;
+        while (start < wanted) {
+            int end = start + 1;
+            while (end < to && prefixes[end] == prefixes[start]) {
                 end++;
             }
-            if (end - i > 1) {
-                sortTies(i, end, depth);
+            if (end - start > 1 && (byte) prefixes[start] > PREFIX) {
+                // If the prefix has told no keys apart, they may share many more bytes.
+sortTies(start, end, end - start == to - from ? commonPrefix(start, end, depth + PREFIX) : depth + PREFIX);
             }
-            i = end;
+            start = end;
         }
+        return start;
     }
 
     private void loadPrefixes(int from, int to, int depth) {
         byte[] bytes = keys.bytes();
         for (int i = from; i < to; i++) {
             int pointer = pointers[i];
-            prefixes[i] = KeyOrder.prefix(bytes, keys.offset(pointer), keys.length(pointer), depth);
+            int length = keys.length(pointer);
+            prefixes[i] = (KeyOrder.prefix(bytes, keys.offset(pointer), length, depth) & ~0xFF) | Math.min(length - depth, PREFIX + 1);
         }
     }
 
-    /**
-     * Sorts keys with equal prefixes: those that end within the prefix come first, shortest first, then the others by
-     * their further bytes.
-     */
     private void sortTies(int from, int to, int depth) {
-        int boundary = from;
-        boolean lengthsDiffer = false;
-        int first = keys.length(pointers[from]);
-        for (int i = from; i < to; i++) {
-            lengthsDiffer |= keys.length(pointers[i]) != first;
-        }
-        if (!lengthsDiffer && first <= depth + 8) {
-            return; // all equal
-        }
-        if (lengthsDiffer) {
-            boundary = moveShortKeysFirst(from, to, depth + 8);
-        }
-        if (to - boundary <= INSERTION) {
-            insertionSort(boundary, to, depth + 8);
+        if (to - from <= INSERTION) {
+            insertionSort(from, to, depth);
         } else {
-            sortLater(boundary, to, commonPrefix(boundary, to, depth + 8));
+            sortLater(from, to, depth);
         }
     }
 
@@ -122,34 +148,13 @@ final class PointerSort implements KeySort {
         for (int i = from + 1; i < to && common > depth; i++) {
             int other = keys.offset(pointers[i]);
             int most = Math.min(common, keys.length(pointers[i]));
-            int mismatch = Arrays.mismatch(bytes, first + depth, first + most, bytes, other + depth, other + most);
+            int mismatch = KeyOrder.mismatch(bytes, first + depth, most - depth, bytes, other + depth, most - depth);
             common = mismatch < 0 ? most : depth + mismatch;
         }
         return common;
     }
 
-    /**
-     * Moves keys of at most {@code limit} bytes to the front, ordered by length, stably. Returns where the others
-     * begin.
-     */
-    private int moveShortKeysFirst(int from, int to, int limit) {
-        int longer = Long.BYTES + 1;
-        int[] places = new int[longer + 2];
-        int[] ranks = new int[to - from];
-        for (int i = from; i < to; i++) {
-            ranks[i - from] = Math.min(longer, keys.length(pointers[i]) - (limit - Long.BYTES));
-            places[ranks[i - from] + 1]++;
-        }
-        for (int rank = 0; rank < longer; rank++) {
-            places[rank + 1] += places[rank];
-        }
-        int boundary = from + places[longer];
-        int[] unordered = Arrays.copyOfRange(pointers, from, to);
-        for (int i = 0; i < unordered.length; i++) {
-            pointers[from + places[ranks[i]]++] = unordered[i];
-        }
-        return boundary;
-    }
+    
 
     private void insertionSort(int from, int to, int depth) {
         loadPrefixes(from, to, depth);
@@ -171,14 +176,8 @@ final class PointerSort implements KeySort {
         if (aPrefix != bPrefix) {
             return Long.compareUnsigned(aPrefix, bPrefix) > 0;
         }
-        return KeyOrder.compareRest(
-                        keys.bytes(),
-                        keys.offset(a) + depth,
-                        keys.length(a) - depth,
-                        keys.bytes(),
-                        keys.offset(b) + depth,
-                        keys.length(b) - depth)
-                > 0;
+        byte[] bytes = keys.bytes();
+        return (byte) aPrefix > PREFIX && Arrays.compareUnsigned(bytes, keys.offset(a) + depth, keys.offset(a) + keys.length(a), bytes, keys.offset(b) + depth, keys.offset(b) + keys.length(b)) > 0;
     }
 
     /**

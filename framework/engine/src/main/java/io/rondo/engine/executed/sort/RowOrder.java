@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
  *       keys then come into the cache once for both.
  * </ol>
  *
- * Otherwise all keys are sorted as one range. Both ways give the same order.
+ * Otherwise all keys are sorted by their first bytes, and the ties when they are about to be read.
+ * Both ways give the same order.
  */
 final class RowOrder {
     /** The most memory that it takes for each row, in either way. */
@@ -38,7 +39,9 @@ final class RowOrder {
     /** The pairs of equal keys that a sample is expected to have for each row of an average group. */
     private static final int PAIRS = 32;
 
-    private final Column keys;
+    private static final int PREFETCHED = 64;
+
+private final Column keys;
     private final Codec<?> codec;
     private final KeySort sort;
     private final KeyPrefetch ahead;
@@ -51,7 +54,7 @@ private final int[] rows;
     private final int[] found = new int[Column.BATCH_ROWS];
     private boolean keysGoOn;
 
-    /** Where the ranges end that are sorted one by one. */
+    /** Where the ranges end that are sorted one by one; null unless the groups were found. */
     private int[] ends;
 
     private int nextRange;
@@ -87,9 +90,7 @@ this.rows = SpareArrays.ints(size);
         groupKeys.packed = keys.packed;
         if (ownOrder.isPresent() || size < MIN_ROWS || !seemToRepeat() || !sortGroups()) {
             Arrays.setAll(rows, row -> row);
-            sort.sort(rows, 0, size);
-sort.release();
-            sorted = size;
+            sort.begin(rows, size);
         }
     }
 
@@ -173,15 +174,24 @@ keys.packed = distinct.packed;
         }
     }
 
-    /** Lists the rows that have the next places in the order. */
+    /** Whether equal keys have the same span. */
+boolean sharesKeys() {
+return ends != null && !keysGoOn;
+}
+
+/** Lists the rows that have the next places in the order. */
     void list(int from, int count, int[] target) {
         while (sorted < from + count) {
-            int end = ends[nextRange++];
+            int end = ends == null ? Math.min(from + count, sorted + PREFETCHED) : ends[nextRange++];
             for (int i = sorted; i < Math.min(end, sorted + Column.BATCH_ROWS); i++) {
                 ahead.pointer(i, size);
             }
-            sort.sort(rows, sorted, end);
-            sorted = end;
+            if (ends == null) {
+                sorted = sort.finish(sorted, end, size);
+            } else {
+                sort.sort(rows, sorted, end);
+                sorted = end;
+            }
         }
         System.arraycopy(rows, from, target, 0, count);
     }

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.sort;
 
+import io.rondo.engine.executed.table.Texts;
 import io.rondo.engine.executed.table.SpareArrays;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
@@ -18,8 +19,7 @@ final class SortedRun implements Run {
     private int given;
 private boolean closed;
 
-    @SuppressWarnings("unused") // see Column.readAhead
-    private long touched;
+    
 
     SortedRun(ColumnBuffer rows, Codec<?> keys) {
         this.rows = rows;
@@ -28,7 +28,7 @@ private boolean closed;
         for (int i = 0; i < batch.length; i++) {
             if (rows.columns()[i] != null) {
                 batch[i] = rows.columns()[i].alike(Column.BATCH_ROWS);
-                batch[i].packed = rows.columns()[i].packed;
+                
             }
         }
     }
@@ -48,8 +48,13 @@ private boolean closed;
             }
         }
         count = bytes > BATCH_BYTES ? rowsThatFit() : count;
-        for (Column column : batch) {
-            touched += column == null || column.packed == null ? 0 : readAhead(column, count);
+        for (int i = 0; i < batch.length; i++) {
+            if (i == FlatRows.KEYS && order.sharesKeys()) {
+                batch[i].packed = rows.columns()[i].packed;
+            } else if (batch[i] != null && batch[i].packed != null) {
+                batch[i].packed.position = 0;
+                Texts.copy(rows.columns()[i].packed.bytes, batch[i].numbers, 0, count, batch[i].packed);
+            }
         }
         given += count;
         return count;
@@ -71,17 +76,7 @@ private boolean closed;
         return count;
     }
 
-    /** Brings the beginning, the middle and the end of each text into the cache. */
-    private static long readAhead(Column texts, int count) {
-        texts.packed.ensure(1);
-        byte[] bytes = texts.packed.bytes;
-        long sum = 0;
-        for (int row = 0; row < count; row++) {
-            int start = texts.start(row);
-            sum += bytes[start] + bytes[start + (texts.length(row) >> 1)] + bytes[start + texts.length(row)];
-        }
-        return sum;
-    }
+    
 
     @Override
     public Column[] columns() {

@@ -37,6 +37,7 @@ public final class SizeEstimates {
 
     private static final double LEFT_BY_FILTER = 0.2;
     private static final double LEFT_BY_FOLD = 0.1;
+private static final double LEFT_BY_PARTIAL_FOLD = 0.6;
 
     private SizeEstimates() {}
 
@@ -80,7 +81,7 @@ public final class SizeEstimates {
             boolean sorts = step.action().movesRecords()
                     && !(step.action() instanceof Action.Broadcast)
                     && !layouts.isUnsorted(step);
-            long sorted = sorts ? (long) (estimates.get(step.id()).bytes * work / Math.max(1, bytes)) : 0;
+            long sorted = sorts ? (long) (sent(step, estimates) * work / Math.max(1, bytes)) : 0;
             int partitions = alone ? 1 : reducers.orFor(bytes, work, sorted);
             int chosen = sorts && !alone ? step.action().formatOf(0).partitions() : 0;
             if (reducers.areTooFewToSort(chosen > 0 ? chosen : partitions, sorted)) {
@@ -100,7 +101,13 @@ public final class SizeEstimates {
                 presorted);
     }
 
-    /**
+    /** What the senders of a shuffle leave. Each has folded only its own rows. */
+    private static double sent(Step step, List<Estimate> estimates) {
+        double taken = step.inputs().stream().mapToDouble(input -> estimates.get(input).bytes).sum();
+        return step.action().formatOf(0).fold().isPresent() ? taken * LEFT_BY_PARTIAL_FOLD : taken;
+    }
+
+/**
      * What a step is assumed to leave.
      *
      * @param share of the keys that its largest input has
