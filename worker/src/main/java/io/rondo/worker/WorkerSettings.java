@@ -28,7 +28,6 @@ public record WorkerSettings(
         Optional<TaskProcesses> processes,
         boolean processesOnRequest,
         boolean keepsLogs) {
-    
 
     /** @param sharing number of workers that share this process's memory and processors */
     public static WorkerSettings of(
@@ -57,7 +56,9 @@ public record WorkerSettings(
 
     TaskMemory taskMemory() {
         long heap = Runtime.getRuntime().maxMemory();
-        return processesOnRequest ? new TaskMemory(0, heap, heap, memoryBytes) : processes.orElseThrow().memory(slots);
+        return processesOnRequest
+                ? new TaskMemory(0, heap, heap, memoryBytes)
+                : processes.orElseThrow().memory(slots);
     }
 
     Optional<TaskUsers> taskUsers() {

@@ -1,7 +1,5 @@
 package io.rondo.cli;
 
-import io.rondo.api.Emitter;
-import io.rondo.api.Mapper;
 import static io.rondo.command.ExitCode.BAD_USE;
 import static io.rondo.command.ExitCode.SUCCEEDED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -10,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.rondo.api.Args;
 import io.rondo.api.Counter;
 import io.rondo.api.Dataset;
+import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
+import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.command.ExitCode;
@@ -71,7 +71,7 @@ class HabitsTest extends DailyRuns {
         }
     }
 
-public static final class Habits implements Program {
+    public static final class Habits implements Program {
         private static final Logger LOG = Logger.getLogger("habits");
         private static final Map<String, String> NAMES = Map.of("north", "North");
         private long first;
@@ -130,9 +130,12 @@ public static final class Habits implements Program {
                             })
                             .map(id);
                 }
-                case "filled" -> sales.filter(sale -> FILLED.contains(sale.id())).map(Filling.class);
-                case "first" -> sales.check("ids are not 5", sale -> 10 / (sale.id() - 6) != -10).map(id);
-case "join" -> {
+                case "filled" ->
+                    sales.filter(sale -> FILLED.contains(sale.id())).map(Filling.class);
+                case "first" ->
+                    sales.check("ids are not 5", sale -> 10 / (sale.id() - 6) != -10)
+                            .map(id);
+                case "join" -> {
                     var last = sales.filter(sale -> sale.id() == 199).keyBy(Sale::id);
                     yield last.join(last, Both::new)
                             .map(both -> new Id(both.other().id()));

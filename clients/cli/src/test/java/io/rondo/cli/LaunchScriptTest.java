@@ -64,7 +64,7 @@ class LaunchScriptTest {
         assertEquals(31 << 10, heap("nproc() { echo 256; }"));
     }
 
-@Test
+    @Test
     void theMemoryLimitOfControlGroupsVersion1IsUsed() throws Exception {
         write("proc/meminfo", "MemTotal:       16777216 kB");
         write("proc/self/cgroup", "5:cpu,cpuacct:/docker/1f\n4:memory:/docker/1f\n0::/");

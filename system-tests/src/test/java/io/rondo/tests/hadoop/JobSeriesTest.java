@@ -77,7 +77,10 @@ class JobSeriesTest {
             List<String> first = processesOf(cluster, "first", "nothing", "nothing", "spoil", "nothing");
             List<String> second = processesOf(cluster, "second", "nothing");
 
-            assertEquals(1, Set.copyOf(first.subList(0, 3)).size(), Files.readString(directory.resolve("cluster/logs/worker-0.log")));
+            assertEquals(
+                    1,
+                    Set.copyOf(first.subList(0, 3)).size(),
+                    Files.readString(directory.resolve("cluster/logs/worker-0.log")));
             assertNotEquals(first.get(2), first.get(3));
             assertEquals(first.get(3), second.get(0));
         }

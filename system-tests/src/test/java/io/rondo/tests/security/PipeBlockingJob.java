@@ -32,9 +32,7 @@ public final class PipeBlockingJob implements Program {
 
     @Override
     public void define(Plan plan, Args args) {
-        plan.read(Range.of(1, 1))
-                .map(new Blocker(), String.class, String.class)
-                .write(Text.values(args.get(0)));
+        plan.read(Range.of(1, 1)).map(new Blocker(), String.class, String.class).write(Text.values(args.get(0)));
     }
 
     private static final class Blocker implements Mapper<Long, Void, String, String> {

@@ -240,7 +240,8 @@ class SecureClusterTest {
                 echo "pid $!"
                 """.replace("WORKER/", cluster.workerHome() + "/")
                 .replace("CLUSTER", cluster.directory + "/cluster")
-                .replace("ANNS", workspace(annsJob).toString()).replace("MAPS", scratch(annsJob).toString())
+                .replace("ANNS", workspace(annsJob).toString())
+                .replace("MAPS", scratch(annsJob).toString())
                 .replace("LITTER", litter.toString());
         JobStatus escape = cluster.runJob("eve", cluster.prepare("eve", ShellJob.class, script, "rondo:/eve/loot"));
         kill(annsJob);
@@ -256,10 +257,16 @@ class SecureClusterTest {
     /** Runs a script in a job with a jar, and returns the id of the job's process, and what the script has printed. */
     private static List<String> runWithJar(String person, String script) throws Exception {
         try (Rondo rondo = Rondo.connect(
-                cluster.daemons.addresses(), Map.of("rondo.secrets", cluster.bundle(person).toString()))) {
-            rondo.overwrite().setting("rondo.reducers", "1").run(ShellJob.class, "echo $PPID; " + script, "rondo:/" + person + "/warm");
+                cluster.daemons.addresses(),
+                Map.of("rondo.secrets", cluster.bundle(person).toString()))) {
+            rondo.overwrite()
+                    .setting("rondo.reducers", "1")
+                    .run(ShellJob.class, "echo $PPID; " + script, "rondo:/" + person + "/warm");
         }
-        return text(cluster.store(person), "/" + person + "/warm/part-r-00000").strip().lines().toList();
+        return text(cluster.store(person), "/" + person + "/warm/part-r-00000")
+                .strip()
+                .lines()
+                .toList();
     }
 
     /** The second job could write nothing with the certificate of the first, which has ended. */
@@ -365,8 +372,8 @@ class SecureClusterTest {
                 + " || exit; echo $$ > pid; mv pid note; while :; do kill -STOP -1; done";
         String job = cluster.jobs("eve").submit(cluster.prepare("eve", ShellJob.class, script, "rondo:/eve/stubborn"));
         until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
-        Path process =
-                Path.of("/proc", Files.readString(workspace(job).resolve("note")).strip(), "exe");
+        Path process = Path.of(
+                "/proc", Files.readString(workspace(job).resolve("note")).strip(), "exe");
         kill(job);
         until("its process ends", () -> !Files.exists(process));
     }

@@ -55,9 +55,9 @@ public final class ShellJob implements Program {
                         .redirectErrorStream(true)
                         .start();
                 try (InputStream printed = shell.getInputStream()) {
- out.emit("", new String(printed.readAllBytes(), StandardCharsets.UTF_8));
- }
- shell.onExit().join();
+                    out.emit("", new String(printed.readAllBytes(), StandardCharsets.UTF_8));
+                }
+                shell.onExit().join();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

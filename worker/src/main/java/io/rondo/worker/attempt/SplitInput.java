@@ -29,7 +29,7 @@ final class SplitInput implements TaskInput {
     private final TaskAttempt task;
     private final RunningAttempt attempt;
     private final SplitReader reader;
-private final int inputNumber;
+    private final int inputNumber;
     private long records;
     private long files;
 
@@ -72,8 +72,8 @@ private final int inputNumber;
     @Override
     public void feed(SourceOperator first) throws Exception {
         try (reader) {
-// Only now, since making a mapper may have filled what a filter reads.
-reader.skipOutside(FilterRanges.of(task.plan(), inputNumber));
+            // Only now, since making a mapper may have filled what a filter reads.
+            reader.skipOutside(FilterRanges.of(task.plan(), inputNumber));
             if (first.batches().isPresent()) {
                 feedBatches(first);
             }

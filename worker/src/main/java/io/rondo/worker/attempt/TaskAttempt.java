@@ -204,8 +204,7 @@ final class TaskAttempt implements TaskHost {
 
     private MapOutputBuilder openMapOutput() {
         boolean sorts = stage.sends().stream().anyMatch(Shuffle::presorted);
-        WorkerMemory.Share pages =
-                keptOutputs().isPresent() ? services.memory().ofKeptOutputs() : memory;
+        WorkerMemory.Share pages = keptOutputs().isPresent() ? services.memory().ofKeptOutputs() : memory;
         return new MapOutputBuilder(plan(), stage.sends(), settings(sorts), pages);
     }
 
@@ -220,11 +219,16 @@ final class TaskAttempt implements TaskHost {
 
     /** Empty if the output needs a file: for other processes, or since the lists of the stage's chunks would be too many. */
     private Optional<KeptOutputs> keptOutputs() {
-        long buckets = stage.sends().stream().mapToLong(shuffle -> (long) shuffle.partitions() * shuffle.buckets()).sum();
-        return services.mapOutputs().kept().filter(kept -> stage.tasks() * buckets * KeptOutputs.MEMORY_PER_BUCKET <= services.memory().equalShare());
+        long buckets = stage.sends().stream()
+                .mapToLong(shuffle -> (long) shuffle.partitions() * shuffle.buckets())
+                .sum();
+        return services.mapOutputs()
+                .kept()
+                .filter(kept -> stage.tasks() * buckets * KeptOutputs.MEMORY_PER_BUCKET
+                        <= services.memory().equalShare());
     }
 
-/** Makes the map output readable: where it lies if only this process reads it, and otherwise as one file. */
+    /** Makes the map output readable: where it lies if only this process reads it, and otherwise as one file. */
     private MapOutput store(MapOutputBuilder builder) throws IOException {
         Path file = scratch.resolve(id.name());
         MapOutputBuilder.Finished output = builder.finish();
@@ -350,7 +354,7 @@ final class TaskAttempt implements TaskHost {
     }
 
     @Override
-public void reserve(long bytes) {
+    public void reserve(long bytes) {
         memory.need(bytes);
     }
 

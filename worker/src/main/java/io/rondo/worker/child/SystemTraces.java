@@ -46,7 +46,9 @@ final class SystemTraces {
             installed = installedJars();
         }
         return descriptors().stream()
-                .filter(target -> !opened.contains(target) && !installed.contains(target) && !OF_JVM.matcher(target).matches())
+                .filter(target -> !opened.contains(target)
+                        && !installed.contains(target)
+                        && !OF_JVM.matcher(target).matches())
                 .findFirst()
                 .map(target -> target + " open");
     }
@@ -55,7 +57,9 @@ final class SystemTraces {
     private static Set<String> installedJars() {
         Set<String> jars = new HashSet<>();
         List<Path> named = new ArrayList<>(Integrations.installed().jars());
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of).forEach(named::add);
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .forEach(named::add);
         for (Path jar : named) {
             try {
                 jars.add(jar.toRealPath().toString());
@@ -93,7 +97,8 @@ final class SystemTraces {
             String stat = Files.readString(process.resolve("stat"), StandardCharsets.ISO_8859_1);
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", 5); // state, parent, group, session
             return !fields[0].equals("Z")
-                    && (fields[3].equals(PID) || (TaskUserMark.isSet() && owner(process).equals(owner(SELF))));
+                    && (fields[3].equals(PID)
+                            || (TaskUserMark.isSet() && owner(process).equals(owner(SELF))));
         } catch (IOException endedMeanwhile) {
             return false;
         }
@@ -105,6 +110,8 @@ final class SystemTraces {
 
     private static List<Path> entries(Path directory) {
         String[] names = directory.toFile().list();
-        return names == null ? List.of() : Stream.of(names).map(directory::resolve).toList();
+        return names == null
+                ? List.of()
+                : Stream.of(names).map(directory::resolve).toList();
     }
 }

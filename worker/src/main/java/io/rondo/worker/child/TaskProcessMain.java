@@ -61,7 +61,8 @@ public final class TaskProcessMain {
     }
 
     /** Returns what {@link JobProcess#end} does. */
- private static Optional<String> serve(MessagePipe<ToChild, FromChild> pipe, ToChild.Begin begin) throws IOException {
+    private static Optional<String> serve(MessagePipe<ToChild, FromChild> pipe, ToChild.Begin begin)
+            throws IOException {
         JobProcess process = new JobProcess(pipe, begin);
         for (ToChild next = pipe.read(); !(next instanceof ToChild.End); next = pipe.read()) {
             process.follow(next);

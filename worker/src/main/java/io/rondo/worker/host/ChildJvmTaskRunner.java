@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChildJvmTaskRunner implements TaskRunner {
     private static final long CHECK_SECONDS = 2;
- private static final Duration WARM_TIME = Duration.ofMinutes(15);
+    private static final Duration WARM_TIME = Duration.ofMinutes(15);
     private static final Logger LOG = LoggerFactory.getLogger(ChildJvmTaskRunner.class);
 
     private final TaskProcesses processes;
@@ -53,7 +53,6 @@ public final class ChildJvmTaskRunner implements TaskRunner {
             TaskProcesses processes,
             String worker,
             Path scratch,
-            
             int slots,
             MapOutputRegistry outputs,
             UnaryOperator<String> certifier) {
@@ -124,7 +123,9 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                 worker,
                 processes.cluster().stream().map(Object::toString).toList(),
                 bundle.isPresent() ? "" : processes.secrets().jobToken(job),
-                workspace.jobDirectory().getParent().toString(), jvm.size().engine(), jvm.size().tasks(),
+                workspace.jobDirectory().getParent().toString(),
+                jvm.size().engine(),
+                jvm.size().tasks(),
                 new ToChild.Store(
                         processes.store().replication(),
                         processes.store().writeQuorum(),
@@ -132,10 +133,12 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                         processes.store().timeout().toMillis()),
                 bundle,
                 processes.buckets().isPresent());
-        }
+    }
 
     private void keepUp() {
-        pool.endWarm(WARM_TIME, kind -> certificates.isPresent() && certificates.get().isRevoked(kind.serial()));
+        pool.endWarm(
+                WARM_TIME,
+                kind -> certificates.isPresent() && certificates.get().isRevoked(kind.serial()));
         certificates.ifPresent(all -> pool.jobs().forEach(job -> renew(all, job)));
     }
 

@@ -29,7 +29,6 @@ public final class TaskUsers {
     /** No job gets this user; it kills the processes of the others. */
     private final int last;
 
-    
     /** Includes users whose cleaning runs or has failed. */
     private final Set<TaskUser> taken = new HashSet<>();
 

@@ -14,9 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class KeptOutputs {
     /** The list of an output's chunks for one bucket takes some 250 bytes, and all may take an eighth of a task's memory. */
-public static final int MEMORY_PER_BUCKET = 2 << 10;
+    public static final int MEMORY_PER_BUCKET = 2 << 10;
 
-private final Map<AttemptId, MapOutputBuilder.Finished> outputs = new ConcurrentHashMap<>();
+    private final Map<AttemptId, MapOutputBuilder.Finished> outputs = new ConcurrentHashMap<>();
 
     public void add(AttemptId map, MapOutputBuilder.Finished output) {
         outputs.put(map, output);

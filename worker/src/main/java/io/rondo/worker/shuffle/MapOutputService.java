@@ -49,7 +49,7 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry {
     @Override
     public void drop(AttemptId map) {
         ofJob(map).remove(map);
-kept.ifPresent(outputs -> outputs.drop(map));
+        kept.ifPresent(outputs -> outputs.drop(map));
     }
 
     @Override

@@ -54,7 +54,8 @@ class UserOptionsTest {
     private void assertOfTask(String expected, Map<String, String> variables, String ofJob) throws Exception {
         UserOptions user = new UserOptions(variables, true, JavaOptions.split(ofJob));
         List<String> command = new ArrayList<>(List.of(JAVA));
-        command.addAll(new TaskJvm(new TaskMemory.ProcessSize(user.taskHeap(256 << 20), 0, 1), user, false).options(ClassArchive.flags("absent.jsa")));
+        command.addAll(new TaskJvm(new TaskMemory.ProcessSize(user.taskHeap(256 << 20), 0, 1), user, false)
+                .options(ClassArchive.flags("absent.jsa")));
         command.addAll(List.of("-XX:+PrintFlagsFinal", "-XshowSettings:properties", "-version"));
         assertPrints(expected, variables, command);
     }

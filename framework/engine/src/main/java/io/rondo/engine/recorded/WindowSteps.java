@@ -22,9 +22,9 @@ import java.util.stream.Stream;
  */
 record WindowSteps(String verb, GroupSteps groups, Function2<?, ?, ?> result) {
     /** The memory of a frame whose states keep their values grows with the square of its length. */
-private static final int MAX_FRAME_OF_VALUES = 1000;
+    private static final int MAX_FRAME_OF_VALUES = 1000;
 
-WindowSteps {
+    WindowSteps {
         Refusals.requireArgument(result, verb);
         groups.input().refusePositions(verb);
     }
@@ -105,11 +105,12 @@ WindowSteps {
             throw new IllegalPlan("running takes no percentile and no exact distinct count, which keep a whole group"
                     + " in memory. Use approximateDistinct, or a reducer.");
         }
-        if ((long) window.preceding() + window.following() >= MAX_FRAME_OF_VALUES && Extractions.keepsValues(aggregate)) {
-            throw new IllegalPlan("moving takes a percentile or an exact distinct count of at most " + MAX_FRAME_OF_VALUES
-                    + " values. Use approximateDistinct, or a reducer.");
+        if ((long) window.preceding() + window.following() >= MAX_FRAME_OF_VALUES
+                && Extractions.keepsValues(aggregate)) {
+            throw new IllegalPlan("moving takes a percentile or an exact distinct count of at most "
+                    + MAX_FRAME_OF_VALUES + " values. Use approximateDistinct, or a reducer.");
         }
-Statistics.typeOf(aggregate); // refuses results that cannot be aggregated so
+        Statistics.typeOf(aggregate); // refuses results that cannot be aggregated so
     }
 
     /** @param functions the user's objects that the windows call */

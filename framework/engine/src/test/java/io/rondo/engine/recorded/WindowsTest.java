@@ -171,14 +171,22 @@ class WindowsTest {
     void functionsThatShareStateSeeEachRowInTurn() throws Exception {
         assertEquals(List.of("0 1", "0 2", "1 1", "1 2", "2 1"), collect(plan -> {
             int[] session = new int[1];
-            return numbers(plan, 5, 2).groupBy(number -> 0).sortedBy(number -> number)
-                    .splitWhen((one, next) -> next % 2 == 0 && ++session[0] > 0).rowNumber((number, row) -> session[0] + " " + row).perTask();
+            return numbers(plan, 5, 2)
+                    .groupBy(number -> 0)
+                    .sortedBy(number -> number)
+                    .splitWhen((one, next) -> next % 2 == 0 && ++session[0] > 0)
+                    .rowNumber((number, row) -> session[0] + " " + row)
+                    .perTask();
         }));
     }
 
-@Test
+    @Test
     void mistakesAreRefused() {
-assertRefused("at most 1000 values", plan -> groups(plan).sortedBy(n -> n).window(Windows.moving(countDistinct(n -> n), 1000, 0), (n, all) -> n));
+        assertRefused(
+                "at most 1000 values",
+                plan -> groups(plan)
+                        .sortedBy(n -> n)
+                        .window(Windows.moving(countDistinct(n -> n), 1000, 0), (n, all) -> n));
         assertRefused(
                 "lead takes the values of a group in their order",
                 plan -> groups(plan).lead(1, (one, next) -> one));

@@ -23,7 +23,6 @@ public final class Session {
     private static final long CLEANING_MILLIS = 3_000;
 
     private final Engine engine;
-    
 
     /** Sorted, since the ids of the two APIs are never equal, but compare as they should. */
     private final Map<JobID, FollowedJob> jobs = new ConcurrentSkipListMap<>();
@@ -36,8 +35,6 @@ public final class Session {
     Session(Engine engine) {
         this.engine = engine;
     }
-
-    
 
     Engine engine() {
         return engine;

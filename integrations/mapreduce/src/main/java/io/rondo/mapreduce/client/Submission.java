@@ -242,8 +242,6 @@ final class Submission {
         }
     }
 
-    
-
     /** The settings of a job whose tasks cannot run on copies of its classes. Tells the user what follows from that. */
     private Settings withOriginals(Settings given, String reason) {
         String key = SettingKey.JVM_PER_TASK.key();

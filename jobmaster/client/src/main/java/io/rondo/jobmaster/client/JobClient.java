@@ -214,12 +214,12 @@ public final class JobClient {
 
     /** The workers that the leader knows, sorted by id. */
     public List<WorkerInfo> workers() {
-return workers(TIMEOUT);
-}
+        return workers(TIMEOUT);
+    }
 
-/** The same with another time to wait for a leader. */
-public List<WorkerInfo> workers(Duration timeout) {
-return calls.call(ClientProtocol.WORKERS, new ClientProtocol.ListWorkers(), timeout)
+    /** The same with another time to wait for a leader. */
+    public List<WorkerInfo> workers(Duration timeout) {
+        return calls.call(ClientProtocol.WORKERS, new ClientProtocol.ListWorkers(), timeout)
                 .workers();
     }
 

@@ -1,12 +1,12 @@
 package io.rondo.engine.data.batch;
 
-import java.time.LocalDate;
-import java.time.LocalTime;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.Utf8;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
 
@@ -45,7 +45,7 @@ public enum Compact {
     /** Recent days, since finding a day's year and month takes many divisions. Threads may race for an element. */
     private static final Day[] DAYS = new Day[1 << 14];
 
-private final Class<?> type;
+    private final Class<?> type;
 
     Compact(Class<?> type) {
         this.type = type;
@@ -107,7 +107,11 @@ private final Class<?> type;
 
     public static LocalDateTime getLocalDateTime(Column column, int row) {
         long micros = column.numbers[row];
-        return column.isNull(row) ? null : LocalDateTime.of(day(Math.floorDiv(micros, MICROS_PER_DAY)), LocalTime.ofNanoOfDay(Math.floorMod(micros, MICROS_PER_DAY) * NANOS_PER_MICRO));
+        return column.isNull(row)
+                ? null
+                : LocalDateTime.of(
+                        day(Math.floorDiv(micros, MICROS_PER_DAY)),
+                        LocalTime.ofNanoOfDay(Math.floorMod(micros, MICROS_PER_DAY) * NANOS_PER_MICRO));
     }
 
     private static LocalDate day(long number) {

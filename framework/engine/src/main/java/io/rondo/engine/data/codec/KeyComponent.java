@@ -1,8 +1,8 @@
 package io.rondo.engine.data.codec;
 
-import io.rondo.plan.bytes.ByteScan;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.ByteScan;
 
 /**
  * Encodes one component of a key so that others can follow, and the order is kept. For one thread.
@@ -68,9 +68,9 @@ final class KeyComponent implements Codec<Object> {
     private void escape(int start, ByteOutput out) {
         BytesCodec.requireSize(out.position - start, what);
         if (find((byte) 0, out.bytes, start, out.position) == out.position) {
-return;
-}
-int zeros = 0;
+            return;
+        }
+        int zeros = 0;
         for (int i = start; i < out.position; i++) {
             zeros += out.bytes[i] == 0 ? 1 : 0;
         }
@@ -124,7 +124,10 @@ int zeros = 0;
     /** The first position of a byte whose bits are all alike, or else the limit. It tests eight bytes at a time. */
     private static int find(byte wanted, byte[] bytes, int from, int limit) {
         for (int at = from; at < limit; at += Long.BYTES) {
-            long word = wanted ^ (at + Long.BYTES <= bytes.length ? ByteScan.word(bytes, at) : ByteScan.partialWord(bytes, at, limit - at));
+            long word = wanted
+                    ^ (at + Long.BYTES <= bytes.length
+                            ? ByteScan.word(bytes, at)
+                            : ByteScan.partialWord(bytes, at, limit - at));
             long zeros = (word - 0x0101010101010101L) & ~word & 0x8080808080808080L;
             if (zeros != 0) {
                 return Math.min(limit, at + Long.numberOfTrailingZeros(zeros) / Byte.SIZE);

@@ -8,7 +8,7 @@ public abstract class FilterLoop {
     RowGetter values;
 
     /** @param stops whether it ends at the first row that does not pass */
-public static FilterLoop of(Function1<Object, Object> test, RowGetter values, boolean stops) {
+    public static FilterLoop of(Function1<Object, Object> test, RowGetter values, boolean stops) {
         FilterLoop loop = Loops.copy(FilterLoop.class, stops ? Stopping.class : Template.class, test, values);
         loop.test = test;
         loop.values = values;

@@ -15,8 +15,6 @@ final class CheckOperator implements BatchOperator {
     /** How many rows from the start of the batch have passed. */
     private int passed;
 
-    
-
     CheckOperator(Form.Check check, Shape values, Cursor cursor) {
         this.check = check;
         this.values = values;

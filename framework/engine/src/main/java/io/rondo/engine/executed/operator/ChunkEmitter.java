@@ -1,14 +1,14 @@
 package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Emitter;
-import io.rondo.engine.data.loop.Shape;
-import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.data.batch.Column;
-import java.io.IOException;
-import io.rondo.engine.planned.physical.Shuffle;
-import io.rondo.engine.executed.table.ColumnBuffer;
-import io.rondo.engine.executed.table.Schema;
+import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.table.Chunks;
+import io.rondo.engine.executed.table.ColumnBuffer;
+import io.rondo.engine.executed.table.Scatter;
+import io.rondo.engine.executed.table.Schema;
+import io.rondo.engine.planned.physical.Shuffle;
+import java.io.IOException;
 
 /** Gives rows to a shuffle that is {@linkplain Shuffle#inChunks hashed}, each chunk under the number of its bucket. */
 final class ChunkEmitter {

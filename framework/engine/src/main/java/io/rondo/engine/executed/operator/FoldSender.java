@@ -29,9 +29,6 @@ import java.util.List;
  */
 final class FoldSender implements BatchOperator {
     private static final int CACHED_GROUPS = 1 << 16;
-    
-
-    
 
     /** With fewer rows or runs than this for each group, keys do not come back. */
     private static final double REPETITION = 1.1;
@@ -57,9 +54,9 @@ final class FoldSender implements BatchOperator {
     private final EncodedKey encodedKey;
 
     /** The keys of the batch that is passing the table by; otherwise null. */
-private Column[] passingKeys;
+    private Column[] passingKeys;
 
-private int unsearched;
+    private int unsearched;
     private boolean growing;
     private long rows;
     private long runs;
@@ -124,19 +121,14 @@ private int unsearched;
 
     /** The ranks take the place of the keys, which have found their groups. */
     private BatchOperator ranking(Columnar.Ranking ranking) {
-        return new NarrowSteps(host.cursor())
-                .keyBy(
-                        ranking.rank(),
-                        fold.values(),
-                        ranking.ranks(),
-                        ranked -> {
-                            Column[] states = Schema.concat(ranked.keysInAnyForm(ranking.ranks()), ranked.values(fold.values()));
-                            if (passingKeys == null) {
-                                table.mergeStates(states, ranked.rows(), ranked.count(), ranked.enter(host.cursor()));
-                            } else {
-                                chunks.add(Schema.concat(passingKeys, states), ranked.rows(), ranked.count());
-                            }
-                        });
+        return new NarrowSteps(host.cursor()).keyBy(ranking.rank(), fold.values(), ranking.ranks(), ranked -> {
+            Column[] states = Schema.concat(ranked.keysInAnyForm(ranking.ranks()), ranked.values(fold.values()));
+            if (passingKeys == null) {
+                table.mergeStates(states, ranked.rows(), ranked.count(), ranked.enter(host.cursor()));
+            } else {
+                chunks.add(Schema.concat(passingKeys, states), ranked.rows(), ranked.count());
+            }
+        });
     }
 
     /** Sends the rows of a top as they are, since each is its own state. */
@@ -165,7 +157,7 @@ private int unsearched;
                 batch.count(),
                 unsearched == 0);
         merge.accept(batch);
-        
+
         runs += table.size() > CACHED_GROUPS / 64 ? table.runs(batch.count()) : batch.count();
         boolean large = !growing && table.size() >= CACHED_GROUPS;
         boolean full = table.bytes() > maxBytes;

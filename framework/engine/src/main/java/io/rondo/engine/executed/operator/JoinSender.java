@@ -13,10 +13,9 @@ import java.util.Optional;
 
 /** Sends one side of a join in chunks, with only the columns that the join and later steps need. */
 final class JoinSender implements BatchOperator {
-    
 
     private final Layout layout;
-    
+
     private final BatchHost host;
 
     private final ChunkEmitter out;
@@ -26,8 +25,6 @@ final class JoinSender implements BatchOperator {
     private final int[] kept = new int[Column.BATCH_ROWS];
     private Emitter<Object, Object> size = (key, bytes) -> {};
     private long offered;
-
-    
 
     /**
      * @param onlyKeys whether the join only asks if a key is there, so that its repetitions can stay behind
@@ -41,7 +38,7 @@ final class JoinSender implements BatchOperator {
             Shuffle shuffle,
             Emitter<Object, Object> out) {
         this.layout = layout;
-        
+
         this.host = host;
 
         this.out = new ChunkEmitter(layout.keys(), Schema.of(layout), shuffle, out);
@@ -58,9 +55,9 @@ final class JoinSender implements BatchOperator {
         }
         offered += batch.count();
         if (some.count() > 0) {
-out.add(Schema.concat(keys, some.values(layout.values())), some.rows(), some.count());
-}
-}
+            out.add(Schema.concat(keys, some.values(layout.values())), some.rows(), some.count());
+        }
+    }
 
     private int withoutRuns(Column[] keys, int[] rows, int count) {
         kept[0] = rows[0];
@@ -81,12 +78,10 @@ out.add(Schema.concat(keys, some.values(layout.values())), some.rows(), some.cou
         return found;
     }
 
-    
-
     @Override
     public void finish() throws IOException {
         out.flush();
-host.sent(offered);
+        host.sent(offered);
         size.emit(TableWeight.CONTENT.key(), (double) out.tableBytes());
     }
 

@@ -40,8 +40,8 @@ final class KeySampling extends ObjectOperator {
     @Override
     public void emit(Object partition, Object chunk) {
         int count = chunks.view((ByteView) chunk, columns);
-rows += count;
-Column all = columns[FlatRows.KEYS];
+        rows += count;
+        Column all = columns[FlatRows.KEYS];
         ByteView key = new ByteView();
         for (int row = 0; row < count; row++) {
             sample.addEncoded(key.set(all.packed.bytes, all.start(row), all.length(row)), keys);

@@ -42,9 +42,13 @@ final class Senders {
         int first = shuffle.content() == Shuffle.Content.UNRANGED ? context.ownPartition(shuffle.partitions()) : 0;
         Emitter<Object, Object> out = context.objects();
         long allowed = context.buffers().foldBuffer() / task.stage().sends().size();
-RowSender<Object, Object> sender = new RowSender<>(views ? shape.ofViews() : shape, flat, allowed, (partition, chunk) -> out.emit(first + partition, chunk));
-task.host().reserve(sender.memory());
-return sender;
+        RowSender<Object, Object> sender = new RowSender<>(
+                views ? shape.ofViews() : shape,
+                flat,
+                allowed,
+                (partition, chunk) -> out.emit(first + partition, chunk));
+        task.host().reserve(sender.memory());
+        return sender;
     }
 
     static Operator encode(OperatorContext context) {
@@ -57,16 +61,24 @@ return sender;
         RowSender<Object, Object> sender = sender(context, flat);
         SortKeys keys = new SortKeys(context);
         BatchHost host = context.batchHost();
-        Column[] others = new Column[flat.layout().keys().width() + flat.layout().values().width()];
+        Column[] others =
+                new Column[flat.layout().keys().width() + flat.layout().values().width()];
         // Rows may share one large object, whose bytes each of them then gets.
         BatchSizer sizer = new BatchSizer(flat.layout().keys(), flat.layout().values());
-        BatchOperator inParts = sizer.around(new Column[0], () -> others, sent -> host.sent(sent.count()), weighing -> batch -> {
-            Column normalised = keys.of(batch);
-            Column[] columns = Schema.concat(batch.keysInAnyForm(flat.layout().keys()), batch.values(flat.layout().values()));
-            System.arraycopy(columns, 0, others, 0, others.length);
-            sender.add(flat.flatten(normalised, others, batch.rows(), batch.count()), batch.rows(), batch.count(), batch.enter(host.cursor()));
-            weighing.accept(batch);
-        });
+        BatchOperator inParts =
+                sizer.around(new Column[0], () -> others, sent -> host.sent(sent.count()), weighing -> batch -> {
+                    Column normalised = keys.of(batch);
+                    Column[] columns = Schema.concat(
+                            batch.keysInAnyForm(flat.layout().keys()),
+                            batch.values(flat.layout().values()));
+                    System.arraycopy(columns, 0, others, 0, others.length);
+                    sender.add(
+                            flat.flatten(normalised, others, batch.rows(), batch.count()),
+                            batch.rows(),
+                            batch.count(),
+                            batch.enter(host.cursor()));
+                    weighing.accept(batch);
+                });
         return new BatchOperator() {
             @Override
             public void accept(Batch batch) throws Exception {
@@ -89,8 +101,8 @@ return sender;
             @Override
             void add(ByteView chunk) {
                 int count = chunks.view(chunk, columns);
-sender.add(columns, Column.ALL_ROWS, count, host.cursor());
-host.sent(count);
+                sender.add(columns, Column.ALL_ROWS, count, host.cursor());
+                host.sent(count);
             }
 
             @Override

@@ -62,9 +62,9 @@ public interface TaskHost {
     Path scratch() throws IOException;
 
     /** Takes memory until the attempt ends. */
-default void reserve(long bytes) {}
+    default void reserve(long bytes) {}
 
-/** Adds to one of the engine's counters. */
+    /** Adds to one of the engine's counters. */
     default void count(String counter, long amount) {}
 
     /** Names the key at which a step has failed, for the message. The task's input may be some records further. */

@@ -1,12 +1,12 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.api.Function2;
 import io.rondo.api.Window;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.shuffle.SortedBatch;
+import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.recorded.aggregate.WindowAggregate;
 import io.rondo.engine.recorded.aggregate.WindowFunction;
 import io.rondo.engine.recorded.graph.Form;
@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  */
 final class WindowOperator extends ObjectOperator {
     private final Cursor cursor;
-private final boolean byRow;
+    private final boolean byRow;
 
     // The batch of the first and of the second step.
     private final SortedRows arriving;
@@ -66,7 +66,7 @@ private final boolean byRow;
     WindowOperator(OperatorContext context) {
         Form.Windows form = context.form(Form.Windows.class);
         this.cursor = context.cursor();
-this.byRow = context.node().operator() == OperatorKind.WINDOW_BY_ROW;
+        this.byRow = context.node().operator() == OperatorKind.WINDOW_BY_ROW;
         this.arriving = new SortedRows(context);
         this.framed = new SortedRows(context);
         this.awaitingTotals = new HeldBatches(arriving.flat(), context.batchHost());

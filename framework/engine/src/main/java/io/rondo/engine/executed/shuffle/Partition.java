@@ -1,6 +1,5 @@
 package io.rondo.engine.executed.shuffle;
 
-import io.rondo.engine.executed.sort.KeyOrder;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
@@ -8,6 +7,7 @@ import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.segment.BucketReader;
 import io.rondo.engine.executed.segment.SegmentSource;
+import io.rondo.engine.executed.sort.KeyOrder;
 import io.rondo.engine.executed.sort.Run;
 import io.rondo.engine.executed.sort.Sorter;
 import io.rondo.engine.executed.sort.StoredRun;

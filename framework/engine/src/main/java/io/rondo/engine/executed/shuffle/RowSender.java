@@ -45,17 +45,18 @@ public final class RowSender<K, V> implements Emitter<K, V> {
         this.shape = shape;
         this.scatter = Scatter.ofChosen(flat.schema(), shape.partitions());
         this.target = target;
-        this.maxBytes = Math.max(MIN_BYTES, Math.min(Math.min(allowed, MAX_BYTES), BYTES_PER_PARTITION * shape.partitions()));
+        this.maxBytes =
+                Math.max(MIN_BYTES, Math.min(Math.min(allowed, MAX_BYTES), BYTES_PER_PARTITION * shape.partitions()));
         this.batches = new ColumnBuffer(flat.width(), Column.BATCH_ROWS);
         values.packed = keys.packed;
     }
 
     /** That of the waiting rows, of their arrays' room to grow, and of their chunks. */
-public long memory() {
-return 3 * maxBytes;
-}
+    public long memory() {
+        return 3 * maxBytes;
+    }
 
-/** Encodes a record straight into the columns. If a codec or the partitioner throws, no row is added. */
+    /** Encodes a record straight into the columns. If a codec or the partitioner throws, no row is added. */
     @Override
     public void emit(K key, V value) {
         if (size == partitions.length) {

@@ -31,7 +31,6 @@ public final class KeyOrder {
         return prefix;
     }
 
-    
     /** The number of bytes that two keys share, or -1 if they are equal. Quicker than the JDK's for short keys. */
     public static int mismatch(byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength) {
         int common = Math.min(aLength, bLength);

@@ -27,7 +27,7 @@ public interface KeySort {
     /** Sorts {@code pointers[from..to)} in place. */
     void sort(int[] pointers, int from, int to);
 
-/**
+    /**
      * Begins to sort the first pointers, and may leave to {@link #finish} the work that reads keys out of their order.
      */
     default void begin(int[] pointers, int size) {
@@ -39,6 +39,6 @@ public interface KeySort {
         return size;
     }
 
-/** Gives up the arrays that it keeps between sorts. */
-default void release() {}
+    /** Gives up the arrays that it keeps between sorts. */
+    default void release() {}
 }

@@ -15,10 +15,10 @@ final class PointerSort implements KeySort {
     private static final int MAX_DIGIT = 11;
 
     private static final int INSERTION = 24;
-private static final int PREFIX = 7;
+    private static final int PREFIX = 7;
 
-/** Keys for each call: a method that is called often is compiled much sooner than one long loop. */
-private static final int STRIDE = 1024;
+    /** Keys for each call: a method that is called often is compiled much sooner than one long loop. */
+    private static final int STRIDE = 1024;
     /** Ints of a pending range: from, to and depth. */
     private static final int RANGE = 3;
 
@@ -30,8 +30,8 @@ private static final int STRIDE = 1024;
     private int[] ranges = new int[RANGE * 32];
     private int pending;
 
-/** The bytes that all keys share, in a sort that has been begun. */
-private int firstDepth;
+    /** The bytes that all keys share, in a sort that has been begun. */
+    private int firstDepth;
 
     PointerSort(Keys keys) {
         this.keys = keys;
@@ -86,7 +86,7 @@ private int firstDepth;
         otherPointers = null;
     }
 
-/** Sorts keys that share their first {@code depth} bytes, by the next prefix. Ties are sorted later. */
+    /** Sorts keys that share their first {@code depth} bytes, by the next prefix. Ties are sorted later. */
     private void sort(int from, int to, int depth) {
         if (to - from <= INSERTION) {
             insertionSort(from, to, depth);
@@ -107,7 +107,10 @@ private int firstDepth;
             }
             if (end - start > 1 && (byte) prefixes[start] > PREFIX) {
                 // If the prefix has told no keys apart, they may share many more bytes.
-sortTies(start, end, end - start == to - from ? commonPrefix(start, end, depth + PREFIX) : depth + PREFIX);
+                sortTies(
+                        start,
+                        end,
+                        end - start == to - from ? commonPrefix(start, end, depth + PREFIX) : depth + PREFIX);
             }
             start = end;
         }
@@ -119,7 +122,8 @@ sortTies(start, end, end - start == to - from ? commonPrefix(start, end, depth +
         for (int i = from; i < to; i++) {
             int pointer = pointers[i];
             int length = keys.length(pointer);
-            prefixes[i] = (KeyOrder.prefix(bytes, keys.offset(pointer), length, depth) & ~0xFF) | Math.min(length - depth, PREFIX + 1);
+            prefixes[i] = (KeyOrder.prefix(bytes, keys.offset(pointer), length, depth) & ~0xFF)
+                    | Math.min(length - depth, PREFIX + 1);
         }
     }
 
@@ -154,8 +158,6 @@ sortTies(start, end, end - start == to - from ? commonPrefix(start, end, depth +
         return common;
     }
 
-    
-
     private void insertionSort(int from, int to, int depth) {
         loadPrefixes(from, to, depth);
         for (int i = from + 1; i < to; i++) {
@@ -177,7 +179,15 @@ sortTies(start, end, end - start == to - from ? commonPrefix(start, end, depth +
             return Long.compareUnsigned(aPrefix, bPrefix) > 0;
         }
         byte[] bytes = keys.bytes();
-        return (byte) aPrefix > PREFIX && Arrays.compareUnsigned(bytes, keys.offset(a) + depth, keys.offset(a) + keys.length(a), bytes, keys.offset(b) + depth, keys.offset(b) + keys.length(b)) > 0;
+        return (byte) aPrefix > PREFIX
+                && Arrays.compareUnsigned(
+                                bytes,
+                                keys.offset(a) + depth,
+                                keys.offset(a) + keys.length(a),
+                                bytes,
+                                keys.offset(b) + depth,
+                                keys.offset(b) + keys.length(b))
+                        > 0;
     }
 
     /**

@@ -1,10 +1,10 @@
 package io.rondo.engine.executed.sort;
 
-import io.rondo.engine.executed.table.SpareArrays;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.EncodedOrder;
 import io.rondo.engine.executed.table.ByteKeys;
+import io.rondo.engine.executed.table.SpareArrays;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -41,12 +41,12 @@ final class RowOrder {
 
     private static final int PREFETCHED = 64;
 
-private final Column keys;
+    private final Column keys;
     private final Codec<?> codec;
     private final KeySort sort;
     private final KeyPrefetch ahead;
     private final int size;
-private final int[] rows;
+    private final int[] rows;
 
     /** Of a batch of rows: the parts of their keys that name their groups, and the numbers of these groups. */
     private final Column groupKeys = Column.ofNumbers(Column.BATCH_ROWS);
@@ -84,7 +84,7 @@ private final int[] rows;
         this.codec = codec;
         this.sort = KeySort.of(new Spans(keys), ownOrder);
         this.size = size;
-this.rows = SpareArrays.ints(size);
+        this.rows = SpareArrays.ints(size);
         this.ahead = new KeyPrefetch(new Spans(keys), rows);
         keys.packed.ensure(1);
         groupKeys.packed = keys.packed;
@@ -142,9 +142,9 @@ this.rows = SpareArrays.ints(size);
             place(groups, from, Math.min(size, from + found.length), next, distinct.numbers);
         }
         SpareArrays.offer(groups);
-if (!keysGoOn) {
-SpareArrays.offer(keys.packed.bytes);
-keys.packed = distinct.packed;
+        if (!keysGoOn) {
+            SpareArrays.offer(keys.packed.bytes);
+            keys.packed = distinct.packed;
             sorted = size;
         }
         return true;
@@ -175,11 +175,11 @@ keys.packed = distinct.packed;
     }
 
     /** Whether equal keys have the same span. */
-boolean sharesKeys() {
-return ends != null && !keysGoOn;
-}
+    boolean sharesKeys() {
+        return ends != null && !keysGoOn;
+    }
 
-/** Lists the rows that have the next places in the order. */
+    /** Lists the rows that have the next places in the order. */
     void list(int from, int count, int[] target) {
         while (sorted < from + count) {
             int end = ends == null ? Math.min(from + count, sorted + PREFETCHED) : ends[nextRange++];

@@ -1,11 +1,11 @@
 package io.rondo.engine.executed.sort;
 
-import io.rondo.engine.executed.table.Texts;
-import io.rondo.engine.executed.table.SpareArrays;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.FlatRows;
+import io.rondo.engine.executed.table.SpareArrays;
+import io.rondo.engine.executed.table.Texts;
 
 /**
  * Rows in memory, in the order of their keys. Only the rows' numbers are sorted. The columns stay where they are, and
@@ -17,9 +17,7 @@ final class SortedRun implements Run {
     private final Column[] batch;
     private final int[] listed = new int[Column.BATCH_ROWS];
     private int given;
-private boolean closed;
-
-    
+    private boolean closed;
 
     SortedRun(ColumnBuffer rows, Codec<?> keys) {
         this.rows = rows;
@@ -28,7 +26,6 @@ private boolean closed;
         for (int i = 0; i < batch.length; i++) {
             if (rows.columns()[i] != null) {
                 batch[i] = rows.columns()[i].alike(Column.BATCH_ROWS);
-                
             }
         }
     }
@@ -75,8 +72,6 @@ private boolean closed;
         }
         return count;
     }
-
-    
 
     @Override
     public Column[] columns() {

@@ -116,7 +116,7 @@ public final class Sorter implements Closeable {
             return buffer.allocated() > FIRST_BYTES + (settings.memoryBytes() + granted) / 4 * 5;
         }
 
-boolean isFull() {
+        boolean isFull() {
             return bytes() > maxBytes || buffer.size() > maxRows;
         }
 

@@ -1,6 +1,5 @@
 package io.rondo.engine.executed.table;
 
-import java.util.HashMap;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
@@ -13,6 +12,7 @@ import java.nio.ByteOrder;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -56,12 +56,12 @@ public final class Chunks {
     private final Map<Compact, Column> passing = new EnumMap<>(Compact.class);
 
     private final Map<Integer, Column> packedTexts = new HashMap<>();
-private final Column decoded = Column.ofObjects(Column.BATCH_ROWS);
+    private final Column decoded = Column.ofObjects(Column.BATCH_ROWS);
     private final ByteOutput texts = new ByteOutput(256);
     private final ByteInput in = new ByteInput();
     private final long[] numbers = new long[Column.BATCH_ROWS];
     private final long[] spans = new long[Column.BATCH_ROWS];
-private final String[] strings = new String[SLOTS];
+    private final String[] strings = new String[SLOTS];
     private final DateNumbers dates = new DateNumbers();
     private String[] shared;
     private long objectBytes;
@@ -138,8 +138,13 @@ private final String[] strings = new String[SLOTS];
      */
     public void packTexts(Column[] batch, int[] rows, int count) {
         for (int i = 0; i < batch.length; i++) {
-            if (batch[i] != null && batch[i].numbers == null && schema.compact(i) == Compact.TEXT && !schema.isKey(i) && !mostlyRepeat(batch[i].objects, rows, 0, count)) {
-                Column texts = packedTexts.computeIfAbsent(i, first -> Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS));
+            if (batch[i] != null
+                    && batch[i].numbers == null
+                    && schema.compact(i) == Compact.TEXT
+                    && !schema.isKey(i)
+                    && !mostlyRepeat(batch[i].objects, rows, 0, count)) {
+                Column texts =
+                        packedTexts.computeIfAbsent(i, first -> Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS));
                 texts.packed.position = 0;
                 Compact.TEXT.convert(batch[i].objects, rows, 0, count, rows, texts);
                 batch[i] = texts;
@@ -147,7 +152,7 @@ private final String[] strings = new String[SLOTS];
         }
     }
 
-/** Whether the first strings have few different values. Such a column stays objects, which its rows share. */
+    /** Whether the first strings have few different values. Such a column stays objects, which its rows share. */
     private boolean mostlyRepeat(Object[] objects, int[] rows, int from, int count) {
         Arrays.fill(strings, null);
         int sample = Math.min(count, SLOTS / 2);
@@ -170,7 +175,7 @@ private final String[] strings = new String[SLOTS];
         }
         for (int i = 0; i < count; i++) {
             spans[i] = column.numbers[rows[from + i]];
-numbers[i] = (int) spans[i];
+            numbers[i] = (int) spans[i];
         }
         writeGathered(column.nulls, rows, from, count);
         int before = out.position;
@@ -333,7 +338,11 @@ numbers[i] = (int) spans[i];
         for (int i = 0; i < columns.length; i++) {
             int form = in.bytes[in.position];
             in.position += form == MISSING || form == COMPACT ? 1 : 0;
-            columns[i] = form == MISSING ? null : read(columns[i] != null ? columns[i] : Column.ofCompact(schema.compact(i), Column.BATCH_ROWS), count);
+            columns[i] = form == MISSING
+                    ? null
+                    : read(
+                            columns[i] != null ? columns[i] : Column.ofCompact(schema.compact(i), Column.BATCH_ROWS),
+                            count);
         }
         return count;
     }
@@ -349,7 +358,7 @@ numbers[i] = (int) spans[i];
         readNulls(column.nulls, 0, count, nullable);
         unpack(column.numbers, 0, count);
         if (column.compact == Compact.TEXT) {
-column.packed = new ByteOutput(in.bytes, in.limit, in.limit);
+            column.packed = new ByteOutput(in.bytes, in.limit, in.limit);
             int start = in.position;
             for (int row = 0; row < count; row++) {
                 int end = start + (int) column.numbers[row];

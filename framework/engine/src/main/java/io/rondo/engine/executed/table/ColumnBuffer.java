@@ -153,8 +153,8 @@ public final class ColumnBuffer {
     private static void reserve(ByteOutput out, long bytes) {
         if (bytes + SPARE_BYTES > out.limit) {
             byte[] larger = SpareArrays.bytes(Math.toIntExact(bytes + SPARE_BYTES));
-System.arraycopy(out.bytes, 0, larger, 0, out.position);
-out.bytes = larger;
+            System.arraycopy(out.bytes, 0, larger, 0, out.position);
+            out.bytes = larger;
             out.limit = out.bytes.length;
         }
     }
@@ -168,12 +168,14 @@ out.bytes = larger;
     public long allocated() {
         long bytes = 0;
         for (Column column : columns) {
-            bytes += column == null ? 0 : (long) Long.BYTES * capacity + (column.packed == null ? 0 : column.packed.limit);
+            bytes += column == null
+                    ? 0
+                    : (long) Long.BYTES * capacity + (column.packed == null ? 0 : column.packed.limit);
         }
         return bytes;
     }
 
-/** The bytes that its rows take in the arrays. Objects do not count. */
+    /** The bytes that its rows take in the arrays. Objects do not count. */
     public long bytes() {
         long bytes = 0;
         for (Column column : columns) {
@@ -244,7 +246,7 @@ out.bytes = larger;
         }
     }
 
-private void repackIfWasteful(int index) {
+    private void repackIfWasteful(int index) {
         Column column = columns[index];
         repackAt = repackAt == null ? new int[columns.length] : repackAt;
         if (column.packed.position > Math.max(repackAt[index], MIN_REPACKED_BYTES)) {

@@ -149,7 +149,7 @@ final class ColumnKeys implements KeyTable {
             sum += hashes[found[i] & ~(found[i] >> 31)]; // NONE is read as 0
         }
         touched += sum;
-for (int i = 0; i < count; i++) {
+        for (int i = 0; i < count; i++) {
             int key = found[i];
             for (int slot = (int) batchHashes[i]; key != NONE && hashes[key] != batchHashes[i]; passes++) {
                 key = slots[++slot & mask] - 1;
@@ -170,11 +170,13 @@ for (int i = 0; i < count; i++) {
             }
         } else if (batch != null && known != null && batch.objects != null && known.objects != null) {
             for (int i = 0; i < count; i++) { // equal values of a dictionary are mostly one object
-                if (found[i] != NONE && known.objects[found[i]] != batch.objects[rows[i]] && !KeyHashes.equal(batch, rows[i], known, found[i])) {
+                if (found[i] != NONE
+                        && known.objects[found[i]] != batch.objects[rows[i]]
+                        && !KeyHashes.equal(batch, rows[i], known, found[i])) {
                     found[i] = NONE;
                 }
             }
-} else if (batch != null || known != null) {
+        } else if (batch != null || known != null) {
             for (int i = 0; i < count; i++) {
                 if (found[i] != NONE && !KeyHashes.equal(batch, rows[i], known, found[i])) {
                     found[i] = NONE;

@@ -27,7 +27,7 @@ public final class Schema {
     private static final int LONG_DIGITS = 18;
 
     private final Class<?>[] types;
-private final Compact[] forms;
+    private final Compact[] forms;
     private final List<Supplier<Codec<Object>>> makers = new ArrayList<>();
     private final List<Delimited<Object>> codecs = new ArrayList<>();
 
@@ -78,8 +78,8 @@ private final Compact[] forms;
         }
         this.types = all.toArray(new Class<?>[0]);
         this.forms = new Compact[types.length];
-Arrays.setAll(forms, column -> Compact.of(types[column]));
-this.arrayBytes = bytes;
+        Arrays.setAll(forms, column -> Compact.of(types[column]));
+        this.arrayBytes = bytes;
         this.firstWidth = shapes.isEmpty() ? 0 : shapes.get(0).width();
         this.weighed = Arrays.copyOf(objects, count);
     }
@@ -192,9 +192,7 @@ this.arrayBytes = bytes;
         } else if (column.isNull(row)) {
             return 0;
         }
-        return column.compact == Compact.TEXT
-                ? weighText(column.length(row))
-                : OBJECT + ARRAY;
+        return column.compact == Compact.TEXT ? weighText(column.length(row)) : OBJECT + ARRAY;
     }
 
     private long weigh(int column, Object value) {

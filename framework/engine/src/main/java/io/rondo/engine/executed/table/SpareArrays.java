@@ -1,10 +1,11 @@
 package io.rondo.engine.executed.table;
 
-import java.util.function.IntFunction;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Queue;
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Array;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.IntFunction;
+
 /**
  * The large arrays of finished sorts, for later ones: fresh arrays would have to be paged in, zeroed and moved by the
  * collector. The references are weak, so they keep no memory from other uses. An array that it gives may be a little

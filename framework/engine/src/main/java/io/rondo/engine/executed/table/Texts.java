@@ -1,10 +1,10 @@
 package io.rondo.engine.executed.table;
 
-import java.lang.invoke.MethodHandles;
-import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.engine.data.batch.Column;
-import java.nio.ByteOrder;
+import io.rondo.plan.bytes.ByteOutput;
+import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 
 /** Copies many short texts, whose lengths the processor cannot predict. */
 public final class Texts {
@@ -14,9 +14,9 @@ public final class Texts {
     private static final int SHORT = 4 * Long.BYTES;
 
     /** So many texts are first brought into the cache together, and are still in its first level when they are copied. */
-private static final int READ_AHEAD = 64;
+    private static final int READ_AHEAD = 64;
 
-@SuppressWarnings("unused") // see Column.readAhead
+    @SuppressWarnings("unused") // see Column.readAhead
     private static int touched;
 
     private Texts() {}
@@ -34,7 +34,8 @@ private static final int READ_AHEAD = 64;
         for (int i = from; i < to && source.length > 0; i++) {
             bytes += (int) spans[i];
             int start = (int) (spans[i] >>> Integer.SIZE);
-            sum += source[Math.min(source.length - 1, start)] + source[Math.min(source.length - 1, start + Math.max(SHORT - 1, (int) spans[i]))];
+            sum += source[Math.min(source.length - 1, start)]
+                    + source[Math.min(source.length - 1, start + Math.max(SHORT - 1, (int) spans[i]))];
         }
         if (sum == Integer.MIN_VALUE) { // hardly ever, so that the threads do not compete for the field
             touched = sum;

@@ -1,8 +1,5 @@
 package io.rondo.engine.planned.job;
 
-import io.rondo.engine.planned.io.RowGroups;
-import java.util.SortedSet;
-import java.util.NavigableSet;
 import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.Increment;
@@ -16,6 +13,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.io.RowGroups;
 import io.rondo.engine.planned.io.SourceSplits;
 import io.rondo.engine.planned.job.InputFiles.Found;
 import io.rondo.engine.planned.stage.JobLimits;
@@ -31,9 +29,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -271,7 +271,13 @@ final class InputSplitter {
      *
      * @param groups unless it is null, a slice is made longer where it, or the rest, would have no row group
      */
-    private static void cut(FileSlice block, Optional<String> compression, long most, int growth, NavigableSet<Long> groups, Packer packer) {
+    private static void cut(
+            FileSlice block,
+            Optional<String> compression,
+            long most,
+            int growth,
+            NavigableSet<Long> groups,
+            Packer packer) {
         long end = block.start() + block.length();
         for (long start = block.start(), length; start < end; start += length) {
             length = Math.min(most, end - start);

@@ -1,7 +1,7 @@
 package io.rondo.engine.planned.job;
 
-import io.rondo.engine.planned.io.RowGroups;
 import io.rondo.api.io.InputFormat;
+import io.rondo.engine.planned.io.RowGroups;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.reject.RejectingFormat;
@@ -32,9 +32,9 @@ final class InputWork {
     /** The size of splits that gives each slot equally many, as far as each is worth a task. */
     static long splitBytes(long inputBytes, InputFormat<?, ?> format, long largest, int slots) {
         if (growth(format) > 1 && !(format instanceof RowGroups)) {
-return largest; // smaller splits might have no rows
-}
-long least = (inputBytes - 1) / largest + 1;
+            return largest; // smaller splits might have no rows
+        }
+        long least = (inputBytes - 1) / largest + 1;
         long rounds = (least - 1) / slots + 1;
         long tasks = Math.max(least, Math.min(rounds * slots, inputBytes * growth(format) / MIN_TASK));
         return tasks <= 1 || slots == 1 || rounds > MANY_ROUNDS ? largest : (inputBytes - 1) / tasks + 1;

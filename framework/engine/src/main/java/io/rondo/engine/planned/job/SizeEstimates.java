@@ -37,7 +37,7 @@ public final class SizeEstimates {
 
     private static final double LEFT_BY_FILTER = 0.2;
     private static final double LEFT_BY_FOLD = 0.1;
-private static final double LEFT_BY_PARTIAL_FOLD = 0.6;
+    private static final double LEFT_BY_PARTIAL_FOLD = 0.6;
 
     private SizeEstimates() {}
 
@@ -103,11 +103,13 @@ private static final double LEFT_BY_PARTIAL_FOLD = 0.6;
 
     /** What the senders of a shuffle leave. Each has folded only its own rows. */
     private static double sent(Step step, List<Estimate> estimates) {
-        double taken = step.inputs().stream().mapToDouble(input -> estimates.get(input).bytes).sum();
+        double taken = step.inputs().stream()
+                .mapToDouble(input -> estimates.get(input).bytes)
+                .sum();
         return step.action().formatOf(0).fold().isPresent() ? taken * LEFT_BY_PARTIAL_FOLD : taken;
     }
 
-/**
+    /**
      * What a step is assumed to leave.
      *
      * @param share of the keys that its largest input has

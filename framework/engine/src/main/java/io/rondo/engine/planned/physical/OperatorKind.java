@@ -99,8 +99,8 @@ public enum OperatorKind {
     RESTORE_COLUMNS(Takes.BORROWED_OBJECTS),
     /** Computes windows over sorted batches. */
     WINDOW(Takes.BORROWED_OBJECTS),
-/** The same one row after the other, for functions that could tell a batch from a stream. */
-WINDOW_BY_ROW(Takes.BORROWED_OBJECTS);
+    /** The same one row after the other, for functions that could tell a batch from a stream. */
+    WINDOW_BY_ROW(Takes.BORROWED_OBJECTS);
 
     /** The form in which an operator gets the rows of the node before it. */
     public enum Takes {

@@ -210,7 +210,7 @@ public final class Layouts {
     Optional<RowColumns> sortedColumns(Step step) {
         if (!(step.action() instanceof Action.Gather gather)
                 || takesRowsInTurn(step)
-|| gather.format().fold().isPresent()
+                || gather.format().fold().isPresent()
                 || (gather.format().callsFunctions() && !step.lookups().isEmpty())
                 || (passesOn(gather) && after(endOfSort(step)).isEmpty())) {
             return Optional.empty();
@@ -224,10 +224,13 @@ public final class Layouts {
 
     /** Whether a step has windows whose functions must all have seen a row before any sees the next. */
     boolean takesRowsInTurn(Step step) {
-        return takingObjects.get(step.id()) && step.form() instanceof Form.Windows windows && windows.hasOtherFunctions() && !windows.looksAhead();
+        return takingObjects.get(step.id())
+                && step.form() instanceof Form.Windows windows
+                && windows.hasOtherFunctions()
+                && !windows.looksAhead();
     }
 
-/** Whether a shuffle leaves the records that it takes. */
+    /** Whether a shuffle leaves the records that it takes. */
     static boolean passesOn(Action.Gather gather) {
         return !gather.reduces() || gather.form() instanceof Form.InOrder;
     }

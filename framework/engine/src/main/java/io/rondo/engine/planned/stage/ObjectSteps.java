@@ -75,10 +75,18 @@ public final class ObjectSteps {
                             && (own.changes() || effects.of(earlier).changes()),
                     step.shown() + " may share " + own.shared().get() + " with an earlier step");
         }
-        if (own.shared().isPresent() && own.changes() && step.form() instanceof Form.Windows windows && windows.hasOtherFunctions()) {
-            found.putIfAbsent(step.id(), new ObjectStep(step.id(), false, "its functions may share " + own.shared().get()));
+        if (own.shared().isPresent()
+                && own.changes()
+                && step.form() instanceof Form.Windows windows
+                && windows.hasOtherFunctions()) {
+            found.putIfAbsent(
+                    step.id(),
+                    new ObjectStep(
+                            step.id(),
+                            false,
+                            "its functions may share " + own.shared().get()));
         }
-if (own.comparesReferences()) {
+        if (own.comparesReferences()) {
             tie(
                     step,
                     ObjectSteps::givesObjects,

@@ -194,7 +194,8 @@ final class OperatorChoice {
 
     private NodeDraft window(LogicalNode node) {
         Step step = node.step();
-        NodeDraft window = wiring.add(node, layouts.takesRowsInTurn(step) ? OperatorKind.WINDOW_BY_ROW : OperatorKind.WINDOW);
+        NodeDraft window =
+                wiring.add(node, layouts.takesRowsInTurn(step) ? OperatorKind.WINDOW_BY_ROW : OperatorKind.WINDOW);
         return layouts.after(step).isPresent()
                 ? wiring.leavesColumns(node, window.leaving(after(step)).because(reasons.ofLoop(step)))
                 : wiring.leavesObjects(node, window.because(reasons.ofObjects(step, window.operator)));

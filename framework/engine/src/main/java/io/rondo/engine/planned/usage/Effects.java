@@ -20,7 +20,7 @@ public final class Effects {
     private String shared;
     private boolean changes;
     private boolean logs;
-private boolean counts;
+    private boolean counts;
     private boolean compares;
     private boolean asksForInput;
     private boolean seen = true;
@@ -121,15 +121,15 @@ private boolean counts;
     }
 
     /** Whether they may use one of the job's counters. */
-boolean counts() {
-return counts;
-}
+    boolean counts() {
+        return counts;
+    }
 
-void count() {
-counts = true;
-}
+    void count() {
+        counts = true;
+    }
 
-void log() {
+    void log() {
         logs = true;
     }
 

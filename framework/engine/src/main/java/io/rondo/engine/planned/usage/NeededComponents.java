@@ -84,11 +84,11 @@ public final class NeededComponents {
         if (PlainRecords.isPlain(record) && FunctionUse.of(function, 0, record).escapes()) {
             FunctionUse use = FunctionUse.of(function, 0, Subject.unlessThrown(record));
             if (!use.escapes() && !use.returned()) {
-Effects effects = Effects.of(List.of(function));
-if (!effects.leavesTrace() && !effects.counts()) {
-return use.read();
-}
-}
+                Effects effects = Effects.of(List.of(function));
+                if (!effects.leavesTrace() && !effects.counts()) {
+                    return use.read();
+                }
+            }
         }
         return readBy(function, 0, record);
     }

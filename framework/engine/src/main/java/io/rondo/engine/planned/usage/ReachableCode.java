@@ -211,8 +211,8 @@ final class ReachableCode {
         } else if (named.isArray() || KnownClasses.isOfJdk(named)) {
             callOfJdk(call);
         } else if (named == Counter.class) {
-effects.count();
-} else if (named == TaskContext.class && call.name.startsWith("input")) {
+            effects.count();
+        } else if (named == TaskContext.class && call.name.startsWith("input")) {
             effects.askForInput();
         } else if (!KnownClasses.isOfRondo(named)) {
             Callee callee = calls.target(caller, call, null);

@@ -133,7 +133,7 @@ public sealed interface Form {
             return allReaders().stream().anyMatch(reader -> reader.function() != result);
         }
 
-public List<Reader> allReaders() {
+        public List<Reader> allReaders() {
             List<Reader> all = new ArrayList<>(readersOf(split));
             readers.forEach(all::addAll);
             all.add(new Reader(result, 0));

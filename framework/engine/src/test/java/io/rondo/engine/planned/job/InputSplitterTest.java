@@ -1,13 +1,5 @@
 package io.rondo.engine.planned.job;
 
-import java.util.Collections;
-import java.util.NavigableSet;
-import io.rondo.engine.recorded.reject.RejectingFormat;
-import java.io.RandomAccessFile;
-import io.rondo.engine.planned.io.RowGroups;
-import io.rondo.api.io.RecordReader;
-import io.rondo.api.io.InputFormat;
-import java.util.TreeSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -18,20 +10,28 @@ import io.rondo.api.Range;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.api.io.InputFormat;
+import io.rondo.api.io.RecordReader;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.RowGroups;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.reject.RejectingFormat;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeSet;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,11 +200,11 @@ class InputSplitterTest {
         }
 
         @Override
-public String name() {
-return "groups";
-}
+        public String name() {
+            return "groups";
+        }
 
-@Override
+        @Override
         public boolean splittable() {
             return true;
         }
@@ -223,17 +223,24 @@ return "groups";
     @Test
     void eachSlotGetsEquallyMuchDownToRowGroups(@TempDir Path directory) throws IOException {
         String uri = directory.resolve("in").toUri().toString();
-        try (RandomAccessFile sparse = new RandomAccessFile(directory.resolve("in").toFile(), "rw")) {
+        try (RandomAccessFile sparse =
+                new RandomAccessFile(directory.resolve("in").toFile(), "rw")) {
             sparse.setLength(160 << 20);
         }
         assertEquals(List.of(64L, 64L, 32L), megabytes(Text.lines(uri), 1));
         assertEquals(Collections.nCopies(4, 40L), megabytes(Text.lines(uri), 2));
         assertEquals(Collections.nCopies(10, 16L), megabytes(Text.lines(uri), 32));
-        assertEquals(List.of(20L, 40L, 40L, 59L), megabytes(new Input<>(List.of(uri), new InGroups(), Long.class, String.class), 32));
+        assertEquals(
+                List.of(20L, 40L, 40L, 59L),
+                megabytes(new Input<>(List.of(uri), new InGroups(), Long.class, String.class), 32));
     }
 
     private static List<Long> megabytes(Input<Long, String> input, int slots) {
-        return split(new InputSplitter(uri -> new LocalStorage(), 64 << 20, Map.of(), slots), (plan, args) -> plan.read(input).write(Text.table("out")))
-                .stream().map(split -> split.length() >> 20).toList();
+        return split(
+                        new InputSplitter(uri -> new LocalStorage(), 64 << 20, Map.of(), slots),
+                        (plan, args) -> plan.read(input).write(Text.table("out")))
+                .stream()
+                .map(split -> split.length() >> 20)
+                .toList();
     }
 }

@@ -1,16 +1,16 @@
 package io.rondo.formats.parquet;
 
-import io.rondo.engine.planned.io.RowGroups;
-import java.util.TreeSet;
-import java.util.NavigableSet;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.engine.planned.io.RowGroups;
 import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** Reads the rows of Parquet files that meet a condition as records. */
 public final class ParquetInput<R> extends RowInput<R> implements RowGroups {
@@ -57,7 +57,7 @@ public final class ParquetInput<R> extends RowInput<R> implements RowGroups {
         return middles;
     }
 
-/** With a condition, nobody knows how many rows of a row group belong to the input. A conversion must see all. */
+    /** With a condition, nobody knows how many rows of a row group belong to the input. A conversion must see all. */
     @Override
     public boolean skips() {
         return filter.fields().isEmpty() && !type.hasStoredForms();

@@ -129,7 +129,8 @@ public final class ClientProtocol {
             boolean isolating,
             WorkerHealth health,
             String version,
-            int level, TaskMemory memory) {
+            int level,
+            TaskMemory memory) {
         public WorkerInfo {
             version = Objects.requireNonNullElse(version, "unknown");
         }
@@ -147,7 +148,9 @@ public final class ClientProtocol {
                 WorkerState state,
                 boolean isolating,
                 WorkerHealth health) {
-            this(worker, host, bulk, slots, running, outputs, failures, suspicion, state, isolating, health, null, 0, null);
+            this(
+                    worker, host, bulk, slots, running, outputs, failures, suspicion, state, isolating, health, null, 0,
+                    null);
         }
     }
 

@@ -178,7 +178,8 @@ final class JobQueries {
                 worker.isolating(),
                 worker.health(),
                 worker.version(),
-                worker.levels().newest(), worker.memory());
+                worker.levels().newest(),
+                worker.memory());
     }
 
     JobAttempts attempts(Job job, long now) {

@@ -38,9 +38,10 @@ public final class KnownClasses {
             "org.apache.log4j.Logger",
             "org.apache.logging.log4j.Logger");
 
-    private static final Pattern LOGGING_LIBRARIES = Pattern.compile("(org\\.slf4j|ch\\.qos|org\\.apache\\.(commons\\.)?log).*");
+    private static final Pattern LOGGING_LIBRARIES =
+            Pattern.compile("(org\\.slf4j|ch\\.qos|org\\.apache\\.(commons\\.)?log).*");
 
-private KnownClasses() {}
+    private KnownClasses() {}
 
     public static boolean isOfJdk(Class<?> type) {
         return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
@@ -102,10 +103,12 @@ private KnownClasses() {}
 
     /** Whether it is a logger of a well-known library, which keeps nothing that a program reads. */
     public static boolean isLibraryLogger(Class<?> type) {
-        if (type == null || type == Object.class || !(isOfJdk(type) || LOGGING_LIBRARIES.matcher(type.getName()).matches())) {
-return false;
-}
-boolean found = LOGGERS.contains(type.getName()) || isLibraryLogger(type.getSuperclass());
+        if (type == null
+                || type == Object.class
+                || !(isOfJdk(type) || LOGGING_LIBRARIES.matcher(type.getName()).matches())) {
+            return false;
+        }
+        boolean found = LOGGERS.contains(type.getName()) || isLibraryLogger(type.getSuperclass());
         for (Class<?> implemented : type.getInterfaces()) {
             found |= isLibraryLogger(implemented);
         }
