@@ -373,7 +373,7 @@ public final class Worker implements AutoCloseable {
         try {
             awaitCleaning(attempt.id().job());
             JobSubmission submission = jobs.get(attempt.id().job(), this::describe);
-            JobLevel.requireSupported(submission.level()); // an older master assigns tasks regardless
+            JobLevel.requireSupported(submission.level());
             return assignment instanceof Assignment.RunOutput work
                     ? outputActions.run(work, submission, step -> runner.run(step, submission, attempt, log))
                     : runner.run(assignment, submission, attempt, log);

@@ -41,6 +41,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunMap;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunOutput;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunReduce;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Poll;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import java.io.IOException;
@@ -61,6 +62,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker with a {@link FakeMaster}. */
 @Timeout(30)
@@ -219,13 +222,13 @@ class WorkerTest {
     @Test
     void aJobOfTheLastReleaseRunsWithoutAStoredPlan() throws Exception {
         writeEarlierJobFile(1, true);
-        start(UnaryOperator.identity());
         aJobRunsFromTheReservationToThePublicationOfItsOutput();
     }
 
-    @Test
-    void anOlderJobRunsOnlyIfItsMasterKeepsItFromOlderWorkers() throws Exception {
-        writeEarlierJobFile(1, false);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOlderJobRunsOnlyIfItsMasterKeepsItFromOlderWorkers(boolean sinceLevel5) throws Exception {
+        writeEarlierJobFile(1, sinceLevel5);
         master.start(map(0, 0));
         assertEquals(2L, master.awaitReport(Report.MapDone.class).counters().get("rondo.map-input-records"));
         start(UnaryOperator.identity());
@@ -248,13 +251,13 @@ class WorkerTest {
     }
 
     @Test
-    void olderWorkersAcceptTheSegmentsOfOlderJobsOnly() throws Exception {
+    void olderWorkersRefuseTheSegments() throws Exception {
         assertFalse(olderWorkersAcceptMapOutput());
-        start(UnaryOperator.identity());
-        assertTrue(olderWorkersAcceptMapOutput());
-        step(OutputAction.RESERVE);
-        master.start(new RunReduce(id(StageKind.REDUCE.stage(), 0, 0)));
-        assertEquals(3L, master.awaitReport(Report.Prepared.class).counters().get("rondo.output-records"));
+    }
+
+    @Test
+    void anOlderMasterRefusesThePolls() {
+        assertTrue(Wire.of(Poll.class).level(master.afterNextPolls()) > JobLevel.LAST_UNSTATED);
     }
 
     /** Runs a map, and checks its first header as 0.3.0 and 0.4.0 do. */

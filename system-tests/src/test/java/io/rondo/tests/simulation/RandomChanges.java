@@ -9,6 +9,7 @@ import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import io.rondo.dfs.protocol.NamespaceRequest.Switch;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.QueueProtocol;
@@ -139,7 +140,7 @@ final class RandomChanges {
                 "job",
                 "ann",
                 new JobSubmission.ProgramCode("P", List.of(), List.of()),
-                "f",
+                JobLevel.stamp("f"),
                 JobSubmission.fileOf(id),
                 1,
                 0,

@@ -7,6 +7,7 @@ import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.namespace.core.NamespaceSettings;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
@@ -155,7 +156,7 @@ final class SimulatedCluster {
                 name,
                 simulation.onceIn(2) ? "u" : "v",
                 code,
-                "f",
+                JobLevel.stamp("f"),
                 JobSubmission.fileOf(id),
                 maps,
                 reduces,

@@ -4,7 +4,6 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.physical.StageGraph;
-import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.planned.stage.PhysicalPlanner;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -24,7 +23,7 @@ final class EarlierJobs {
 
     /** Throws USER {@code wrong-version} unless the master and all other workers agree with the plan. */
     static JobFile migrate(JobSubmission job, JobFile file, JobPlan plan) {
-        if (file.sizes() == null || (!file.sizes().sinceLevel5() && job.level() <= JobLevel.LAST_UNSTATED)) {
+        if (file.sizes() == null || !job.statesLevel()) {
             throw refusal("an earlier master has accepted it. Submit it again once all masters are upgraded.");
         }
         StageGraph graph = PhysicalPlanner.plan(plan, file.sizes().migrated());

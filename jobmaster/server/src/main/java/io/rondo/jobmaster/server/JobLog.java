@@ -21,6 +21,8 @@ final class JobLog {
                     job.job(),
                     job.submission().user(),
                     job.submission().name());
+        } else if (change instanceof JobRecord.Restarted job) {
+            LOG.info("Job {} starts again on the upgraded workers", job.job());
         } else if (change instanceof JobRecord.MapLost lost) {
             FailedFetch.sidesIn(lost.reason())
                     .ifPresent(sides ->

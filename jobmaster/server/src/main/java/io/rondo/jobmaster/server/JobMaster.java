@@ -31,7 +31,6 @@ import io.rondo.coordination.leader.LeaderSpec;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.client.FileStore;
-import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.JobFeature;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -134,6 +133,7 @@ public final class JobMaster implements AutoCloseable {
                         snapshots,
                         term -> new JobCore(
                                 term.epoch(),
+                                term.journal().level(),
                                 settings.maxAttempts(),
                                 settings.workerTimeout().toMillis(),
                                 settings.keepJobs()),
@@ -329,12 +329,9 @@ public final class JobMaster implements AutoCloseable {
         if (Replanning.isUsedBy(request)) {
             throw RondoException.user("bad-submission", "Only the master adds the stage that plans a job again.");
         }
-        JobSubmission submission = caller.levels().newest() < JobLevel.LAST_UNSTATED
-                ? Replanning.adopt(
-                        request, term.isPresent() && term.get().journal().level() > JobLevel.LAST_UNSTATED)
-                : request.using(request.features().stream()
-                        .filter(feature -> feature != JobFeature.STATED_LEVEL)
-                        .toList());
+        JobSubmission submission = request.using(request.features().stream()
+                .filter(feature -> feature != JobFeature.STATED_LEVEL)
+                .toList());
         return term.map(leading -> lookup.lastNumber(leading.epoch()))
                 // another master leads and this one will refuse the submission
                 .orElse(CompletableFuture.completedFuture(0L))

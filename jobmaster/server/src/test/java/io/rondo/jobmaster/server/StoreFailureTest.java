@@ -10,6 +10,7 @@ import io.rondo.coordination.memory.MemoryService;
 import io.rondo.coordination.memory.MemorySnapshots;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.OutputTransactions;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -50,7 +51,7 @@ class StoreFailureTest {
                 "name",
                 "user",
                 new ProgramCode("P", List.of(), List.of()),
-                "fingerprint",
+                JobLevel.stamp("f"),
                 JobSubmission.fileOf(id),
                 1,
                 0,

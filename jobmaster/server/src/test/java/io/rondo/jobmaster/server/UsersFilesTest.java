@@ -13,6 +13,7 @@ import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.model.StorePath;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -78,7 +79,7 @@ class UsersFilesTest {
                 "n",
                 "u",
                 null,
-                "f",
+                JobLevel.stamp("f"),
                 BLOCKED,
                 maps,
                 0,

@@ -2,6 +2,7 @@ package io.rondo.tests.faults.growth;
 
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Submitted;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
@@ -52,7 +53,7 @@ final class JobsAlone {
                 "nightly",
                 "me",
                 new ProgramCode("org.example.Nightly", List.of("rondo:/in", "rondo:/out"), List.of()),
-                "fingerprint",
+                JobLevel.stamp("f"),
                 JobSubmission.fileOf(id),
                 maps,
                 reduces,

@@ -14,7 +14,7 @@ public final class JobLevel {
     /** The level of the jobs that this version plans. */
     public static final int CURRENT = FeatureLevels.SUPPORTED.newest();
 
-    /** Up to this level, that of 0.4.0, neither jobs nor their segments state a level. */
+    /** Up to this level, that of 0.4.0, jobs state no level, and shuffles have a format that this version lacks. */
     public static final int LAST_UNSTATED = 5;
 
     /** The level of 0.3.0. Earlier workers encode shuffles differently, so they get no job. */

@@ -216,6 +216,11 @@ public record JobSubmission(
         return JobLevel.of(fingerprint);
     }
 
+    /** False for the job of a client up to 0.4.0, until a master has {@link Replanning#adopt adopted} it. */
+    public boolean statesLevel() {
+        return level() > JobLevel.LAST_UNSTATED;
+    }
+
     /** How long a task may make no progress before it fails; zero for ever. */
     public Duration taskTimeout() {
         SettingKey key = SettingKey.TASK_TIMEOUT;

@@ -1,12 +1,11 @@
 package io.rondo.jobmaster.client.protocol;
 
 import io.rondo.base.wire.Wire;
-import io.rondo.engine.planned.stage.JobLevel;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How the job of a client before 0.4.0 gets the stages of this version, which may differ from those that it was
+ * How the job of a client up to 0.4.0 gets the stages of this version, which may differ from those that it was
  * submitted with. The master loads no user's class, so it puts a planning stage first. That stage's task runs the planner,
  * and its {@link Choice} has the stages that replace the submitted ones.
  *
@@ -19,12 +18,12 @@ public record Replanning(List<StageSpec> stages) {
     private static final StageSpec FIRST = new StageSpec(STAGE, "plan", 1, List.of(), List.of(), false);
 
     /**
-     * Returns an earlier client's submission as a master journals it. It states this version's level, since earlier
-     * workers would cut and encode it in their own way.
+     * Returns an earlier client's submission as a master journals it.
      *
+     * @param stamped the fingerprint with the master's level, which keeps the job from earlier workers
      * @param finalised whether all masters know that a choice can replace stages. Otherwise the stages stay
      */
-    public static JobSubmission adopt(JobSubmission job, boolean finalised) {
+    public static JobSubmission adopt(JobSubmission job, String stamped, boolean finalised) {
         List<StageSpec> stages = job.stages();
         if (finalised && !job.settings().containsKey(JobSubmission.HADOOP_JOB)) { // whose two stages never change
             stages = afterFirst(stages.stream()
@@ -33,7 +32,7 @@ public record Replanning(List<StageSpec> stages) {
                             map.number(), map.steps(), map.tasks(), List.of(), List.of(STAGE), map.writes()))
                     .toList());
         }
-        return job.planned(JobLevel.stamp(job.fingerprint()), stages);
+        return job.planned(stamped, stages);
     }
 
     /** Whether a job gets, or has got, its stages from a worker. */

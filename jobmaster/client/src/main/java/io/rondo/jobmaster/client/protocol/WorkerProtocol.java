@@ -67,6 +67,8 @@ public final class WorkerProtocol {
      * @param health null if it is not known
      * @param version null up to 0.4.0
      * @param memory null up to 0.4.0
+     * @param required what the master must understand; null up to 0.4.0. A master of 0.4.0 thus refuses a later worker,
+     *     which it would mix with earlier ones in one job
      */
     public record Poll(
             String worker,
@@ -82,7 +84,42 @@ public final class WorkerProtocol {
             boolean isolating,
             WorkerHealth health,
             String version,
-            TaskMemory memory) {
+            TaskMemory memory,
+            JobFeature required) {
+        /** A poll of this version. */
+        public Poll(
+                String worker,
+                String host,
+                String bulk,
+                long sequence,
+                boolean registering,
+                int slots,
+                List<AttemptId> running,
+                List<String> jobs,
+                List<HeldOutputs> held,
+                boolean leaving,
+                boolean isolating,
+                WorkerHealth health,
+                String version,
+                TaskMemory memory) {
+            this(
+                    worker,
+                    host,
+                    bulk,
+                    sequence,
+                    registering,
+                    slots,
+                    running,
+                    jobs,
+                    held,
+                    leaving,
+                    isolating,
+                    health,
+                    version,
+                    memory,
+                    JobFeature.STATED_LEVEL);
+        }
+
         /** A poll that tells nothing of the machine. */
         public Poll(
                 String worker,

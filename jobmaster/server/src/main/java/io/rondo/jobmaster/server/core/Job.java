@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param takenFrom when the last output was taken over from a worker that is being drained, by worker
  * @param version grows when there is news for clients
  * @param mapsVersion grows when there is news for tasks that fetch
+ * @param firstAttempt the number of each task's first attempt, except in commit work; 0 unless the job was restarted
  */
 record Job(
         String id,
@@ -41,11 +42,16 @@ record Job(
         Map<String, Integer> workerFailures,
         Map<String, Long> takenFrom,
         long version,
-        long mapsVersion) {
+        long mapsVersion,
+        int firstAttempt) {
     /** After this many failures on one worker, the job avoids it. */
     private static final int TOO_MANY_FAILURES = 3;
 
     static Job submitted(String id, long number, JobSubmission submission, long time) {
+        return submitted(id, number, submission, time, 0);
+    }
+
+    static Job submitted(String id, long number, JobSubmission submission, long time, int firstAttempt) {
         int outputs = submission.outputs().size();
         return new Job(
                 id,
@@ -59,7 +65,8 @@ record Job(
                 Map.of(),
                 Map.of(),
                 0,
-                0);
+                0,
+                firstAttempt);
     }
 
     /** The job with the stages that its {@link Replanning} has chosen. No other task has run yet. */
@@ -77,7 +84,35 @@ record Job(
                 workerFailures,
                 takenFrom,
                 version,
-                mapsVersion);
+                mapsVersion,
+                firstAttempt);
+    }
+
+    /**
+     * The job with new stages and none of its results. Its attempts get higher numbers than all before, whose staged
+     * files and rows are still there, and whose reports may still arrive.
+     */
+    Job restarted(JobSubmission adopted) {
+        int tried = 0;
+        for (Stage stage : graph().all()) {
+            for (Task task : tasks(stage).tasks(Condition.TRIED)) {
+                tried = Math.max(tried, task.tried());
+            }
+        }
+        return new Job(
+                id,
+                number,
+                adopted,
+                submitted,
+                current.noted("The job has started again on the upgraded workers."),
+                commitment,
+                JobStages.of(adopted.stages()),
+                outputTasks,
+                Map.of(),
+                Map.of(),
+                version,
+                mapsVersion,
+                firstAttempt + tried);
     }
 
     Job at(CurrentState next) {
@@ -93,7 +128,8 @@ record Job(
                 workerFailures,
                 takenFrom,
                 version,
-                mapsVersion);
+                mapsVersion,
+                firstAttempt);
     }
 
     Job with(JobCommit next) {
@@ -109,7 +145,8 @@ record Job(
                 workerFailures,
                 takenFrom,
                 version,
-                mapsVersion);
+                mapsVersion,
+                firstAttempt);
     }
 
     Job with(int stage, StageTasks next) {
@@ -133,7 +170,8 @@ record Job(
                 workerFailures,
                 takenFrom,
                 version,
-                mapsVersion);
+                mapsVersion,
+                firstAttempt);
     }
 
     Job with(Map<String, Integer> nextWorkerFailures, Map<String, Long> nextTakenFrom) {
@@ -149,7 +187,8 @@ record Job(
                 nextWorkerFailures,
                 nextTakenFrom,
                 version,
-                mapsVersion);
+                mapsVersion,
+                firstAttempt);
     }
 
     Job versions(long newVersion, long newMapsVersion) {
@@ -165,7 +204,8 @@ record Job(
                 workerFailures,
                 takenFrom,
                 newVersion,
-                newMapsVersion);
+                newMapsVersion,
+                firstAttempt);
     }
 
     JobState state() {
@@ -219,6 +259,19 @@ record Job(
 
     StageTasks tasks(Stage stage) {
         return stages.tasks(stage);
+    }
+
+    AttemptId nextAttempt(int stage, int task) {
+        int first = stage == StageKind.OUTPUT.stage() ? 0 : firstAttempt;
+        return new AttemptId(id, stage, task, first + tasks(stage).at(task).tried());
+    }
+
+    /**
+     * Whether only workers up to 0.4.0 may work for the job: see {@link JobAdoption}. That includes the reservations,
+     * because a worker keeps the submission that it has seen. Any worker can commit or abort the job.
+     */
+    boolean needsEarlierWorkers() {
+        return (state() == JobState.RESERVING || state() == JobState.RUNNING) && !submission.statesLevel();
     }
 
     /** Null if there is no such task. */

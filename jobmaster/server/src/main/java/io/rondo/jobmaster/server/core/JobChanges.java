@@ -75,6 +75,11 @@ final class JobChanges {
         if (record instanceof Noted noted) {
             return job.at(job.current().noted(noted.note()));
         }
+        if (record instanceof JobRecord.Restarted restarted) {
+            require(job.needsEarlierWorkers() && job.running().isEmpty(), "it cannot start again");
+            require(restarted.fingerprint() != null, "the record has no fingerprint");
+            return job.restarted(Replanning.adopt(job.submission(), restarted.fingerprint(), true));
+        }
         return changeTask(job, record);
     }
 
@@ -137,7 +142,7 @@ final class JobChanges {
     private static Job assigned(Job job, Assigned assigned) {
         AttemptId id = assigned.attempt();
         Task task = task(job, id);
-        require(id.attempt() == task.tried(), id, "comes after " + task.tried() + " attempts");
+        require(id.equals(job.nextAttempt(id.stage(), id.task())), id, "comes after " + task.tried() + " attempts");
         require(!task.done(), id, "is an attempt of a task that is done");
         require(assigned.worker() != null, id, "is assigned to no worker");
         return with(job, id, task.with(Attempt.assigned(id, assigned.worker(), assigned.sequence(), assigned.time())));

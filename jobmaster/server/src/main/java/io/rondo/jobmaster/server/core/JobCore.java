@@ -10,6 +10,7 @@ import io.rondo.base.leader.Handlers;
 import io.rondo.base.leader.KeptReply;
 import io.rondo.base.leader.SnapshotPages;
 import io.rondo.base.wire.Wire;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -47,6 +48,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private final JobMasterState state = new JobMasterState();
     private final Workers workers = new Workers();
     private final WorkerExpiry expiry;
+    private final JobAdoption adoption;
     private final PollHandler polls;
     private final LiveProgress live = new LiveProgress();
     private final JobLifecycle lifecycle = new JobLifecycle(workers, live);
@@ -65,22 +67,29 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     /** As a session keeps it; both are null for {@link Acknowledged}. Components are appended, never reordered. */
     record ReplyToChange(Submitted submitted, JobStatus killed) {}
 
+    /** The core of a cluster that has finalised this version's feature level. */
     public JobCore(long epoch, int maxAttempts, long workerTimeoutMillis, int keepJobs) {
+        this(epoch, JobLevel.CURRENT, maxAttempts, workerTimeoutMillis, keepJobs);
+    }
+
+    public JobCore(long epoch, int clusterLevel, int maxAttempts, long workerTimeoutMillis, int keepJobs) {
         this(
                 epoch,
+                clusterLevel,
                 maxAttempts,
                 workerTimeoutMillis,
                 keepJobs,
                 Runtime.getRuntime().maxMemory());
     }
 
-    JobCore(long epoch, int maxAttempts, long workerTimeoutMillis, int keepJobs, long heapBytes) {
+    JobCore(long epoch, int clusterLevel, int maxAttempts, long workerTimeoutMillis, int keepJobs, long heapBytes) {
         this.memory = new JobMemory(heapBytes);
         this.epoch = epoch;
         this.retries = new RetryPolicy(maxAttempts);
         this.retention = new JobRetention(keepJobs);
         this.expiry = new WorkerExpiry(state, workers, workerTimeoutMillis);
 
+        this.adoption = new JobAdoption(state, workers, expiry, clusterLevel);
         this.polls = new PollHandler(epoch, state, workers, stragglers, migrations, shares, live);
         this.queries = new JobQueries(epoch, state, workers, live, migrations, shares);
         this.handlers = handlers();
@@ -109,7 +118,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
                         (list, now) -> CommandResult.reply(queries.manifests(queries.job(list.job()), list.from())))
                 // from the master itself
                 .on(JobCommand.Tick.class, (tick, now) -> tick(now))
-                .on(JobCommand.Advance.class, (advance, now) -> lifecycle.advance(state.job(advance.job()), now))
+                .on(JobCommand.Advance.class, (advance, now) -> advance(state.job(advance.job()), now))
                 .on(JobCommand.SplitsKnown.class, (known, now) -> splitsKnown(known))
                 .on(JobCommand.StoreDone.class, this::storeDone)
                 .on(JobCommand.StoreFailed.class, this::storeFailed)
@@ -152,6 +161,11 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
                 .build();
     }
 
+    private CommandResult<JobRecord, JobEffect> advance(Job job, long now) {
+        List<JobRecord> restart = job == null ? List.of() : adoption.restartIfStranded(job, now);
+        return restart.isEmpty() ? lifecycle.advance(job, now) : changed(restart);
+    }
+
     private CommandResult<JobRecord, JobEffect> report(Reports batch, long now) {
         List<Report> reports = batch.reports();
         live.update(reports, state);
@@ -189,7 +203,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         memory.requireRoom(state.active(), submission);
         String id = "j" + epoch + "-" + (Math.max(state.submissions(), submit.above()) + 1);
         List<JobRecord> records = new ArrayList<>();
-        records.add(new JobSubmitted(id, submission, now));
+        records.add(new JobSubmitted(id, adoption.admit(submission, now), now));
         List<JobEffect> effects = new ArrayList<>();
         effects.add(new JobEffect.ReserveInStore(id));
         effects.add(new JobEffect.ReadSplits(id));
@@ -359,6 +373,8 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
             ended.add(record.job());
         } else if (record instanceof Forgotten) {
             memory.forget(record.job());
+        } else if (record instanceof JobRecord.Restarted) {
+            polls.forget(record.job());
         }
     }
 

@@ -130,11 +130,13 @@ final class JobMasterState {
         }
     }
 
-    /** A record changes at most one task, or the steps of one output. */
+    /** Except for a restart, a record changes at most one task, or the steps of one output. */
     private void index(Job before, Job after, JobRecord record) {
         AttemptId task = JobChanges.task(record);
         if (task != null) {
             atWorkers.changed(after, task.stage(), before.task(task), after.task(task));
+        } else if (record instanceof JobRecord.Restarted) {
+            atWorkers.remove(before);
         } else if (record instanceof JobRecord.OutputStepDone done) {
             StageTasks tasks = before.outputTasks();
             for (int i = Job.firstTaskOf(done.output()); i < Job.firstTaskOf(done.output() + 1); i++) {

@@ -31,7 +31,8 @@ public sealed interface JobRecord
                 JobRecord.MapMoved,
                 JobRecord.Draining,
                 JobRecord.Planned,
-                JobRecord.QueuesChanged {
+                JobRecord.QueuesChanged,
+                JobRecord.Restarted {
     /** Empty if the record belongs to no job. */
     String job();
 
@@ -169,6 +170,14 @@ public sealed interface JobRecord
             return jobOf(attempt);
         }
     }
+
+    /**
+     * A job of earlier workers starts again on current ones. It loses all tasks, and keeps its reserved outputs.
+     *
+     * @param fingerprint states the job's level from now on
+     */
+    @Since(6)
+    record Restarted(String job, String fingerprint) implements JobRecord {}
 
     /** The rules of all queues from now on. It belongs to no job. */
     @Since(2)

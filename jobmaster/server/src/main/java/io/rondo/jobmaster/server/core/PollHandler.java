@@ -116,12 +116,15 @@ final class PollHandler {
 
     /**
      * Aborts a job of which an older master has given tasks to a worker that cannot run it. Repeating those tasks would
-     * not suffice, since others may have read their outputs.
+     * not suffice, since others may have read their outputs. A worker itself refuses a job that states too high a level.
      */
     private List<JobRecord> abortMisassigned(Workers.Worker worker, WorkerProtocol.Poll poll, long now) {
         for (String id : poll.jobs()) {
             Job job = state.job(id);
-            if (job != null && !workers.canRun(worker, job) && workers.knowsLevel(job)) {
+            if (job != null
+                    && !job.submission().statesLevel()
+                    && workers.knowsLevel(job)
+                    && !worker.levels().has(workers.levelFor(job))) {
                 String message = "An older master gave tasks of this job to " + worker.id()
                         + ", whose version lacks the job's feature level " + workers.levelFor(job)
                         + ". Submit the job again.";

@@ -29,8 +29,10 @@ final class QueueQueries {
     /** Null until it is needed; it is the same for all jobs of a list. */
     private String holders;
 
-    /** By the level of a job: the workers that are not being drained, and whether they can run it. */
-    private final Map<Integer, Map<Boolean, List<Workers.Worker>>> byLevel = new HashMap<>();
+    private record Needs(int level, boolean earlierWorkers) {}
+
+    /** By what a job needs: the workers that are not being drained, and whether they can run it. */
+    private final Map<Needs, Map<Boolean, List<Workers.Worker>>> byNeeds = new HashMap<>();
 
     QueueQueries(JobMasterState state, Workers workers, ShareTree shares, long now) {
         shares.refresh(now);
@@ -78,9 +80,9 @@ final class QueueQueries {
     }
 
     private List<Workers.Worker> workersFor(Job job, boolean able) {
-        return byLevel.computeIfAbsent(
-                        workers.levelFor(job),
-                        level -> workers.all().stream()
+        return byNeeds.computeIfAbsent(
+                        new Needs(workers.levelFor(job), job.needsEarlierWorkers()),
+                        needs -> workers.all().stream()
                                 .filter(worker ->
                                         worker.slots() > 0 && !state.draining().contains(worker.id()))
                                 .collect(Collectors.partitioningBy(worker -> workers.canRun(worker, job))))
@@ -95,14 +97,18 @@ final class QueueQueries {
         return state.atWorkers().running(worker.id()).size() >= worker.slots();
     }
 
-    private String newerWorker(Job job, String others) {
+    private String otherVersion(Job job, String others) {
+        if (job.needsEarlierWorkers() && !workersFor(job, false).stream().allMatch(Workers.Worker::isEarlier)) {
+            return "a worker of 0.4.0: the job began before the upgrade. It starts again on the new workers once no old one"
+                    + " is left and you have run bin/ring upgrade finalise";
+        }
         return "a newer worker: the job has the feature level " + workers.levelFor(job) + ", and the version of "
                 + others + " is too old (see bin/jobs workers)";
     }
 
     private JobWait noWorkers(Job job, int tasks) {
         if (slots > 0) {
-            return new JobWait(Reason.NO_WORKERS, tasks, newerWorker(job, "every active worker"));
+            return new JobWait(Reason.NO_WORKERS, tasks, otherVersion(job, "every active worker"));
         }
         return new JobWait(
                 Reason.NO_WORKERS,
@@ -124,7 +130,7 @@ final class QueueQueries {
         }
         if (!workersFor(job.job(), false).stream().allMatch(this::isFull)
                 && workersFor(job.job(), true).stream().allMatch(this::isFull)) {
-            return new JobWait(Reason.SLOTS, tasks, newerWorker(job.job(), "every worker with a free slot"));
+            return new JobWait(Reason.SLOTS, tasks, otherVersion(job.job(), "every worker with a free slot"));
         }
         if (workers.reservations().containsValue(job.job().id())
                 || (!scarce && !workers.reservations().isEmpty())) {

@@ -257,6 +257,9 @@ final class ReportHandler {
      * failed repeatedly.
      */
     private void fetchFailed(Job job, Report.FetchFailed fetch) {
+        if (fetch.attempt().attempt() < job.firstAttempt()) {
+            return; // an attempt from before a restart takes the new map outputs for damaged
+        }
         Task map = job.task(fetch.map());
         int stage = fetch.map().stage();
         boolean needed = job.needs(stage) && job.graph().uses(fetch.attempt().stage(), stage);

@@ -59,7 +59,8 @@ final class StatePages implements SnapshotPages {
             long version,
             long mapsVersion,
             StageHead maps,
-            StageHead reduces)
+            StageHead reduces,
+            int firstAttempt)
             implements Part {}
 
     /** The first map or reduce stage without its tasks. The counters of the two together are those of the whole job. */
@@ -108,7 +109,8 @@ final class StatePages implements SnapshotPages {
                 job.version(),
                 job.mapsVersion(),
                 new StageHead(job.tasks(StageKind.MAP.stage()).durations(), job.counters()),
-                new StageHead(job.tasks(StageKind.REDUCE.stage()).durations(), Map.of())));
+                new StageHead(job.tasks(StageKind.REDUCE.stage()).durations(), Map.of()),
+                job.firstAttempt()));
         for (int stage : job.stageNumbers()) {
             if (stage > StageKind.OUTPUT.stage()) {
                 parts.add(new SavedStage(
@@ -190,7 +192,7 @@ final class StatePages implements SnapshotPages {
     }
 
     private static Job job(JobHead head) {
-        Job bare = Job.submitted(head.id(), head.number(), head.submission(), head.submitted());
+        Job bare = Job.submitted(head.id(), head.number(), head.submission(), head.submitted(), head.firstAttempt());
         Job job = bare.at(head.current())
                 .with(head.commitment())
                 .with(head.workerFailures(), head.takenFrom())

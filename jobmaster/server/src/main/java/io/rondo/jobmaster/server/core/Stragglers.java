@@ -69,11 +69,7 @@ final class Stragglers {
         }
         return new Speculation(tasks.size(), tasks.durations())
                 .choose(running(job, stage), eligible, now)
-                .map(one -> new AttemptId(
-                        job.id(),
-                        stage,
-                        one.id().task(),
-                        tasks.at(one.id().task()).tried()));
+                .map(one -> job.nextAttempt(stage, one.id().task()));
     }
 
     private List<Speculation.Running> running(Job job, int stage) {

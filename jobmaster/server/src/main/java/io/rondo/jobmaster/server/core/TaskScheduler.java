@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * <p>Slots that are free when all tasks are assigned run speculative attempts: see {@link Speculation}.
  *
  * <p>A worker that is being drained or suspected gets nothing: see {@link WorkerSuspicions}. A task that has failed is
- * left for a while to workers on which it has not. A worker gets nothing of a job whose feature level it lacks.
+ * left for a while to workers on which it has not. A worker gets nothing of a job that its version cannot run.
  */
 final class TaskScheduler {
     /** For this long, a task that has failed on a worker is left to other workers. */
@@ -204,7 +204,7 @@ final class TaskScheduler {
     }
 
     private boolean isOpen(Job job, int stage, int task) {
-        return !chosen.contains(next(job, stage, task)) && taskMayRun(job, stage, task);
+        return !chosen.contains(job.nextAttempt(stage, task)) && taskMayRun(job, stage, task);
     }
 
     /** What the job's {@link RunningLimit} leaves after the choices of this poll. */
@@ -356,7 +356,7 @@ final class TaskScheduler {
                 Task task = job.outputTasks().at(number);
                 if (task.idle() && task.readyFor(now) >= 0) {
                     if (heaps.admitStep(job, output)) {
-                        chosen.add(new AttemptId(job.id(), StageKind.OUTPUT.stage(), number, task.tried()));
+                        chosen.add(job.nextAttempt(StageKind.OUTPUT.stage(), number));
                     } else {
                         reserve(job, 1);
                     }
@@ -372,7 +372,7 @@ final class TaskScheduler {
         int before = chosen.size();
         MapLocality near = localMaps.getOrDefault(job.id(), Map.of()).getOrDefault(number, MapLocality.NONE);
         for (int map : near.idle(worker.host(), job.tasks(stage), open, room)) {
-            chosen.add(next(job, number, map));
+            chosen.add(job.nextAttempt(number, map));
         }
         StageId id = new StageId(job.id(), number);
         PrimitiveIterator.OfInt idle =
@@ -380,15 +380,11 @@ final class TaskScheduler {
         while (chosen.size() - before < room && idle.hasNext()) {
             int task = idle.nextInt();
             if (open.test(task)) {
-                chosen.add(next(job, number, task));
+                chosen.add(job.nextAttempt(number, task));
             }
         }
         load.add(id, chosen.size() - before);
         heaps.add(job, chosen.size() - before);
         return chosen.size() - before;
-    }
-
-    private static AttemptId next(Job job, int stage, int task) {
-        return new AttemptId(job.id(), stage, task, job.tasks(stage).at(task).tried());
     }
 }

@@ -92,7 +92,7 @@ final class WorkerIndex {
         }
     }
 
-    /** Removes a job that is over or forgotten. */
+    /** Removes a job that is over, forgotten or restarted. */
     void remove(Job job) {
         for (String worker : List.copyOf(byWorker.keySet())) {
             Share share = byWorker.get(worker);

@@ -58,7 +58,12 @@ final class Workers {
             WorkerHealth health,
             String version,
             FeatureLevels levels,
-            TaskMemory memory) {}
+            TaskMemory memory) {
+        /** Whether it is of 0.4.0 or older. */
+        boolean isEarlier() {
+            return levels.newest() <= JobLevel.LAST_UNSTATED;
+        }
+    }
 
     /** How often an output could not be fetched, and which reduce reported that last, and when. */
     private record FetchFailures(int count, AttemptId last, long at) {}
@@ -166,16 +171,18 @@ final class Workers {
 
     /** Whether {@link #levelFor} is exact, and not just high enough. */
     boolean knowsLevel(Job job) {
-        return job.submission().level() > JobLevel.LAST_UNSTATED || unstatedLevels.containsKey(job.id());
+        return job.submission().statesLevel() || unstatedLevels.containsKey(job.id());
     }
 
     /** The feature level that a worker needs for the job's tasks, its commit work and its map outputs. */
     int levelFor(Job job) {
-        return unstatedLevels.getOrDefault(job.id(), job.submission().level());
+        return job.submission().statesLevel()
+                ? job.submission().level()
+                : unstatedLevels.getOrDefault(job.id(), JobLevel.LAST_UNSTATED);
     }
 
     boolean canRun(Worker worker, Job job) {
-        return worker.levels().has(levelFor(job));
+        return worker.levels().has(levelFor(job)) && (worker.isEarlier() || !job.needsEarlierWorkers());
     }
 
     boolean canRunTasks(Worker worker, Job job) {

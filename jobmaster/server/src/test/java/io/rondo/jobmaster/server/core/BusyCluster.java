@@ -1,6 +1,7 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.leader.CommandResult;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Submitted;
@@ -93,7 +94,7 @@ final class BusyCluster {
     }
 
     private static JobCore core() {
-        return new JobCore(1, 4, 10_000, 100, 8L << 30);
+        return new JobCore(1, JobLevel.CURRENT, 4, 10_000, 100, 8L << 30);
     }
 
     private void tick() {

@@ -5,6 +5,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobList;
@@ -227,7 +228,7 @@ public final class CommandGenerator implements CommandFuzz.Commands<JobCommand> 
                                 text("P"),
                                 some(() -> String.valueOf(text("argument"))),
                                 oneIn(9) ? some(this::artifact) : List.of()),
-                text("fingerprint"),
+                text(JobLevel.stamp("fingerprint")),
                 text(JobSubmission.fileOf(id)),
                 number(Graphs.maps(stages)),
                 number(Graphs.reduces(stages)),

@@ -7,6 +7,7 @@ import io.rondo.base.wire.FeatureLevels;
 import io.rondo.base.wire.Release;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -45,6 +46,7 @@ final class CoreDriver {
     final Map<String, TaskMemory> memory = new HashMap<>();
 
     long now = 1_000_000;
+    int clusterLevel = JobLevel.CURRENT;
     long heapBytes = 1L << 30;
     JobCore core;
 
@@ -54,7 +56,7 @@ final class CoreDriver {
 
     /** Starts a new leader from the journal. */
     void changeLeader() {
-        core = new JobCore(++journal.epoch, 4, TIMEOUT, 100, heapBytes);
+        core = new JobCore(++journal.epoch, clusterLevel, 4, TIMEOUT, 100, heapBytes);
         journal.records.forEach(core::apply);
         core.commit();
         effects.clear();
@@ -100,7 +102,8 @@ final class CoreDriver {
                 .toList();
         ProgramCode code = new ProgramCode("P", List.of(), List.of());
         String id = "s-" + maps + "-" + reduces + "-" + Integer.toHexString(targets.hashCode());
-        return new JobSubmission(id, "n", "u", code, "f", JobSubmission.fileOf(id), maps, reduces, targets, Map.of());
+        return new JobSubmission(
+                id, "n", "u", code, JobLevel.stamp("f"), JobSubmission.fileOf(id), maps, reduces, targets, Map.of());
     }
 
     /** Submits a job and completes the store's reservation. */

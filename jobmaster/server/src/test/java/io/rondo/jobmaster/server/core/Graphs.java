@@ -1,10 +1,12 @@
 package io.rondo.jobmaster.server.core;
 
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -22,7 +24,7 @@ final class Graphs {
                 name,
                 "u",
                 new ProgramCode("P", List.of(), List.of()),
-                "f",
+                JobLevel.stamp("f"),
                 JobSubmission.fileOf(id),
                 maps(stages),
                 reduces(stages),
@@ -50,6 +52,35 @@ final class Graphs {
                 job.outputs(),
                 settings,
                 job.stages());
+    }
+
+    /** The same job from a client that states no level. */
+    static JobSubmission ofEarlierClient(JobSubmission job) {
+        return new JobSubmission(
+                job.submission(),
+                job.name(),
+                job.user(),
+                job.code(),
+                "f",
+                job.jobFile(),
+                job.mapTasks(),
+                job.reduceTasks(),
+                job.outputs(),
+                job.settings(),
+                job.stages());
+    }
+
+    /** A job's submission after one of its records. */
+    static JobSubmission after(JobSubmission job, JobRecord record) {
+        if (record instanceof JobRecord.JobSubmitted submitted) {
+            return submitted.submission();
+        }
+        if (record instanceof JobRecord.Restarted restarted) {
+            return Replanning.adopt(job, restarted.fingerprint(), true);
+        }
+        return record instanceof JobRecord.Planned planned && planned.attempt().stage() == Replanning.STAGE
+                ? Replanning.apply(job, planned.choice())
+                : job;
     }
 
     static int maps(List<StageSpec> stages) {

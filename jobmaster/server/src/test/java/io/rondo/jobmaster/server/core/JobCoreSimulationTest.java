@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Simulates the jobmaster on random graphs of stages, with crashes and pauses, with workers that are slow, cut off,
- * failing, drained or dying, with lost, repeated and late messages, and with store calls that run twice.
+ * failing, drained, upgraded or dying, with lost, repeated and late messages, and with store calls that run twice.
  * {@code -Drondo.history=N} repeats one history; {@code -Drondo.histories=N} sets the number of histories.
  */
 @Tag("exhaustive")
@@ -42,6 +42,7 @@ class JobCoreSimulationTest {
         assertTrue(failures.isEmpty(), () -> String.join("\n", failures));
         System.out.println(totals);
         assertTrue(totals.seen.atLimit > 0, "no queue has reached its limit");
+        assertTrue(totals.seen.discarded > 0, "no job with results was restarted");
         assertTrue(totals.seen.secondAttempts > 0 && totals.seen.moved > 0 && totals.seen.left > 0, totals::toString);
         assertTrue(
                 totals.seen.skipped > 0 && totals.seen.preempted > 0 && totals.seen.notMadeAgain > 0, totals::toString);

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -49,6 +50,7 @@ final class JobInvariants {
         long preempted;
         long notMadeAgain;
         long atLimit;
+        long discarded;
 
         void add(Seen other) {
             secondAttempts += other.secondAttempts;
@@ -59,6 +61,7 @@ final class JobInvariants {
             preempted += other.preempted;
             notMadeAgain += other.notMadeAgain;
             atLimit += other.atLimit;
+            discarded += other.discarded;
         }
     }
 
@@ -147,8 +150,7 @@ final class JobInvariants {
     }
 
     StageInvariants stagesOf(String job) {
-        return stages.computeIfAbsent(
-                job, id -> new StageInvariants(world.submissionOf(id).stages(), seen));
+        return stages.computeIfAbsent(job, id -> new StageInvariants(seen));
     }
 
     private static Job world(SimMaster master, String job) {
@@ -208,6 +210,9 @@ final class JobInvariants {
             } else if (record instanceof JobRecord.Draining order) {
                 boolean changed = order.on() ? draining.add(order.worker()) : draining.remove(order.worker());
                 require(changed, order + " changes nothing");
+            } else if (record instanceof JobRecord.Restarted) {
+                require(world.clusterLevel > JobLevel.LAST_UNSTATED, record + " before the upgrade is finalised");
+                chosen.removeIf(task -> task.startsWith(record.job() + "/"));
             } else if (record instanceof JobRecord.Assigned one) {
                 assigned(one);
             } else if (record instanceof JobRecord.MapFinished finished) {
@@ -224,6 +229,7 @@ final class JobInvariants {
                 require(
                         chosen.contains(map(moved.job(), moved.stage(), moved.task())),
                         moved + " of a map that is not done");
+                require(suits(moved.job(), moved.worker()), moved + " mixes versions");
                 seen.moved++;
             } else if (record instanceof JobRecord.MapLost lost) {
                 require(chosen.remove(map(lost.job(), lost.stage(), lost.task())), "" + lost);
@@ -244,11 +250,16 @@ final class JobInvariants {
     private void assigned(JobRecord.Assigned one) {
         AttemptId id = one.attempt();
         require(assigned.add(id), id + " was assigned twice");
+        require(id.kind() == StageKind.OUTPUT || suits(id.job(), one.worker()), one + " mixes versions");
         require(!draining.contains(one.worker()), id + " was given to a worker that is being drained");
         require(!chosen.contains(task(id)), id + " is an attempt of a finished task");
         Set<AttemptId> ofTask = running.computeIfAbsent(task(id), key -> new HashSet<>());
         require(ofTask.add(id) && ofTask.size() <= 2, "too many attempts of one task: " + ofTask);
         seen.secondAttempts += ofTask.size() - 1;
+    }
+
+    private boolean suits(String job, String worker) {
+        return stagesOf(job).suits(world.workers.get(worker).level);
     }
 
     private void ended(AttemptId attempt) {

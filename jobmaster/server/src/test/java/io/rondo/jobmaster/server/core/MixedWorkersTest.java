@@ -85,6 +85,7 @@ class MixedWorkersTest {
 
     @Test
     void theJobFileTellsWhichOldWorkersCanRunAnOldClientsJob() {
+        driver.join("0.3.0");
         String of4 = submit(OLD_JOB, 9, "rondo:/4");
         String of3 = submit(OLD_JOB, 9, "rondo:/3");
         assertEquals(List.of(), driver.join("0.3.0"));
@@ -136,6 +137,7 @@ class MixedWorkersTest {
 
     /** Returns the status of a job with this level, after a worker of 0.3.0 has run its map under an earlier leader. */
     private JobStatus takenOver(int level) {
+        driver.join("0.3.0");
         String job = submit(OLD_JOB, 1, "rondo:/out");
         jobFileShows(job, 4);
         List<AttemptId> maps = driver.join("0.3.0");

@@ -3,6 +3,7 @@ package io.rondo.jobmaster.server.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.base.wire.FeatureLevels;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The job of a client before 0.4.0 gets its stages from a worker. */
+/** The job of a client up to 0.4.0 gets its stages from a worker. */
 class ReplanningTest {
     private static final List<StageSpec> PLANNED = List.of(
             new StageSpec(StageKind.MAP.stage(0), "read", 1, List.of(), List.of(), false),
@@ -24,7 +25,10 @@ class ReplanningTest {
     private final CoreDriver driver = new CoreDriver();
 
     private String submit(boolean finalised) {
-        return driver.submit(Replanning.adopt(CoreDriver.submission(3, 2, "rondo:/out"), finalised));
+        driver.clusterLevel = finalised ? JobLevel.CURRENT : JobLevel.LAST_UNSTATED;
+        driver.changeLeader();
+        driver.join("w");
+        return driver.submit(Graphs.ofEarlierClient(CoreDriver.submission(3, 2, "rondo:/out")));
     }
 
     private AttemptId planningTask() {

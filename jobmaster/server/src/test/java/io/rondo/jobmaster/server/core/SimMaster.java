@@ -92,7 +92,7 @@ final class SimMaster {
         this.simulation = world.simulation;
         this.epoch = epoch;
         this.lastPause = simulation.now();
-        this.core = new JobCore(epoch, 4, TIMEOUT, 100);
+        this.core = new JobCore(epoch, world.clusterLevel, 4, TIMEOUT, 100);
         world.journal.records.forEach(core::apply);
         core.commit();
         core.resume(simulation.now()).forEach(this::run);

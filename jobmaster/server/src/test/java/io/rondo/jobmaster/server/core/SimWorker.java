@@ -2,10 +2,12 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.wire.FeatureLevels;
 import io.rondo.base.wire.Release;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
@@ -31,6 +33,7 @@ final class SimWorker {
 
     final String id;
     final int slots;
+    final int level;
     boolean alive = true;
     /** Attempts that run, or whose end the master has not acknowledged. */
     final Set<AttemptId> running = new LinkedHashSet<>();
@@ -47,6 +50,9 @@ final class SimWorker {
 
     /** For how many jobs at once it has memory; 0 for any number. */
     private final int heaps;
+
+    /** The submission that each attempt began with. A restart leaves those of a silent worker running. */
+    private final Map<AttemptId, JobSubmission> submissions = new HashMap<>();
 
     private boolean reporting;
     private boolean registering = true;
@@ -66,6 +72,7 @@ final class SimWorker {
         this.simulation = world.simulation;
         this.id = id;
         this.slots = slots;
+        this.level = world.workerLevel;
         this.slowness = simulation.onceIn(5) ? 20 : 1;
         this.failing = simulation.onceIn(8);
         this.heaps = simulation.onceIn(3) ? (slots + 1) / 2 : 0;
@@ -107,33 +114,36 @@ final class SimWorker {
                 null,
                 Release.VERSION,
                 new TaskMemory(heaps, 1, 1, 1));
-        world.call(new JobCommand.Poll(poll), answer -> ((WorkerProtocol.Work) answer).worthwhile(), answer -> {
-            if (!alive) {
-                return;
-            }
-            if (answer instanceof WorkerProtocol.Work work && reachable()) {
-                registering = work.register();
-                work.cancel().forEach(attempt -> {
-                    if (running.remove(attempt)) {
-                        held.remove(attempt);
+        world.call(
+                new JobCommand.Poll(poll, new FeatureLevels(1, level)),
+                answer -> ((WorkerProtocol.Work) answer).worthwhile(),
+                answer -> {
+                    if (!alive) {
+                        return;
+                    }
+                    if (answer instanceof WorkerProtocol.Work work && reachable()) {
+                        registering = work.register();
+                        work.cancel().forEach(attempt -> {
+                            if (running.remove(attempt)) {
+                                held.remove(attempt);
+                            }
+                        });
+                        for (String job : work.forget()) {
+                            running.removeIf(attempt -> attempt.job().equals(job));
+                            held.removeIf(attempt -> attempt.job().equals(job));
+                        }
+                        work.start().forEach(this::start);
+                        work.take().forEach(map -> simulation.between(10, 3_000, () -> take(map)));
+                        if (work.left()) {
+                            alive = false;
+                            world.invariants.left(id);
+                            return;
+                        }
+                        poll();
+                    } else {
+                        simulation.after(PAUSE, this::poll);
                     }
                 });
-                for (String job : work.forget()) {
-                    running.removeIf(attempt -> attempt.job().equals(job));
-                    held.removeIf(attempt -> attempt.job().equals(job));
-                }
-                work.start().forEach(this::start);
-                work.take().forEach(map -> simulation.between(10, 3_000, () -> take(map)));
-                if (work.left()) {
-                    alive = false;
-                    world.invariants.left(id);
-                    return;
-                }
-                poll();
-            } else {
-                simulation.after(PAUSE, this::poll);
-            }
-        });
     }
 
     private List<String> jobsHere() {
@@ -147,15 +157,15 @@ final class SimWorker {
         if (running.add(assignment.attempt())) {
             world.invariants.started(assignment.attempt());
             AttemptId attempt = assignment.attempt();
-            List<Integer> inputs = attempt.kind() == StageKind.OUTPUT
-                    ? List.of()
-                    : Graphs.inputs(stage(attempt.job(), attempt.stage()));
+            submissions.put(attempt, world.submissionOf(attempt.job()));
+            List<Integer> inputs =
+                    attempt.kind() == StageKind.OUTPUT ? List.of() : Graphs.inputs(stage(attempt, attempt.stage()));
             fetch(assignment, inputs, new BitSet());
         }
     }
 
-    private StageSpec stage(String job, int number) {
-        return Graphs.find(world.submissionOf(job).stages(), number);
+    private StageSpec stage(AttemptId attempt, int number) {
+        return Graphs.find(submissions.get(attempt).stages(), number);
     }
 
     private void compute(Assignment assignment) {
@@ -189,7 +199,7 @@ final class SimWorker {
         if (!alive || !running.contains(attempt)) {
             return;
         }
-        JobSubmission submission = world.submissionOf(attempt.job());
+        JobSubmission submission = submissions.get(attempt);
         boolean poisoned = submission.name().equals("poisoned") && attempt.kind() != StageKind.OUTPUT;
         if (world.faults && failing && attempt.kind() != StageKind.OUTPUT && simulation.onceIn(2)) {
             ErrorKind[] kinds = {ErrorKind.USER, ErrorKind.RETRYABLE, ErrorKind.RESOURCE, ErrorKind.INTERNAL};
@@ -201,6 +211,8 @@ final class SimWorker {
             report(new Report.Failed(attempt, ErrorKind.RETRYABLE, "io-failed", "passing " + attempt, "", ""));
         } else if (assignment instanceof Assignment.RunOutput output) {
             report(runOutput(submission, output));
+        } else if (attempt.stage() == Replanning.STAGE) {
+            report(new Report.Planned(attempt, otherStages(submission).asChoice()));
         } else if (attempt.kind() == StageKind.PLAN) {
             report(new Report.Planned(
                     attempt, new RandomStages(simulation::below).choice(submission.stages(), attempt)));
@@ -211,6 +223,13 @@ final class SimWorker {
             }
             report(success);
         }
+    }
+
+    private Replanning otherStages(JobSubmission job) {
+        int map = StageKind.MAP.stage();
+        return new Replanning(List.of(
+                new StageSpec(map, "", job.mapTasks(), List.of(), List.of(), false),
+                new StageSpec(StageKind.REDUCE.stage(), "", 1 + simulation.below(3), List.of(map), List.of(), true)));
     }
 
     private Report runOutput(JobSubmission submission, Assignment.RunOutput work) {
@@ -240,7 +259,7 @@ final class SimWorker {
             simulation.after(PAUSE, () -> fetch(assignment, inputs, fetched));
             return;
         }
-        StageSpec input = stage(attempt.job(), inputs.get(0));
+        StageSpec input = stage(attempt, inputs.get(0));
         world.call(new JobCommand.LocateMaps(attempt.job(), fetched.toByteArray(), input.number()), answer -> {
             if (!alive || !running.contains(attempt)) {
                 return;

@@ -3,6 +3,7 @@ package io.rondo.jobmaster.server.core;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.testing.simulation.Simulation;
@@ -33,20 +34,34 @@ final class SimWorld {
     final List<SimClient> clients = new ArrayList<>();
     final Map<String, SimWorker> workers = new TreeMap<>();
     boolean faults = true;
+
+    /** The level of the workers that start from now on. In some histories, a cluster of 0.4.0 is upgraded. */
+    int workerLevel = JobLevel.CURRENT;
+
+    int clusterLevel = JobLevel.CURRENT;
     SimMaster master;
     long events;
     private final Map<String, JobSubmission> submissions = new HashMap<>();
+    private int recordsRead;
     private int incarnations;
 
     SimWorld(long seed) {
         simulation = new Simulation(seed, BEGINNING);
+        boolean upgrading = seed % 4 == 0;
+        if (upgrading) {
+            workerLevel = JobLevel.LAST_UNSTATED;
+            clusterLevel = JobLevel.LAST_UNSTATED;
+            simulation.between(1, 20_000, this::upgradeWorkers);
+            simulation.between(1, 60_000, this::finalise);
+        }
         takeOver();
         int slots = 1 + simulation.below(3);
         for (int i = 1 + simulation.below(3); i >= 0; i--) {
             startWorker(slots);
         }
         for (int i = simulation.below(4); i >= 0; i--) {
-            clients.add(new SimClient(this, i, submission("s" + i)));
+            JobSubmission job = submission("s" + i);
+            clients.add(new SimClient(this, i, upgrading ? Graphs.ofEarlierClient(job) : job));
         }
         for (int i = simulation.below(4); i > 0; i--) {
             simulation.between(1, 30_000, this::changeQueue);
@@ -85,15 +100,35 @@ final class SimWorld {
         return submissionOf(job).name().equals("exists");
     }
 
+    /** With the stages that the journal has given the job so far. */
     JobSubmission submissionOf(String job) {
-        return submissions.computeIfAbsent(
-                job,
-                id -> journal.records.stream()
-                        .filter(record -> record instanceof JobRecord.JobSubmitted
-                                && record.job().equals(id))
-                        .map(record -> ((JobRecord.JobSubmitted) record).submission())
-                        .findFirst()
-                        .orElseThrow());
+        while (recordsRead < journal.records.size()) {
+            JobRecord record = journal.records.get(recordsRead++);
+            submissions.compute(record.job(), (id, before) -> Graphs.after(before, record));
+        }
+        return submissions.get(job);
+    }
+
+    private void upgradeWorkers() {
+        workerLevel = JobLevel.CURRENT;
+        for (SimWorker old : workers.values()) {
+            simulation.between(1, 20_000, () -> {
+                if (simulation.onceIn(2)) {
+                    old.leave();
+                } else {
+                    old.alive = false;
+                }
+                startWorker(old.slots);
+            });
+        }
+    }
+
+    private void finalise() {
+        clusterLevel = JobLevel.CURRENT;
+        if (master != null) {
+            master.crash();
+            takeOver();
+        }
     }
 
     private void heal() {

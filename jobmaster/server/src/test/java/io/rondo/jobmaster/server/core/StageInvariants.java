@@ -7,6 +7,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
 
 /** Follows one job through its durable records, and checks in the plainest way which of its tasks run and count. */
 final class StageInvariants {
-    private final List<StageSpec> stages;
+    private JobSubmission submission;
+    private List<StageSpec> stages;
     private final JobInvariants.Seen seen;
     private final Map<Integer, Choice> choices = new HashMap<>();
 
@@ -34,13 +36,25 @@ final class StageInvariants {
 
     private record TaskOf(int stage, int index) {}
 
-    StageInvariants(List<StageSpec> stages, JobInvariants.Seen seen) {
-        this.stages = stages;
+    StageInvariants(JobInvariants.Seen seen) {
         this.seen = seen;
     }
 
+    /** Whether a worker of this level may run the job's tasks and hold their outputs. */
+    boolean suits(int level) {
+        return level == submission.level();
+    }
+
     void durable(JobRecord record) {
-        if (record instanceof JobRecord.Assigned one && one.attempt().kind() != StageKind.OUTPUT) {
+        submission = Graphs.after(submission, record);
+        stages = submission.stages();
+        if (record instanceof JobRecord.Restarted) {
+            require(!committing, record + " during the commit");
+            seen.discarded += results.size();
+            choices.clear();
+            results.clear();
+            lost.clear();
+        } else if (record instanceof JobRecord.Assigned one && one.attempt().kind() != StageKind.OUTPUT) {
             assigned(one.attempt());
         } else if (record instanceof JobRecord.MapFinished one) {
             finished(one.attempt());

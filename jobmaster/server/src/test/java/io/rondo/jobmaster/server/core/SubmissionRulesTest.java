@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
@@ -26,7 +27,7 @@ class SubmissionRulesTest {
     private final CoreDriver driver = new CoreDriver();
 
     private static JobSubmission submission(String id, String file, ProgramCode code, List<OutputTarget> outputs) {
-        return new JobSubmission(id, "n", "u", code, "f", file, 1, 1, outputs, Map.of());
+        return new JobSubmission(id, "n", "u", code, JobLevel.stamp("f"), file, 1, 1, outputs, Map.of());
     }
 
     private static JobSubmission submission(ProgramCode code, List<OutputTarget> outputs) {
@@ -70,8 +71,8 @@ class SubmissionRulesTest {
 
     @Test
     void aUserWhoCannotOwnFilesIsRefused() {
-        JobSubmission submission =
-                new JobSubmission("s", "n", "u".repeat(256), CODE, "f", JobSubmission.fileOf("s"), 1, 1, OUT, Map.of());
+        JobSubmission submission = new JobSubmission(
+                "s", "n", "u".repeat(256), CODE, JobLevel.stamp("f"), JobSubmission.fileOf("s"), 1, 1, OUT, Map.of());
         assertTrue(refusal(submission).contains("at most 255"));
     }
 
@@ -104,7 +105,7 @@ class SubmissionRulesTest {
                         "n",
                         "u",
                         CODE,
-                        "f",
+                        JobLevel.stamp("f"),
                         JobSubmission.fileOf("s"),
                         1,
                         1,
