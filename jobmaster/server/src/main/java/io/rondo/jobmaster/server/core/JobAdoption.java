@@ -65,7 +65,7 @@ final class JobAdoption {
     }
 
     private boolean hasCurrentWorker() {
-        return anyActive(worker -> worker.levels().has(JobLevel.CURRENT));
+        return anyActive(worker -> worker.hasLevel(JobLevel.CURRENT));
     }
 
     private boolean anyActive(Predicate<Workers.Worker> wanted) {

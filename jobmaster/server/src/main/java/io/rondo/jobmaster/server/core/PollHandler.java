@@ -124,7 +124,7 @@ final class PollHandler {
             if (job != null
                     && !job.submission().statesLevel()
                     && workers.knowsLevel(job)
-                    && !worker.levels().has(workers.levelFor(job))) {
+                    && !worker.hasLevel(workers.levelFor(job))) {
                 String message = "An older master gave tasks of this job to " + worker.id()
                         + ", whose version lacks the job's feature level " + workers.levelFor(job)
                         + ". Submit the job again.";

@@ -59,6 +59,11 @@ final class Workers {
             String version,
             FeatureLevels levels,
             TaskMemory memory) {
+        /** The oldest level that a poll states is what the poll needs, and says nothing of the worker. */
+        boolean hasLevel(int level) {
+            return levels.newest() >= level;
+        }
+
         /** Whether it is of 0.4.0 or older. */
         boolean isEarlier() {
             return levels.newest() <= JobLevel.LAST_UNSTATED;
@@ -182,7 +187,7 @@ final class Workers {
     }
 
     boolean canRun(Worker worker, Job job) {
-        return worker.levels().has(levelFor(job)) && (worker.isEarlier() || !job.needsEarlierWorkers());
+        return worker.hasLevel(levelFor(job)) && (worker.isEarlier() || !job.needsEarlierWorkers());
     }
 
     boolean canRunTasks(Worker worker, Job job) {

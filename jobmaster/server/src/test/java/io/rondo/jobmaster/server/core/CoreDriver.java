@@ -189,7 +189,7 @@ final class CoreDriver {
                         null,
                         Release.VERSION,
                         memory.get(worker)),
-                levels.getOrDefault(worker, FeatureLevels.SUPPORTED)));
+                levels.getOrDefault(worker, FeatureLevels.SUPPORTED.from(JobLevel.CURRENT))));
     }
 
     void report(String worker, Report... reports) {

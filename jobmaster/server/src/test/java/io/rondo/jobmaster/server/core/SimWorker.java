@@ -115,7 +115,7 @@ final class SimWorker {
                 Release.VERSION,
                 new TaskMemory(heaps, 1, 1, 1));
         world.call(
-                new JobCommand.Poll(poll, new FeatureLevels(1, level)),
+                new JobCommand.Poll(poll, new FeatureLevels(level, level)),
                 answer -> ((WorkerProtocol.Work) answer).worthwhile(),
                 answer -> {
                     if (!alive) {
