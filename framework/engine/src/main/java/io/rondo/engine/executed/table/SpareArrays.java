@@ -2,6 +2,7 @@ package io.rondo.engine.executed.table;
 
 import java.lang.ref.WeakReference;
 import java.lang.reflect.Array;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntFunction;
@@ -37,7 +38,7 @@ public final class SpareArrays {
         if (length < MIN_LENGTH) {
             return fresh.apply(length);
         }
-        for (WeakReference<Object> spare : SPARE) {
+        for (WeakReference<Object> spare : List.copyOf(SPARE)) {
             Object array = spare.get();
             int surplus = type.isInstance(array) ? Array.getLength(array) - length : -1;
             if (array == null) {

@@ -153,8 +153,9 @@ class ShapeTest {
     void eachFunctionHasOneLoop() {
         Function1<Object, Object> yes = value -> true;
         RowGetter values = Shape.of(Long.class).getter();
-        Class<?> loop = FilterLoop.of(yes, values).getClass();
-        assertSame(loop, FilterLoop.of(yes, Shape.of(Long.class).getter()).getClass());
-        assertNotSame(loop, FilterLoop.of(value -> false, values).getClass());
+        Class<?> loop = FilterLoop.of(yes, values, false).getClass();
+        assertSame(
+                loop, FilterLoop.of(yes, Shape.of(Long.class).getter(), false).getClass());
+        assertNotSame(loop, FilterLoop.of(value -> false, values, false).getClass());
     }
 }
