@@ -16,13 +16,24 @@ import java.util.Optional;
  * Sorts the values of each group in the shuffle, by a composite key: the record's own key, then the value's rank.
  */
 record GroupOrder(Function1<Object, Object> rank, boolean descending) {
+    /** The report of a failure names its group by the record's own key. */
     private sealed interface CompositeKey {
         Object key();
     }
 
-    private record AscendingKey<K, R>(K key, R rank) implements CompositeKey {}
+    private record AscendingKey<K, R>(K key, R rank) implements CompositeKey {
+        @Override
+        public String toString() {
+            return String.valueOf(key);
+        }
+    }
 
-    private record DescendingKey<K, R>(K key, @Descending R rank) implements CompositeKey {}
+    private record DescendingKey<K, R>(K key, @Descending R rank) implements CompositeKey {
+        @Override
+        public String toString() {
+            return String.valueOf(key);
+        }
+    }
 
     /** The step's name in the program. */
     String verb() {

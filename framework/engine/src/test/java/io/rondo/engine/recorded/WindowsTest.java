@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -207,5 +208,13 @@ class WindowsTest {
 
     private static Grouped<Long, Long> groups(Plan plan) {
         return numbers(plan, 1, 1).groupBy(number -> number);
+    }
+
+    @Test
+    void aFailureNamesTheGroupByItsOwnKey() {
+        Exception failure = assertThrows(
+                ArithmeticException.class,
+                () -> collect(plan -> groups(plan).sortedBy(n -> n).running(sum(n -> 1 / n), (n, all) -> n)));
+        assertEquals(Optional.of("the group of key 0"), FailedAt.in(failure));
     }
 }

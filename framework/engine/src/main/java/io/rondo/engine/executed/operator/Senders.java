@@ -38,7 +38,7 @@ final class Senders {
         Shuffle shuffle = context.shuffle();
         ShuffleShape<Object, Object> shape = shuffle.sending(
                 context.plan(), planner -> task.host().choice(task.graph().stageOf(planner)));
-        boolean views = task.host().passesViews();
+        boolean views = task.host().passesViews() && shuffle.content() != Shuffle.Content.STATISTICS;
         int first = shuffle.content() == Shuffle.Content.UNRANGED ? context.ownPartition(shuffle.partitions()) : 0;
         Emitter<Object, Object> out = context.objects();
         long allowed = context.buffers().foldBuffer() / task.stage().sends().size();

@@ -70,14 +70,22 @@ public final class PagedBytes implements Closeable {
             inMemory += filled;
             tail = null;
         } else {
+            writeTail();
+        }
+        filled = 0;
+    }
+
+    private void writeTail() throws IOException {
+        try {
             if (file == null) {
                 file = Files.createDirectories(directory).resolve("pages-" + UUID.randomUUID());
                 out = Files.newOutputStream(file);
             }
             out.write(tail, 0, filled);
             inFile += filled;
+        } catch (IOException e) {
+            throw new IOException("the scratch directory " + directory + ": " + e.getMessage(), e);
         }
-        filled = 0;
     }
 
     /** Ends the appending. */

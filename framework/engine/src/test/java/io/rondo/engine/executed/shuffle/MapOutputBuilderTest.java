@@ -87,6 +87,7 @@ class MapOutputBuilderTest {
         try (MapOutputBuilder builder = builder(SHUFFLE, 0, Files.createFile(directory.resolve("in-the-way")))) {
             UncheckedIOException told = assertThrows(UncheckedIOException.class, () -> fill(builder));
             assertTrue(told.getStackTrace()[0].getClassName().startsWith("io.rondo.engine"), told::toString);
+            assertTrue(told.getMessage().contains("the scratch directory " + directory), told::toString);
             assertEquals(told, assertThrows(UncheckedIOException.class, builder::check));
         }
     }
