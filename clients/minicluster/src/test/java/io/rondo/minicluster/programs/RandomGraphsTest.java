@@ -50,12 +50,13 @@ class RandomGraphsTest {
     void programsGiveWhatTheInterpreterGives() throws Exception {
         int programs = Integer.getInteger("rondo.programs", Rounds.of(10, 30));
         if (!Boolean.getBoolean("rondo.minicluster")) {
-            check(programs, RandomGraphsTest::locally);
+            check(programs, Habit.chosen(), RandomGraphsTest::locally);
             return;
         }
         try (MiniCluster cluster = startCluster()) {
             check(
                     programs,
+                    Habit.chosen(),
                     (arguments, settings, out) ->
                             Found.in(out, cluster.run(job(arguments, settings)).counters()));
         }
@@ -66,11 +67,13 @@ class RandomGraphsTest {
     @Timeout(value = 6, unit = TimeUnit.HOURS)
     void programsSurviveWorkersThatHaveNoMemoryAndDie() throws Exception {
         Settings starved = Settings.of(Map.of("rondo.durability", "none", "rondo.worker-memory", "1k"));
+        Set<Habit> habits = Habit.chosen();
+        habits.remove(Habit.EFFECT_BEFORE_SORT); // a task that runs again repeats what it does outside the job
         AtomicInteger jobs = new AtomicInteger();
         AtomicLong spills = new AtomicLong();
         try (MiniCluster cluster =
                 MiniCluster.start(MiniClusterSettings.small().with(1, 1, 2).with(starved))) {
-            check(Integer.getInteger("rondo.programs", Rounds.of(2, 6)), (arguments, settings, out) -> {
+            check(Integer.getInteger("rondo.programs", Rounds.of(2, 6)), habits, (arguments, settings, out) -> {
                 synchronized (jobs) {
                     if (jobs.incrementAndGet() % 3 == 0) {
                         cluster.stopWorker(1);
@@ -118,7 +121,7 @@ class RandomGraphsTest {
         return MiniCluster.start(MiniClusterSettings.small().with(1, 1, 2).with(unsynced));
     }
 
-    private void check(int programs, Trial.Runner runner) {
+    private void check(int programs, Set<Habit> habits, Trial.Runner runner) {
         Map<Trial.Verdict, Integer> verdicts = new ConcurrentSkipListMap<>();
         NavigableMap<Long, Throwable> failures = new ConcurrentSkipListMap<>();
         AtomicLong next = new AtomicLong(SEED);
@@ -126,7 +129,7 @@ class RandomGraphsTest {
             if (failures.size() < MAX_FAILURES) {
                 long seed = next.getAndIncrement();
                 try {
-                    RandomGraph graph = new RandomGraph(seed, Habit.chosen());
+                    RandomGraph graph = new RandomGraph(seed, habits);
                     verdicts.merge(Trial.of(graph, directory.resolve("seed" + seed), runner), 1, Integer::sum);
                 } catch (Exception | AssertionError e) {
                     System.out.println(e.getMessage());
