@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
  * The values of a list that {@code define} has made. It has one split, since tasks that each made the list in another
  * order, as from a set, would lose some values and repeat others.
  */
-final class ListSource<V> implements Source<Long, V, ListSource.All> {
+public final class ListSource<V> implements Source<Long, V, ListSource.All> {
     /** The assumed size of a value. */
     private static final long VALUE_BYTES = 100;
 

@@ -12,6 +12,9 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Quantities;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.planned.io.TrackedSink;
+import io.rondo.engine.planned.io.TrackedSource;
 import io.rondo.engine.planned.job.InputFiles.Found;
 import io.rondo.engine.planned.position.ConsumedFiles;
 import io.rondo.engine.planned.position.Move;
@@ -35,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Finds what is new in the incremental inputs of one job, and makes their next positions. For one thread. */
@@ -53,6 +57,12 @@ final class Increments {
 
     private int waiting;
 
+    /** Null without an incremental input. */
+    private final Routes routes;
+
+    /** Whether a mirror has to be created or altered, even without a row. */
+    private boolean reshapes;
+
     /** The URIs of the positions that should move even if no job runs. */
     private final Set<String> overdue = new HashSet<>();
 
@@ -68,6 +78,7 @@ final class Increments {
     Increments(
             JobPlan plan,
             Map<Integer, String> positions,
+            SaveMode mode,
             Map<String, String> settings,
             Function<String, Storage> storages,
             PathResolution paths) {
@@ -75,6 +86,7 @@ final class Increments {
         this.settings = settings;
         this.storages = storages;
         this.paths = paths;
+        this.routes = positions.isEmpty() ? null : new Routes(plan, positions.keySet(), mode);
         positions.forEach((input, path) -> inputs.computeIfAbsent(paths.outputUri(path), uri -> new ArrayList<>())
                 .add(input));
     }
@@ -95,6 +107,7 @@ final class Increments {
     }
 
     void find(InputSplitter splitter, Purpose purpose) {
+        List<Reading> readings = new ArrayList<>();
         inputs.forEach((uri, places) -> {
             PositionDirectory directory = new PositionDirectory(storages.apply(uri), uri);
             if (purpose != Purpose.EXPLAIN) {
@@ -109,15 +122,13 @@ final class Increments {
             Move move = new Move(uri, last.id(), Position.begin(), new ArrayList<>());
             Map<String, List<Integer>> byOwner = places.stream()
                     .collect(Collectors.groupingBy(this::owner, LinkedHashMap::new, Collectors.toList()));
-            byOwner.forEach((owner, same) -> {
-                Reading reading = new Reading(owner, same, last, move, purpose == Purpose.MARK_READ, reserved);
-                news.add(
-                        same.stream().allMatch(input -> input(input).files().isPresent())
-                                ? reading.ofFiles(splitter)
-                                : reading.ofSource(splitter));
-            });
+            byOwner.forEach((owner, same) -> readings.add(new Reading(owner, same, last, move, purpose, reserved)));
             moves.add(move);
         });
+        readings.forEach(reading -> reading.findStart(splitter));
+        readings.forEach(reading -> reading.fixEnd(splitter));
+        readings.forEach(
+                reading -> news.add(reading.source == null ? reading.ofFiles(splitter) : reading.ofSource(splitter)));
     }
 
     private Duration minAge() {
@@ -145,7 +156,7 @@ final class Increments {
                 .collect(Collectors.joining(", "));
     }
 
-    /** An input of which nothing has been read may leave the job. */
+    /** An input of which nothing has been read may leave the job. The tables of a mirror may come and go. */
     private void requireOwners(Position last, List<Integer> places, PositionDirectory directory) {
         Set<String> owners = places.stream().map(this::owner).collect(Collectors.toCollection(TreeSet::new));
         Optional<String> added =
@@ -154,6 +165,13 @@ final class Increments {
                 .filter(owner -> !owners.contains(owner) && last.hasRead(owner))
                 .findFirst();
         if (!last.exists() || (added.isEmpty() && gone.isEmpty())) {
+            return;
+        }
+        boolean sameJob = last.owners().stream().anyMatch(owners::contains)
+                || places.stream()
+                        .flatMap(place -> routes.tablesOf(place).stream())
+                        .anyMatch(table -> last.targets().containsKey(table.target()));
+        if (sameJob && places.stream().allMatch(routes::isMirrored)) {
             return;
         }
         String way = added.isPresent() && gone.isPresent()
@@ -176,15 +194,81 @@ final class Increments {
         private final String path;
         private final boolean marks;
         private final boolean reserved;
+        private final boolean explains;
 
-        Reading(String owner, List<Integer> places, Position last, Move move, boolean marks, boolean reserved) {
+        /** Null for files. */
+        private final IncrementalSource<?, ?, ?> source;
+
+        private Optional<String> from;
+        private Supplier<Increment<?>> cut;
+
+        Reading(String owner, List<Integer> places, Position last, Move move, Purpose purpose, boolean reserved) {
             this.owner = owner;
             this.places = places;
             this.last = last;
             this.move = move;
             this.path = PositionDirectory.readable(move.uri());
-            this.marks = marks;
+            this.marks = purpose == Purpose.MARK_READ;
+            this.explains = purpose == Purpose.EXPLAIN;
             this.reserved = reserved;
+            this.from = Optional.ofNullable(last.sources().get(owner));
+            boolean ofFiles =
+                    places.stream().allMatch(place -> input(place).files().isPresent());
+            if (!ofFiles
+                    && places.size() > 1) { // two calls could end at different places, of which only one would be kept
+                throw new IllegalPlan("The program reads " + owner + " twice with the position " + path
+                        + ". Read it once and use the dataset twice, or give each read a position of its own.");
+            }
+            this.source = ofFiles
+                    ? null
+                    : (IncrementalSource<?, ?, ?>) input(places.get(0)).origin();
+        }
+
+        /** Notes columns and targets, and goes back to the start if that closes a gap in the outputs. */
+        void findStart(InputSplitter splitter) {
+            int first = places.get(0);
+            boolean resumes = last.hasRead(owner) && !marks;
+            Drift drift = new Drift(input(first).origin().name(), routes.isRepeatable(first), routes.isMirrored(first));
+            List<TrackedSink> tables = places.stream()
+                    .flatMap(place -> routes.tablesOf(place).stream())
+                    .toList();
+            if (source instanceof TrackedSource tracked) {
+                List<TrackedSource.Column> columns = splitter.ask(source, tracked::columns);
+                move.next().columns().put(owner, columns);
+                if (resumes && last.columns().containsKey(owner)) {
+                    drift.compare(
+                            last.columns().get(owner),
+                            columns,
+                            tracked,
+                            tables.stream().anyMatch(table -> table.effect() == TrackedSink.Effect.UPSERTS));
+                }
+            }
+            if (!explains) {
+                JobPlanner.askSinks(storages, () -> tables.forEach(table -> inspect(table, drift)));
+            }
+            if (resumes && drift.restarts(PositionCommands.of("set", path, owner, PositionCommands.START))) {
+                from = Optional.empty();
+            }
+        }
+
+        private void inspect(TrackedSink table, Drift drift) {
+            String target = table.target();
+            TrackedSink.State state = ConnectorFailure.calling(
+                    target,
+                    () -> table.inspect(Optional.ofNullable(last.targets().get(target))));
+            if (!marks || state.finding() == TrackedSink.Finding.INTACT) { // else the next run would undo the mark
+                move.next().targets().put(target, state.text());
+            }
+            drift.add(target, state.finding(), last);
+            reshapes |= table.mirrors() && state.outdated();
+        }
+
+        void fixEnd(InputSplitter splitter) {
+            if (source != null) {
+                cut = marks
+                        ? () -> splitter.increment(source, from)
+                        : splitter.fixEnd(source, from, routes.isRepeatable(places.get(0)));
+            }
         }
 
         News ofFiles(InputSplitter splitter) {
@@ -220,15 +304,9 @@ final class Increments {
         }
 
         News ofSource(InputSplitter splitter) {
-            if (places.size() > 1) { // two calls could end at different places, of which only one would be kept
-                throw new IllegalPlan("The program reads " + owner + " twice with the position " + path
-                        + ". Read it once and use the dataset twice, or give each read a position of its own.");
-            }
-            var source = (IncrementalSource<?, ?, ?>) input(places.get(0)).origin();
-            Optional<String> from = Optional.ofNullable(last.sources().get(owner));
             Increment<?> increment;
             try { // from the start, a source might stop short of what has been read
-                increment = splitter.increment(source, from);
+                increment = cut.get();
             } catch (IllegalPlan | RondoException refused) {
                 if (!marks) {
                     throw refused;
@@ -253,7 +331,7 @@ final class Increments {
         return List.copyOf(news);
     }
 
-    /** Throws if there are incremental inputs, and none has anything to read. */
+    /** Throws if there are incremental inputs, none has anything to read, and nothing else is due. */
     void requireNews(Runnable otherwise) {
         String option = settings.getOrDefault(SettingKey.INCREMENTAL.key(), "");
         String whole = option.isEmpty() ? "" : wholeInputs();
@@ -266,7 +344,7 @@ final class Increments {
         if (news.isEmpty() && FailOn.NOTHING_NEW.isIn(settings)) {
             Warnings.give("--fail-on-nothing-new has no effect: the job has no incremental input.");
         }
-        if (!news.isEmpty() && news.stream().noneMatch(News::any)) {
+        if (!news.isEmpty() && news.stream().noneMatch(News::any) && !runsWithoutNews()) {
             otherwise.run();
             throw new NothingNew(
                     plan.name(),
@@ -277,6 +355,21 @@ final class Increments {
                             + (waiting == 0 ? "" : " Left for a later run: " + NewFiles.waiting(waiting) + "."),
                     moves.stream().filter(move -> overdue.contains(move.uri())).toList());
         }
+    }
+
+    /** A job commits all its outputs or none, so it runs for one of them only if no other takes harm. */
+    private boolean runsWithoutNews() {
+        List<String> whole = routes.copiedWhole();
+        if ((whole.isEmpty() && !reshapes) || FailOn.NOTHING_NEW.isIn(settings)) {
+            return false;
+        }
+        Optional<String> harm = routes.harmOfIdleRun();
+        if (harm.isPresent() && !whole.isEmpty()) {
+            Warnings.give("Not read: " + String.join(", ", whole)
+                    + ". Nothing is new in the incremental inputs, and a run could " + harm.get()
+                    + ". To copy an input in each run, give it a job of its own.");
+        }
+        return harm.isEmpty();
     }
 
     private String wholeInputs() {

@@ -15,6 +15,7 @@ import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.RowGroups;
 import io.rondo.engine.planned.io.SourceSplits;
+import io.rondo.engine.planned.io.TrackedSource;
 import io.rondo.engine.planned.job.InputFiles.Found;
 import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.recorded.InputSplit;
@@ -34,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -128,12 +130,23 @@ final class InputSplitter {
 
     /** What a source has after a position. */
     Increment<?> increment(IncrementalSource<?, ?, ?> source, Optional<String> position) {
-        return asking(
+        return ask(
                 source,
-                () -> ConnectorFailure.calling(
-                        source.name(),
-                        () -> Objects.requireNonNull(
-                                source.splitsAfter(position, splitBytes), "splitsAfter returned null")));
+                () -> Objects.requireNonNull(source.splitsAfter(position, splitBytes), "splitsAfter returned null"));
+    }
+
+    /** As {@link TrackedSource#fixEnd}. Any other source is only asked for the result. */
+    Supplier<Increment<?>> fixEnd(IncrementalSource<?, ?, ?> source, Optional<String> position, boolean repeatable) {
+        if (source instanceof TrackedSource table) {
+            var cut = ask(source, () -> table.fixEnd(position, splitBytes, repeatable));
+            return () -> ask(source, cut);
+        }
+        return () -> increment(source, position);
+    }
+
+    /** Words what a source throws as a refusal of the job. */
+    <T> T ask(Source<?, ?, ?> source, Callable<T> question) {
+        return asking(source, () -> ConnectorFailure.calling(source.name(), question));
     }
 
     private <T> T asking(Source<?, ?, ?> source, Supplier<T> question) {

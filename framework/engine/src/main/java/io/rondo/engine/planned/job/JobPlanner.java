@@ -247,7 +247,7 @@ public final class JobPlanner {
     private Increments increments(JobPlan plan, JobRequest request) {
         String option = request.settings().getOrDefault(SettingKey.INCREMENTAL.key(), "");
         Map<Integer, String> positions = readsAll ? Map.of() : IncrementalInputs.of(plan, option);
-        Increments increments = new Increments(plan, positions, request.settings(), storages, paths);
+        Increments increments = new Increments(plan, positions, request.mode(), request.settings(), storages, paths);
         if (request.program().program() instanceof PositionUpdate update) {
             update.moves().forEach(increments::add);
         }
@@ -437,7 +437,7 @@ public final class JobPlanner {
         return files.mode().filter(JobPlanner::replaces).isPresent();
     }
 
-    private static boolean replaces(SaveMode mode) {
+    static boolean replaces(SaveMode mode) {
         return mode == SaveMode.OVERWRITE || mode == SaveMode.OVERWRITE_PARTITIONS;
     }
 
@@ -483,15 +483,16 @@ public final class JobPlanner {
             targets.add(target);
         }
         if (checksOutputs) {
-            checkSinks(plan);
+            askSinks(storages, () -> Participant.check(plan));
         }
         return targets;
     }
 
-    private void checkSinks(JobPlan plan) {
+    /** Words what sinks throw as a refusal of the job. */
+    static void askSinks(Function<String, Storage> storages, Runnable question) {
         JobStorages.Use files = JobStorages.use(storages);
         try (files) {
-            Participant.check(plan);
+            question.run();
         } catch (ConnectorFailure e) {
             throw new RondoException(ErrorKind.USER, "output-unusable", "Cannot write " + e.getMessage(), e);
         } catch (LinkageError e) {

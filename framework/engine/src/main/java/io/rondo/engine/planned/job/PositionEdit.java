@@ -35,6 +35,8 @@ public final class PositionEdit {
         last = directory.read();
         next.files().putAll(last.files());
         next.sources().putAll(last.sources());
+        next.columns().putAll(last.columns());
+        next.targets().putAll(last.targets());
     }
 
     /** Hands what has been read of an input to another name: that of a source, or paths. */
@@ -59,6 +61,7 @@ public final class PositionEdit {
             changes.add(moved.summary());
         } else {
             next.sources().put(name, next.sources().remove(owner));
+            next.columns().put(name, last.columns().getOrDefault(owner, List.of()));
         }
         return done();
     }

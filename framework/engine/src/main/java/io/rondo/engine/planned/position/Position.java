@@ -1,8 +1,10 @@
 package io.rondo.engine.planned.position;
 
+import io.rondo.engine.planned.io.TrackedSource;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -15,8 +17,16 @@ import java.util.UUID;
  * @param time when that run was planned
  * @param files what was read of each input of files, by the URIs of its paths
  * @param sources the text of each source, by its owner
+ * @param columns those that each source had, if it is a table
+ * @param targets the state of each table that the inputs are written to, from before that run
  */
-public record Position(String id, Instant time, Map<String, ConsumedFiles> files, Map<String, String> sources) {
+public record Position(
+        String id,
+        Instant time,
+        Map<String, ConsumedFiles> files,
+        Map<String, String> sources,
+        Map<String, List<TrackedSource.Column>> columns,
+        Map<String, String> targets) {
     /** The name of its file. Inputs skip it for its underscore, so a position may lie within one. */
     public static final String FILE = "_position";
 
@@ -25,6 +35,11 @@ public record Position(String id, Instant time, Map<String, ConsumedFiles> files
 
     /** That of a first run. */
     public static final Position NONE = new Position("", Instant.EPOCH, Map.of(), Map.of());
+
+    /** One whose columns and targets are yet to be noted. */
+    public Position(String id, Instant time, Map<String, ConsumedFiles> files, Map<String, String> sources) {
+        this(id, time, files, sources, new LinkedHashMap<>(), new LinkedHashMap<>());
+    }
 
     /** An empty one with a new id, to be filled. */
     public static Position begin() {

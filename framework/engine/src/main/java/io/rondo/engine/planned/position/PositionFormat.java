@@ -3,6 +3,7 @@ package io.rondo.engine.planned.position;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rondo.base.checksum.Crc32c;
+import io.rondo.engine.planned.io.TrackedSource;
 import io.rondo.engine.planned.position.ConsumedFiles.Directory;
 import io.rondo.engine.planned.position.ConsumedFiles.Version;
 import java.time.DateTimeException;
@@ -20,16 +21,18 @@ import java.util.stream.Stream;
  * are escaped as a backslash, {@code u} and four hexadecimal digits.
  *
  * <pre>
- * rondo-position  VERSION  ID  TIME
- * source          OWNER    TEXT
+ * rondo-position  VERSION  ID  TIME    (TARGET STATE)…
+ * source          OWNER    TEXT        (COLUMN TYPE READ)…
  * files           OWNER    COLUMN…          those that are not read
  * directory       URI      ABSENCES         of the input above
  * file            NAME     LENGTH   STAMP   in the directory above
  * crc32c          CHECKSUM                  of all lines before
  * </pre>
+ *
+ * Releases up to 0.4.0 skip targets and columns, since these are further fields and no lines of their own.
  */
 public final class PositionFormat {
-    /** This many bytes hold the first line. */
+    /** This many bytes hold the version and the id. */
     public static final int HEAD_BYTES = 256;
 
     private static final String MAGIC = "rondo-position";
@@ -50,8 +53,17 @@ public final class PositionFormat {
 
     public static byte[] encode(Position position) {
         StringBuilder text = new StringBuilder();
-        line(text, MAGIC, VERSION, position.id(), position.time().toString());
-        position.sources().forEach((owner, at) -> line(text, "source", owner, at));
+        List<String> head =
+                new ArrayList<>(List.of(VERSION, position.id(), position.time().toString()));
+        position.targets().forEach((target, state) -> head.addAll(List.of(target, state)));
+        line(text, MAGIC, head.toArray(String[]::new));
+        position.sources().forEach((owner, at) -> {
+            List<String> fields = new ArrayList<>(List.of(owner, at));
+            for (TrackedSource.Column column : position.columns().getOrDefault(owner, List.of())) {
+                fields.addAll(List.of(column.name(), column.type(), Boolean.toString(column.read())));
+            }
+            line(text, "source", fields.toArray(String[]::new));
+        });
         position.files().forEach((owner, files) -> {
             line(
                     text,
@@ -121,8 +133,12 @@ public final class PositionFormat {
 
     private static Position parsed(String id, String text) {
         int end = text.indexOf('\n');
-        Instant time = Instant.parse(fields(text.substring(0, end)).get(3));
+        List<String> head = fields(text.substring(0, end));
+        Instant time = Instant.parse(head.get(3));
         Position position = new Position(id, time, new LinkedHashMap<>(), new LinkedHashMap<>());
+        for (int i = 4; i < head.size(); i += 2) {
+            position.targets().put(head.get(i), head.get(i + 1));
+        }
         ConsumedFiles input = null;
         Map<String, Version> files = null;
         for (int start = end + 1; start < text.length(); start = end + 1) {
@@ -141,6 +157,12 @@ public final class PositionFormat {
                 position.files().put(line.get(1), input);
             } else if (kind.equals("source")) {
                 position.sources().put(line.get(1), line.get(2));
+                for (int i = 3; i < line.size(); i += 3) {
+                    position.columns()
+                            .computeIfAbsent(line.get(1), owner -> new ArrayList<>())
+                            .add(new TrackedSource.Column(
+                                    line.get(i), line.get(i + 1), Boolean.parseBoolean(line.get(i + 2))));
+                }
             } else {
                 throw new IllegalArgumentException(kind);
             }

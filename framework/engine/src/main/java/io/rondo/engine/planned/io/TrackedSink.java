@@ -1,0 +1,59 @@
+package io.rondo.engine.planned.io;
+
+import io.rondo.api.io.Destination;
+import java.util.Optional;
+
+/** A sink into a table, whose state a position notes in order to tell when rows that were delivered have gone. */
+public interface TrackedSink {
+    /** What a job's rows do to those that are there. */
+    enum Effect {
+        /** A row that comes twice counts twice. */
+        ADDS,
+        /** A row that comes twice counts once, and a job without rows changes nothing. */
+        UPSERTS,
+        /** Even a job without rows may remove old ones. */
+        REPLACES
+    }
+
+    enum Finding {
+        INTACT,
+        DROPPED,
+        EMPTIED,
+        ROLLED_BACK,
+        /** The job adds a column, in which the old rows will have no value. */
+        LACKS_COLUMNS
+    }
+
+    /**
+     * @param text for the next run; without secrets
+     * @param outdated whether a mirror has to be created or altered
+     */
+    record State(String text, Finding finding, boolean outdated) {}
+
+    /** A sink of the API, which keeps these methods from its users. */
+    interface Facade {
+        TrackedSink tracked();
+    }
+
+    static Optional<TrackedSink> of(Destination<?, ?> destination) {
+        if (destination instanceof Facade facade) {
+            return Optional.of(facade.tracked());
+        }
+        return destination instanceof TrackedSink table ? Optional.of(table) : Optional.empty();
+    }
+
+    /** Names the table, whatever record is written to it. */
+    String target();
+
+    Effect effect();
+
+    /** Whether the program has declared the table a copy of its source. */
+    boolean mirrors();
+
+    /**
+     * Looks at the table, and changes nothing.
+     *
+     * @param earlier the text from before the last committed run, if that has noted one
+     */
+    State inspect(Optional<String> earlier) throws Exception;
+}
