@@ -5,6 +5,7 @@ import io.rondo.api.io.Committer;
 import io.rondo.api.io.JointSink;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.iceberg.read.TableSource;
 import io.rondo.iceberg.write.TableCommitter;
 import io.rondo.iceberg.write.TableTarget;
@@ -20,7 +21,7 @@ import java.util.Map;
  * orders.write(lake.table("shop.orders").append(Order.class).creatingTable("day(placed)", "country"));
  * }</pre>
  */
-public final class IcebergSink<R> implements JointSink<Object, R> {
+public final class IcebergSink<R> implements JointSink<Object, R>, TrackedSink.Facade {
     private final TableTarget target;
 
     IcebergSink(TableTarget target) {
@@ -54,6 +55,16 @@ public final class IcebergSink<R> implements JointSink<Object, R> {
      */
     public IcebergSink<R> addingColumns() {
         return new IcebergSink<>(target.addingColumns());
+    }
+
+    /**
+     * The same sink for a table that is a copy of the job's source, and has the record's columns. Before the first task, it
+     * creates the table, adds and widens columns, and makes them optional. The commit <b>drops the columns that the record
+     * lacks</b>. Only an overwrite can give a column a type that is not wider. If this is an upsert of a database's
+     * incremental rows, a table that is new or empty gets all rows of the source.
+     */
+    public IcebergSink<R> mirroring() {
+        return new IcebergSink<>(target.mirroring());
     }
 
     /** The same sink for a branch, in place of {@code main}. A missing branch begins with the rows of {@code main}. */
@@ -111,5 +122,11 @@ public final class IcebergSink<R> implements JointSink<Object, R> {
     public Committer committer(List<? extends JointSink<?, ?>> sinks, String job, long call) {
         return new TableCommitter(
                 sinks.stream().map(sink -> ((IcebergSink<?>) sink).target).toList(), job, call);
+    }
+
+    /** For the engine. */
+    @Override
+    public TrackedSink tracked() {
+        return target;
     }
 }

@@ -86,8 +86,14 @@ public final class IcebergTable {
             throw new IllegalPlan(
                     "A table that is named by its metadata.json can only be read. To write it, name it in its catalog.");
         }
-        return new IcebergSink<>(
-                new TableTarget(address, RowType.of(type), mode, Optional.empty(), upsert, TargetBranch.MAIN, false));
+        return new IcebergSink<>(new TableTarget(
+                address,
+                RowType.of(type),
+                mode,
+                Optional.empty(),
+                upsert,
+                TargetBranch.MAIN,
+                TableTarget.Columns.KEPT));
     }
 
     /** Names table and catalog, without secrets. */

@@ -126,7 +126,8 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
 
     private static BadValue mismatch(ColumnType from, NestedField to) {
         String advice = StoredScalars.of(to.type())
-                .map(stored -> "Declare it as " + stored.javaClass().getSimpleName())
+                .map(stored -> "Declare it as " + stored.javaClass().getSimpleName()
+                        + ", or let the table follow with mirroring()")
                 .orElse("Change the record or the table");
         return new BadValue("the table has " + to.type() + ", and the record has " + from + ". " + advice);
     }
@@ -244,7 +245,8 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
     /** Even a null is written, since a reader would fill an absent column with its initial default. */
     private static ColumnMapping byDefault(NestedField column) {
         if (column.isRequired() && column.writeDefault() == null) {
-            throw new BadValue("the table requires a value, and the record has no such component. Add one");
+            throw new BadValue(
+                    "the table requires a value, and the record has no such component. Add one, or let the table follow with mirroring()");
         }
         ScalarType stored = stored(column);
         Object value =

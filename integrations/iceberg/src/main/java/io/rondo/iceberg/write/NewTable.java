@@ -74,12 +74,16 @@ final class NewTable {
                             field.type(), column.type(), schema.findColumnName(column.fieldId()), schema, update);
                 }
                 if (matches.isEmpty() && field.optional() && !row.hasDefault(i)) {
-                    update.addColumn(path, field.name(), new NewTable().type(field.type(), field.name()));
+                    update.addColumn(path, field.name(), typeOf(field.type(), field.name()));
                     added = true;
                 }
             }
         }
         return added;
+    }
+
+    static Type typeOf(ColumnType type, String path) {
+        return new NewTable().type(type, path);
     }
 
     private Types.StructType struct(RowType<?> row, String prefix) {

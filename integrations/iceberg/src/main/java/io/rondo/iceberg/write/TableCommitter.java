@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.iceberg.Snapshot;
@@ -42,6 +43,8 @@ import org.apache.iceberg.types.Types.NestedField;
  *
  * <p>For an upsert, prepare also stores the {@link OldRows} in {@code _old-CALL}. Each try to publish brings them up to
  * date for the snapshot that it builds on, and writes its own deletes.
+ *
+ * <p>For a mirror, prepare stores the ids of the columns that publish drops in {@code _drop-CALL}.
  *
  * <p>Clean removes the reservation first. Whoever has added something looks for the reservation afterwards, and takes
  * it back if that is gone.
@@ -95,6 +98,10 @@ public final class TableCommitter implements Committer {
             return "_list-" + call;
         }
 
+        String droppedColumns() {
+            return "_drop-" + call;
+        }
+
         String oldRows() {
             return "_old-" + call;
         }
@@ -119,6 +126,11 @@ public final class TableCommitter implements Committer {
             throw new IllegalPlan("The job writes the table in two modes, and can change it only once. Choose one.");
         } else if (sinks.stream().anyMatch(sink -> !sink.branch().equals(first.branch()))) {
             throw new IllegalPlan("The job writes two branches of the table, and can change it only once. Choose one.");
+        }
+        if (sinks.stream().anyMatch(TableTarget::mirrors)
+                && sinks.stream().filter(sink -> !sink.onlyDeletes()).count() > 1) {
+            throw new IllegalPlan(
+                    "A mirror has the columns of one record, and the job writes two to it. Write their union.");
         }
         Optional<TableTarget> creator =
                 sinks.stream().filter(sink -> sink.creation().isPresent()).findFirst();
@@ -181,12 +193,22 @@ public final class TableCommitter implements Committer {
     public String prepare(List<String> written) throws Exception {
         List<String> receipts =
                 written.stream().filter(receipt -> !receipt.isEmpty()).toList();
-        return receipts.isEmpty() && first.mode() != Mode.OVERWRITE
-                ? NOTHING
-                : step(first, () -> prepare(load(), receipts).receipt());
+        boolean idle = receipts.isEmpty() && first.mode() != Mode.OVERWRITE;
+        if (idle && sinks.stream().noneMatch(TableTarget::mirrors)) {
+            return NOTHING;
+        }
+        return step(first, () -> {
+            Table table = load();
+            List<Integer> dropped =
+                    sinks.stream().flatMap(sink -> sink.dropped(table).stream()).toList();
+            return idle && dropped.isEmpty()
+                    ? NOTHING
+                    : prepare(table, idle ? Mode.APPEND : first.mode(), receipts, dropped)
+                            .receipt();
+        });
     }
 
-    private Prepared prepare(Table table, List<String> receipts) throws Exception {
+    private Prepared prepare(Table table, Mode mode, List<String> receipts, List<Integer> dropped) throws Exception {
         JobFiles files = JobFiles.data(table, job);
         requireReservation(files, first);
         List<WrittenFile> chosen = new ArrayList<>();
@@ -196,12 +218,17 @@ public final class TableCommitter implements Committer {
             chosen.addAll(WrittenFile.readAll(files.open(words[1])));
         }
         Snapshot parent = first.branch().head(table);
-        Publication publication = Publication.of(first.mode(), chosen, table, parent, files);
-        if (first.mode().overwrites()) {
-            Overwrites.requireUnchanged(table, parent, startOf(table, files), first.mode(), publication.files());
+        Publication publication = Publication.of(mode, chosen, table, parent, files);
+        if (mode.overwrites()) {
+            Overwrites.requireUnchanged(table, parent, startOf(table, files), mode, publication.files());
         }
-        Prepared prepared = new Prepared(call, first.mode(), table.uuid(), first.branch());
-        if (first.mode() == Mode.UPSERT) {
+        Prepared prepared = new Prepared(call, mode, table.uuid(), first.branch());
+        if (!dropped.isEmpty()) {
+            files.write(
+                    prepared.droppedColumns(),
+                    dropped.stream().map(String::valueOf).collect(Collectors.joining(" ")));
+        }
+        if (mode == Mode.UPSERT) {
             findOldRows(table, publication).writeTo(files.create(prepared.oldRows()));
         }
         try (DataOutputStream list = new DataOutputStream(files.create(prepared.list()))) {
@@ -214,7 +241,7 @@ public final class TableCommitter implements Committer {
                 () -> table.updateProperties().set(property(call), "prepared").commit());
         if (!files.has(first.reservation())) { // this call is late
             removeProperties(property(call)::equals);
-            files.delete(List.of(prepared.list(), prepared.oldRows()));
+            files.delete(List.of(prepared.list(), prepared.oldRows(), prepared.droppedColumns()));
             files.removeIfEmpty();
             throw new ConnectorRefusal("The job's reservation in " + files.directory() + " is gone.");
         } else if (!load().properties().containsKey(property(call))) {
@@ -310,6 +337,13 @@ public final class TableCommitter implements Committer {
                 oldRows = oldRows.updated(search, live);
                 deletes.write(
                         Stream.concat(live.stream(), publication.live(table)).toList(), oldRows, threads);
+            }
+            if (files.has(prepared.droppedColumns())) {
+                Evolution.drop(
+                        change,
+                        Stream.of(files.read(prepared.droppedColumns()).split(" "))
+                                .map(Integer::valueOf)
+                                .toList());
             }
             SnapshotUpdate<?> update = publication.addTo(change, deletes, parent);
             update.toBranch(prepared.branch.name());

@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.formats.row.RowType;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.Selectors;
@@ -12,6 +13,8 @@ import io.rondo.iceberg.catalog.SupportedTables;
 import io.rondo.iceberg.catalog.TableAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +38,8 @@ import org.apache.iceberg.exceptions.AlreadyExistsException;
 import org.apache.iceberg.exceptions.NoSuchNamespaceException;
 import org.apache.iceberg.exceptions.NoSuchTableException;
 import org.apache.iceberg.jdbc.JdbcCatalog;
+import org.apache.iceberg.types.TypeUtil;
+import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 
 /**
@@ -50,7 +55,15 @@ public record TableTarget(
         Optional<Creation> creation,
         Optional<Upsert> upsert,
         TargetBranch branch,
-        boolean addsColumns) {
+        Columns columns)
+        implements TrackedSink {
+    /** What the sink does to the table's columns. */
+    public enum Columns {
+        KEPT,
+        ADDED,
+        MIRRORED
+    }
+
     /** @param partitioning its terms */
     public record Creation(List<String> partitioning, Map<String, String> properties) {}
 
@@ -62,32 +75,135 @@ public record TableTarget(
             throw new IllegalPlan(
                     "A delete cannot create its table, since it knows only the key. Leave out creatingTable.");
         }
-        return new TableTarget(address, row, mode, Optional.of(table), upsert, branch, addsColumns);
+        return new TableTarget(address, row, mode, Optional.of(table), upsert, branch, columns);
     }
 
     public TableTarget on(TargetBranch other) {
-        return new TableTarget(address, row, mode, creation, upsert, other, addsColumns);
+        return new TableTarget(address, row, mode, creation, upsert, other, columns);
     }
 
     public TableTarget addingColumns() {
         if (onlyDeletes()) {
             throw new IllegalPlan("A delete writes no column, and so adds none. Leave out addingColumns.");
         }
-        return new TableTarget(address, row, mode, creation, upsert, branch, true);
+        return new TableTarget(address, row, mode, creation, upsert, branch, mirrors() ? columns : Columns.ADDED);
     }
 
-    /** Adds the columns that the table lacks, if this sink does so. */
+    public TableTarget mirroring() {
+        if (onlyDeletes()) {
+            throw new IllegalPlan("A delete knows only the key, so the table cannot mirror it. Leave out mirroring.");
+        }
+        return new TableTarget(
+                address,
+                row,
+                mode,
+                creation.or(() -> Optional.of(new Creation(List.of(), Map.of()))),
+                upsert,
+                branch,
+                Columns.MIRRORED);
+    }
+
+    @Override
+    public boolean mirrors() {
+        return columns == Columns.MIRRORED;
+    }
+
+    boolean addsColumns() {
+        return columns != Columns.KEPT;
+    }
+
+    /** Adds and widens columns, if this sink does so. */
     void addColumns(Table table) {
         UpdateSchema update = table.updateSchema();
-        if (addsColumns && NewTable.addMissing(written(), table.schema(), update)) {
+        if (mirrors()) {
+            new Evolution(written(), table.schema())
+                    .widen(update, upsert.map(Upsert::key).orElse(List.of()), mode == Mode.OVERWRITE);
+        } else if (addsColumns()) {
+            NewTable.addMissing(written(), table.schema(), update);
+        }
+        if (!update.apply().sameSchema(table.schema())) {
             update.commit();
         }
+    }
+
+    /** The columns that the job's commit leaves. */
+    Schema schemaOf(Table table) {
+        return mirrors() ? new Evolution(written(), table.schema()).written() : table.schema();
+    }
+
+    /** The ids of the others. Throws {@link IllegalPlan} if the table needs one. */
+    List<Integer> dropped(Table table) {
+        List<NestedField> dropped = mirrors() ? new Evolution(written(), table.schema()).dropped() : List.of();
+        Set<Integer> needed = new HashSet<>(table.schema().identifierFieldIds());
+        table.specs().values().forEach(spec -> spec.fields().forEach(field -> needed.add(field.sourceId())));
+        table.sortOrder().fields().forEach(field -> needed.add(field.sourceId()));
+        for (NestedField column : dropped) {
+            if (!branch.equals(TargetBranch.MAIN)) {
+                throw new IllegalPlan("All branches share their columns, so only a job on main can drop or replace "
+                        + column.name() + ". Write to main once.");
+            } else if (!Collections.disjoint(needed, TypeUtil.getProjectedIds(Types.StructType.of(column)))) {
+                throw new IllegalPlan(
+                        "The column " + column.name()
+                                + " cannot be dropped or replaced, since it partitions, sorts or identifies the table's rows. Keep its component, or write to a new table.");
+            }
+        }
+        return dropped.stream().map(NestedField::fieldId).toList();
+    }
+
+    @Override
+    public String target() {
+        return address + (branch.equals(TargetBranch.MAIN) ? "" : " on " + branch.name());
+    }
+
+    @Override
+    public Effect effect() {
+        return switch (mode) {
+            case APPEND -> Effect.ADDS;
+            case UPSERT -> Effect.UPSERTS;
+            case OVERWRITE, OVERWRITE_PARTITIONS -> Effect.REPLACES;
+        };
+    }
+
+    @Override
+    public State inspect(Optional<String> earlier) throws Exception {
+        try (OpenCatalog catalog = connect()) {
+            try {
+                return find(catalog)
+                        .map(table -> inspect(table, earlier.map(History::parse)))
+                        .orElse(new State(History.NO_TABLE.text(), Finding.DROPPED, true));
+            } catch (RuntimeException e) {
+                throw catalog.worded(e);
+            }
+        } catch (ConnectorRefusal e) {
+            throw e.asIllegalPlan();
+        }
+    }
+
+    private State inspect(Table table, Optional<History> earlier) {
+        History now = History.of(table, branch);
+        History then = earlier.orElse(now);
+        boolean created = then.equals(History.NO_TABLE);
+        Table grown = grown(table);
+        Finding finding = Finding.INTACT;
+        if (!created && !then.uuid().equals(now.uuid())) {
+            finding = Finding.DROPPED;
+        } else if (!now.hadRows() && (mirrors() || then.hadRows() || (created && upsert.isPresent()))) {
+            finding = Finding.EMPTIED;
+        } else if (then.isRolledBack(table, branch)) {
+            finding = Finding.ROLLED_BACK;
+        } else if (grown.schema().highestFieldId() > table.schema().highestFieldId()) {
+            finding = Finding.LACKS_COLUMNS;
+        }
+        return new State(
+                now.text(),
+                finding,
+                !schemaOf(grown).asStruct().equals(table.schema().asStruct()));
     }
 
     /** The table as it would be with those columns, in a transaction that nobody commits. */
     Table grown(Table table) {
         SupportedTables.require(table);
-        if (!addsColumns) {
+        if (!addsColumns()) {
             return table;
         }
         Table trial = table.newTransaction().table();
@@ -100,10 +216,10 @@ public record TableTarget(
         if (upsert.isEmpty() || onlyDeletes()) {
             throw new IllegalPlan("Only an upsert takes " + method + ". Begin with upsert(TYPE, KEY).");
         }
-        return new TableTarget(address, row, mode, creation, upsert.map(change), branch, addsColumns);
+        return new TableTarget(address, row, mode, creation, upsert.map(change), branch, columns);
     }
 
-    private boolean onlyDeletes() {
+    boolean onlyDeletes() {
         return upsert.filter(Upsert::onlyDeletes).isPresent();
     }
 
@@ -117,7 +233,7 @@ public record TableTarget(
 
     /** The columns whose values a row loses when this sink replaces it. */
     List<NestedField> unwritten(Table table) {
-        return onlyDeletes() ? List.of() : ColumnMapping.lacking(written(), table.schema());
+        return onlyDeletes() ? List.of() : ColumnMapping.lacking(written(), schemaOf(table));
     }
 
     /** Has the record, so that a job can write records of two classes to one table. */
@@ -244,11 +360,12 @@ public record TableTarget(
         SupportedTables.require(table);
         StorageIo.of(table).requireWritesAsAsked();
         requireDeletes(TableUtil.formatVersion(table));
-        return onlyDeletes() ? upsert.get().marked(row, table.schema()) : ColumnMapping.of(written(), table.schema());
+        return onlyDeletes() ? upsert.get().marked(row, table.schema()) : ColumnMapping.of(written(), schemaOf(table));
     }
 
     /** Throws {@link IllegalPlan} for all that is known to fail the job before a row is written. */
     void fit(Table table) {
+        dropped(table);
         new Partitioner(table.spec(), columnsOf(table));
         List<String> terms = creation.map(Creation::partitioning).orElse(List.of());
         if (!terms.isEmpty()

@@ -1,0 +1,98 @@
+package io.rondo.iceberg;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rondo.engine.planned.io.TrackedSink;
+import io.rondo.engine.planned.io.TrackedSink.Finding;
+import io.rondo.iceberg.Lake.Job;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.types.Types.NestedField;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tables that follow their records, and what a position learns of them. */
+class TableMirrorTest {
+    record Narrow(int id, int amount, int old) {}
+
+    record Wide(long id, Integer amount, String added) {}
+
+    record Retyped(long id, String amount) {}
+
+    @TempDir
+    Path directory;
+
+    private Lake lake;
+    private IcebergTable table;
+
+    @BeforeEach
+    void open() throws Exception {
+        lake = new Lake(TestCatalog.sqlite(directory));
+        table = lake.table("t");
+        upsert(1);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        lake.close();
+    }
+
+    private void upsert(int id) throws Exception {
+        new Job<>(table.upsert(Narrow.class, "id").mirroring(), List.of(new Narrow(id, 10, 7))).run();
+    }
+
+    private List<String> columns() {
+        return lake.load("t").schema().columns().stream().map(NestedField::name).toList();
+    }
+
+    @Test
+    void columnsAreWidenedAtOnceAndDroppedOnlyByTheCommit() throws Exception {
+        List<Wide> rows = List.of(new Wide(1, 11, "a"), new Wide(3_000_000_000L, null, "b"));
+        IcebergSink<Wide> sink = table.upsert(Wide.class, "id").mirroring();
+        new Job<>(sink, rows).take(Job.RESERVE, Job.PUBLISH).abort();
+        assertEquals(List.of(new Narrow(1, 10, 7)), TableReadingTest.rows(table.read(Narrow.class)));
+        new Job<>(sink, rows).run();
+        assertEquals(rows, TableReadingTest.rows(table.read(Wide.class)));
+        assertEquals(List.of("id", "amount", "added"), columns());
+        lake.assertTidy("t", "afterwards");
+    }
+
+    @Test
+    void onlyAnOverwriteReplacesAType() throws Exception {
+        List<Retyped> rows = List.of(new Retyped(1, "ten"));
+        TableReadingTest.refused(
+                "Overwrite the table once",
+                () -> table.upsert(Retyped.class, "id").mirroring().check(List.of()));
+        new Job<>(table.overwrite(Retyped.class).mirroring(), rows)
+                .take(Job.RESERVE, Job.PUBLISH)
+                .abort();
+        new Job<>(table.overwrite(Retyped.class).mirroring(), rows).run();
+        assertEquals(rows, TableReadingTest.rows(table.read(Retyped.class)));
+        assertEquals(List.of("id", "amount"), columns());
+    }
+
+    @Test
+    void aRollbackAndADropAreToldFromExpiry() throws Exception {
+        TrackedSink sink = table.upsert(Narrow.class, "id").tracked();
+        Optional<String> before = Optional.of(sink.inspect(Optional.empty()).text());
+        upsert(2);
+        lake.load("t").expireSnapshots().expireOlderThan(Long.MAX_VALUE).commit();
+        assertEquals(Finding.INTACT, sink.inspect(before).finding());
+        before = Optional.of(sink.inspect(before).text());
+        long earlier = lake.load("t").currentSnapshot().snapshotId();
+        upsert(3);
+        lake.load("t").manageSnapshots().rollbackTo(earlier).commit();
+        assertEquals(Finding.ROLLED_BACK, sink.inspect(before).finding());
+        before = Optional.of(sink.inspect(before).text());
+        upsert(3);
+        assertEquals(Finding.INTACT, sink.inspect(before).finding());
+        lake.catalog.catalog().dropTable(TableIdentifier.of("db", "t"), false);
+        upsert(4);
+        assertEquals(Finding.DROPPED, sink.inspect(before).finding());
+    }
+}
