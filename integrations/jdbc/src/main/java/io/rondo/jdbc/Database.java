@@ -22,9 +22,12 @@ import java.util.function.Predicate;
  * @param snapshot the id of the snapshot that is read, if there is one
  */
 record Database(JdbcUrl url, Callable<String> password, Optional<String> snapshot, Limits limits) {
-    /** @param retryTime how long an {@link Outage} may last */
-    record Limits(int connections, Duration retryTime) {
-        static final Limits DEFAULT = new Limits(Integer.MAX_VALUE, Duration.ofMinutes(10));
+    /**
+     * @param retryTime how long an {@link Outage} may last
+     * @param writerWait how long a submission waits for {@link OpenWriters} of which none ends
+     */
+    record Limits(int connections, Duration retryTime, Duration writerWait) {
+        static final Limits DEFAULT = new Limits(Integer.MAX_VALUE, Duration.ofMinutes(10), Duration.ofSeconds(30));
 
         boolean limitsConnections() {
             return connections != Integer.MAX_VALUE;

@@ -8,6 +8,8 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Keeps a position out of the future, where one mistyped time would put it ahead of the changes to come.
@@ -16,6 +18,12 @@ import java.util.Optional;
  * @param assumed whether neither the column's type nor the program tells that
  */
 record DatabaseClock(Key key, int offset, boolean assumed) {
+    private static final int MINUTE = 60;
+    private static final int HOUR = 60 * MINUTE;
+    private static final int DAY = 24 * HOUR;
+    private static final int WESTERNMOST_OFFSET = -12 * HOUR;
+    private static final Pattern TIME = Pattern.compile("\\w+:\\d{4}-\\d\\d-\\d\\d(?:.(\\d\\d:\\d\\d(?::\\d\\d)?))?");
+
     /** @param zone that of values which have none; empty for the database's */
     static DatabaseClock of(Key key, Optional<ZoneId> zone) throws SQLException {
         SourceColumn column = key.columns().get(0);
@@ -63,14 +71,19 @@ record DatabaseClock(Key key, int offset, boolean assumed) {
 
     /** A second is allowed for columns that round up. */
     private Clause reached(int ahead) {
+        return upTo(ahead, 1);
+    }
+
+    /** The rows whose time is at most so many seconds after the clock's. */
+    private Clause upTo(int ahead, int after) {
         SourceColumn column = key.columns().get(0);
         String sql = column.sql();
-        int seconds = ahead + 1;
+        int seconds = ahead + after;
         if (column.dialect() == Dialect.SQLITE) { // whose times are texts, whatever the column's type
             String zoned = sql + " LIKE '%Z' OR " + sql + " GLOB '*[+-][0-9][0-9]:[0-9][0-9]'";
-            return Clause.of(
-                    "(" + sql + " NOT LIKE '____-__-__%' OR coalesce(julianday(" + sql + ") <= julianday('now',"
-                            + " CASE WHEN " + zoned + " THEN '1 second' ELSE '" + seconds + " seconds' END), 1))");
+            return Clause.of("(" + sql + " NOT LIKE '____-__-__%' OR coalesce(julianday(" + sql
+                    + ") <= julianday('now', CASE WHEN " + zoned + " THEN '" + after + " seconds' ELSE '" + seconds
+                    + " seconds' END), 1))");
         } else if (!hasDate(column)) {
             return Clause.ALWAYS;
         }
@@ -79,6 +92,32 @@ record DatabaseClock(Key key, int offset, boolean assumed) {
             case MARIADB -> Clause.of(sql + " <= NOW(6) + INTERVAL " + seconds + " SECOND");
             default -> byOwnClock(column, seconds);
         };
+    }
+
+    /**
+     * Whether the clock gives no more rows this value. A time may have been cut to its day, hour or minute if it is the
+     * start of one.
+     */
+    boolean isOver(List<String> value) throws SQLException {
+        Matcher parts = TIME.matcher(value.get(0));
+        if (!parts.lookingAt() || reached().equals(Clause.ALWAYS)) {
+            return false;
+        }
+        String time = parts.group(1) == null ? "00:00:00" : (parts.group(1) + ":00").substring(0, "00:00:00".length());
+        int period = time.equals("00:00:00") ? DAY : time.endsWith(":00:00") ? HOUR : time.endsWith(":00") ? MINUTE : 1;
+        return key.relation().has(key.compared("=", value).and(upTo(offset, -period)));
+    }
+
+    /**
+     * The rows of PostgreSQL with an earlier time than any that a transaction with this start can write, in whichever zone
+     * its session is.
+     */
+    Optional<Clause> before(long epochSecond) {
+        SourceColumn column = key.columns().get(0);
+        long bound = epochSecond + (assumed ? WESTERNMOST_OFFSET : offset);
+        return hasDate(column)
+                ? Optional.of(Clause.of(column.sql() + " < to_timestamp(" + bound + ")"))
+                : Optional.empty();
     }
 
     /** Whether the time of one of these rows has not come if the column is in UTC rather than in the assumed zone. */

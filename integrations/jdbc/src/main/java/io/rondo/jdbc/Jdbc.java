@@ -75,12 +75,14 @@ public final class Jdbc {
         if (connections < 1) {
             throw new IllegalPlan("maxConnections must be at least 1, not " + connections + ".");
         }
-        return with(new Database.Limits(connections, database.limits().retryTime()));
+        return with(new Database.Limits(
+                connections, database.limits().retryTime(), database.limits().writerWait()));
     }
 
     /**
      * The same database, for which an attempt waits so long while it is full, restarting or out of reach; the default is
-     * ten minutes. The wait does not count toward {@code rondo.task-timeout}.
+     * ten minutes. The wait does not count toward {@code rondo.task-timeout}. {@link #incrementalRows} waits as long for
+     * open transactions, in place of 30 seconds.
      *
      * @throws IllegalPlan if it is negative
      */
@@ -88,7 +90,7 @@ public final class Jdbc {
         if (retryTime.isNegative()) {
             throw new IllegalPlan("retryFor must not be negative, and is " + retryTime + ".");
         }
-        return with(new Database.Limits(database.limits().connections(), retryTime));
+        return with(new Database.Limits(database.limits().connections(), retryTime, retryTime));
     }
 
     private Jdbc with(Database.Limits limits) {
@@ -143,8 +145,8 @@ public final class Jdbc {
      * by the same decision as the job's outputs.
      *
      * <p>A row that appears below the position is never read, and the next run warns of it. In PostgreSQL and MariaDB
-     * the submission therefore waits for open transactions that may commit one, and is refused if none of them ends
-     * for 30 seconds.
+     * the submission therefore waits for open transactions that may commit one, and is refused if none of the
+     * table's writers ends for 30 seconds, or for the time of {@link #retryFor}.
      *
      * @param column has no nulls, and best an index
      * @param position where the position is kept: a path of its own, as that of an output

@@ -7,23 +7,27 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Split;
 import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.TrackedSource;
 import io.rondo.engine.planned.position.PositionCommands;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * The rows of a table above a {@link Watermark}. The greatest value is found first, then {@link OpenWriters} end, and
- * only then is the snapshot taken, which therefore has all rows below that value.
+ * if they have committed a row below that value, the job's snapshot is taken anew.
  *
  * @param zone that of the column's times, if the program names it
  */
 record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneId> zone)
-        implements IncrementalSource<Long, R, Split> {
+        implements IncrementalSource<Long, R, Split>, TrackedSource {
     /** A position holds the hashes of at most this many rows. */
     private static final int MAX_TIES = 1_000;
 
@@ -39,6 +43,15 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
     private static final String BAD_DATA = "22";
 
     private static final Clause NEVER = Clause.of("1 = 0");
+
+    /**
+     * Where a run ends.
+     *
+     * @param over whether the clock gives no more rows that value
+     * @param settled false if an open transaction may yet commit a row below it, so that the position must stay
+     * @param repeatable whether a row may be given again in a later run
+     */
+    private record End(List<String> greatest, boolean over, boolean settled, boolean repeatable) {}
 
     @Override
     public Class<Long> keyType() {
@@ -77,28 +90,60 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
 
     @Override
     public Increment<Split> splitsAfter(Optional<String> position, long length) throws Exception {
-        return ConnectorRefusal.atSubmission(() -> findIncrement(position, length));
+        columns(); // refuses a wrong URL, and waits for a migration
+        return fixEnd(position, length, false).call();
     }
 
-    private Increment<Split> findIncrement(Optional<String> position, long length) throws Exception {
+    @Override
+    public List<TrackedSource.Column> columns() throws Exception {
+        return ConnectorRefusal.atSubmission(() -> {
+            all.requireReachable();
+            List<SourceColumn> present = call(session -> all.begin(session, "").columns());
+            BitSet read = new BitSet();
+            IntStream.of(TableReader.positions(all.type(), present))
+                    .filter(place -> place >= 0)
+                    .forEach(read::set);
+            return IntStream.range(0, present.size())
+                    .mapToObj(i -> new TrackedSource.Column(present.get(i).name(), typeOf(present.get(i)), read.get(i)))
+                    .toList();
+        });
+    }
+
+    private static String typeOf(SourceColumn column) {
+        return column.typeName() + (column.isDecimal() || column.isTime() ? " " + column.precision() : "");
+    }
+
+    @Override
+    public boolean misses(String name, List<TrackedSource.Column> present) {
+        int field = all.type().fieldOf(name);
+        return field >= 0 && present.stream().noneMatch(other -> all.type().fieldOf(other.name()) == field);
+    }
+
+    @Override
+    public Callable<Increment<Split>> fixEnd(Optional<String> position, long length, boolean repeatable)
+            throws Exception {
         Increment<Split> nothing = new Increment<>(List.of(), position.orElse(Watermark.NONE));
-        all.requireReachable();
         Optional<Watermark> last = watermark(position.filter(text -> !text.equals(Watermark.NONE)));
-        Optional<List<String>> greatest;
-        try (Link link = new Link(all.database())) {
-            greatest = link.call(session -> settledGreatest(key(session, ""), last));
+        JobSnapshots snapshots = JobSnapshots.of(all.database());
+        String first = snapshots.forEnds(all.database());
+        Optional<End> end = call(session -> settle(session, first, snapshots, last, repeatable));
+        if (end.isEmpty()) {
+            return () -> nothing;
         }
-        if (greatest.isEmpty()) {
-            return nothing;
-        }
-        String snapshot = Snapshot.forJob(all.database(), true);
-        try (Link link = new Link(all.database())) {
-            return link.call(session -> {
-                Optional<Increment<Split>> increment =
-                        cut(key(session, snapshot), last, greatest.get(), length, snapshot);
+        return () -> {
+            String snapshot = snapshots.forTasks(all.database());
+            return call(session -> {
+                Increment<Split> increment = cut(key(session, snapshot), last, end.get(), length, snapshot)
+                        .orElse(nothing);
                 Rewrites.check(session, !snapshot.isEmpty()); // a function locks its tables only when it runs
-                return increment.orElse(nothing);
+                return end.get().settled() ? increment : new Increment<>(increment.splits(), nothing.position());
             });
+        };
+    }
+
+    private <T> T call(Link.Work<T> work) throws Exception {
+        try (Link link = new Link(all.database())) {
+            return ConnectorRefusal.atSubmission(() -> link.call(work));
         }
     }
 
@@ -108,9 +153,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         if (text.isEmpty() || stored.isPresent()) {
             return stored;
         }
-        try (Link link = new Link(all.database())) {
-            return Optional.of(link.call(session -> after(key(session, ""), text.get())));
-        }
+        return Optional.of(call(session -> after(key(session, ""), text.get())));
     }
 
     /** The value is bound as those of the column are. */
@@ -154,20 +197,74 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         return new Key(relation, relation.columns(List.of(column)));
     }
 
-    private Optional<List<String>> settledGreatest(Key key, Optional<Watermark> last) throws Exception {
+    /** Finds the greatest value, and waits for the transactions that may commit rows below it. */
+    private Optional<End> settle(
+            Session session, String snapshot, JobSnapshots snapshots, Optional<Watermark> last, boolean repeatable)
+            throws Exception {
+        Key key = key(session, snapshot);
+        Relation relation = key.relation();
+        DatabaseClock clock = DatabaseClock.of(key, zone);
+        Optional<List<String>> greatest = greatest(key, clock, last, !snapshot.isEmpty());
+        if (greatest.isEmpty()) {
+            return Optional.empty();
+        }
+        // Rows with a past date often come late, so a later run that cannot repeat rows waits for the next date.
+        boolean over = (last.isEmpty()
+                        || repeatable
+                        || !DATE.matcher(greatest.get().get(0)).matches())
+                && clock.isOver(greatest.get());
+        Clause rows = ahead(key, last).and(key.compared("<=", greatest.get()));
+        // An update leaves an id as it is, so no run would read it.
+        List<String> changing = isId(key, greatest.get())
+                ? List.of()
+                : Ties.ofRecord(relation, all.type()).identity();
+        Optional<String> versions =
+                snapshot.isEmpty() || snapshots.isStale() ? Optional.empty() : OpenWriters.versions(relation, rows);
+        Optional<OpenWriters.Transaction> open =
+                OpenWriters.await(all.database(), key, rows, changing, snapshots.lingering);
+        if (versions.isEmpty() || !versions.equals(OpenWriters.versions(all.begin(session, ""), rows))) {
+            snapshots.markStale();
+        }
+        if (open.isEmpty() || repeatable) {
+            return Optional.of(new End(greatest.get(), over, open.isEmpty(), repeatable));
+        }
+        return endBefore(open.get(), key(session, ""), clock, rows);
+    }
+
+    /** A transaction that has not written to the table, such as a report, holds up only the rows since its start. */
+    private Optional<End> endBefore(OpenWriters.Transaction open, Key key, DatabaseClock clock, Clause rows)
+            throws SQLException {
+        Clause older = open.start()
+                .flatMap(clock::before)
+                .orElseThrow(
+                        () -> OpenWriters.refusal(
+                                all.database(),
+                                open.name(),
+                                open.start().isPresent()
+                                        ? ""
+                                        : " With GRANT pg_read_all_stats, the job sees when it began, and reads the older rows."));
+        if (key.relation().has(rows.and(Clause.of("NOT (").plus(older).plus(")")))) {
+            warn("a transaction is still open (" + open.name()
+                    + "), so the rows since its start are left for a later run.");
+        }
+        return key.greatest(rows.and(older), 0).map(value -> new End(value, false, true, false));
+    }
+
+    private Optional<List<String>> greatest(Key key, DatabaseClock clock, Optional<Watermark> last, boolean inSnapshot)
+            throws SQLException {
         Relation relation = key.relation();
         if (!TableSource.isStable(relation, List.of(column))) {
             throw new IllegalPlan("The query computes " + column + ", so a row may have another value in the next run."
                     + " Name a stored column whose values rise.");
         }
         if (relation.has(key.hasNull())) {
-            throw new IllegalPlan("Some rows have no value in " + column + ", so no run would read them. Fill it in, or"
-                    + " leave them out with a query.");
+            throw new IllegalPlan("Some rows have no value in " + column
+                    + ", so no run would read them. Fill it in, name an expression such as coalesce(" + column
+                    + ", created), or leave them out with a query.");
         }
-        DatabaseClock clock = DatabaseClock.of(key, zone);
         Clause due = clock.reached();
         Optional<List<String>> greatest = key.greatest(due, 0);
-        Rewrites.check(relation.session(), false);
+        Rewrites.check(relation.session(), inSnapshot);
         RowSecurity.of(relation).check(false);
         if (greatest.isEmpty() && relation.has(due)) {
             throw new IllegalPlan("The type of " + column + " cannot be a position. Name a number, a date or a text.");
@@ -175,17 +272,10 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         if (!due.equals(Clause.ALWAYS)) {
             warnOfFuture(key, greatest.map(value -> key.compared(">", value)).orElse(Clause.ALWAYS), clock, last);
         }
-        if (greatest.isPresent()) {
-            if (clock.mayBeAhead(above(key, last).and(key.compared("=", greatest.get())))) {
-                warn("the new position " + Clause.textOf(greatest.get().get(0)) + " has been reached in the database's"
-                        + " time zone, but not in UTC. If " + column
-                        + " is in UTC, no run reads the rows written until then. Give " + NAME_ZONE);
-            }
-            // An update leaves an id as it is, so no run would read it.
-            List<String> changing = isId(key, greatest.get())
-                    ? List.of()
-                    : Ties.ofRecord(relation, all.type()).identity();
-            OpenWriters.await(all.database(), key, ahead(key, last).and(key.compared("<=", greatest.get())), changing);
+        if (greatest.isPresent() && clock.mayBeAhead(above(key, last).and(key.compared("=", greatest.get())))) {
+            warn("the new position " + Clause.textOf(greatest.get().get(0)) + " has been reached in the database's"
+                    + " time zone, but not in UTC. If " + column
+                    + " is in UTC, no run reads the rows written until then. Give " + NAME_ZONE);
         }
         return greatest;
     }
@@ -228,9 +318,9 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         return last.map(mark -> mark.ahead(key)).orElse(Clause.ALWAYS);
     }
 
-    private Optional<Increment<Split>> cut(
-            Key key, Optional<Watermark> stored, List<String> greatest, long length, String snapshot)
+    private Optional<Increment<Split>> cut(Key key, Optional<Watermark> stored, End end, long length, String snapshot)
             throws SQLException {
+        List<String> greatest = end.greatest();
         Relation relation = key.relation();
         Clause atGreatest = key.compared("=", greatest);
         boolean alone = hasOneRowOfId(key, atGreatest);
@@ -256,8 +346,8 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         List<Long> tied = ties.hashes(ahead.and(atGreatest), MAX_TIES + 1);
         List<Long> taken = Ties.without(tied, seenAtGreatest);
         boolean tooMany = tied.size() > MAX_TIES;
-        boolean closed = tooMany ? fine : tied.size() == 1 && isId(key, greatest);
-        boolean heldBack = tooMany && !closed;
+        boolean closed = tooMany ? fine || end.over() : tied.size() == 1 && isId(key, greatest);
+        boolean heldBack = tooMany && !closed && !end.repeatable();
         boolean unhashed = tooMany || closed;
         if (heldBack) {
             warn("more than " + MAX_TIES + " rows have the greatest " + column + ", "
@@ -277,7 +367,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         // Only the rows' present versions count as seen, since a row may return to an earlier one.
         Watermark next = new Watermark(
                 greatest.get(0),
-                closed ? Optional.empty() : Optional.of(heldBack ? seenAtGreatest : tied),
+                closed ? Optional.empty() : Optional.of(tooMany ? seenAtGreatest : tied),
                 passed.rows(),
                 ties.identity(),
                 Optional.of(passed),

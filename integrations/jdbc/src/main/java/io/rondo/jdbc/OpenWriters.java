@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,7 +18,6 @@ import java.util.stream.Stream;
  * behind the position when they appear. SQLite has one writer at a time, and other databases do not tell.
  */
 final class OpenWriters {
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
     private static final int CELLS = 1 << 14;
 
     /**
@@ -36,44 +37,90 @@ final class OpenWriters {
 
     /** Since {@code now()} is when a transaction began, any of them may yet write an earlier time. */
     private static final String ALL_OTHERS = """
-             UNION SELECT virtualtransaction FROM pg_locks JOIN pg_stat_activity USING (pid)
+             SELECT virtualtransaction FROM pg_locks JOIN pg_stat_activity USING (pid)
             WHERE locktype = 'virtualxid' AND datname = current_database() AND usesysid IS NOT NULL
               AND application_name <> 'pg_dump'
               AND pid NOT IN (SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND pid IS NOT NULL AND classid =\s""" + Snapshot.READING_LOCK + ")";
 
+    /** Only its own user and the members of {@code pg_read_all_stats} see when a transaction began. */
+    private static final String STILL_OPEN = """
+            SELECT DISTINCT virtualtransaction, coalesce('that of process ' || pid, 'a prepared one'),
+              floor(extract(epoch FROM xact_start))::bigint
+            FROM pg_locks LEFT JOIN pg_stat_activity USING (pid) WHERE virtualtransaction = ANY (?) ORDER BY 3 NULLS FIRST""";
+
+    /** @param start in seconds since 1970 */
+    record Transaction(String id, String name, Optional<Long> start) {}
+
     private OpenWriters() {}
 
     /**
-     * Throws an {@link IllegalPlan} if one stays open. Ends the session's transaction, in which the greatest value was
-     * found.
+     * Throws an {@link IllegalPlan} if a writer of the table stays open. Ends the session's transaction, in which the
+     * greatest value was found.
      *
      * @param rows those that this run would read
      * @param changing the columns in which a change counts, beside the key
+     * @param lingering the ids of other transactions that are not waited for; it gets those that stay open
+     * @return the oldest of the other transactions that stay open
      */
-    static void await(Database database, Key key, Clause rows, List<String> changing) throws Exception {
+    static Optional<Transaction> await(
+            Database database, Key key, Clause rows, List<String> changing, Set<String> lingering) throws Exception {
         Session session = key.relation().session();
         if (session.dialect() == Dialect.POSTGRES) {
-            String[] open = session.texts(WRITERS + (key.columns().get(0).isTime() ? ALL_OTHERS : ""))
-                    .toArray(String[]::new);
+            List<String> writers = session.texts(WRITERS);
+            List<String> others = key.columns().get(0).isTime() ? session.texts(ALL_OTHERS) : List.of();
             session.rollBack();
-            await(
-                    database,
-                    () -> session.texts(
-                            "SELECT DISTINCT coalesce('that of process ' || pid, 'a prepared one') FROM pg_locks"
-                                    + " WHERE virtualtransaction = ANY (?)",
-                            (Object) open));
+            requireEnd(database, () -> names(stillOpen(session, writers)));
+            List<String> awaited =
+                    others.stream().filter(id -> !lingering.contains(id)).toList();
+            await(database, () -> names(stillOpen(session, awaited)));
+            List<Transaction> left = stillOpen(session, others);
+            left.forEach(open -> lingering.add(open.id()));
+            return left.stream().findFirst();
         } else if (session.dialect() == Dialect.MARIADB) {
             Clause digests = digests(key, rows, changing);
             session.rollBack();
             BitSet unsettled = new BitSet();
             unsettled.set(0, CELLS);
-            await(database, () -> {
+            requireEnd(database, () -> {
                 unsettled.and(uncommitted(session, digests));
                 return unsettled.isEmpty()
                         ? List.of()
                         : List.of("uncommitted rows: at least " + unsettled.cardinality());
             });
         }
+        return Optional.empty();
+    }
+
+    private static List<Transaction> stillOpen(Session session, List<String> ids) throws SQLException {
+        return ids.isEmpty()
+                ? List.of()
+                : session.query(
+                        row -> new Transaction(
+                                row.getString(1), row.getString(2), Optional.ofNullable(row.getObject(3, Long.class))),
+                        STILL_OPEN,
+                        (Object) ids.toArray(String[]::new));
+    }
+
+    private static List<String> names(List<Transaction> open) {
+        return open.stream().map(Transaction::name).toList();
+    }
+
+    /**
+     * A digest that changes when another version of one of these rows becomes visible in PostgreSQL. Empty for a view or a
+     * query, and for a user who may read only some columns.
+     */
+    static Optional<String> versions(Relation relation, Clause rows) throws SQLException {
+        if (!relation.isTable()
+                || relation.session()
+                        .texts("SELECT 1 WHERE has_table_privilege(to_regclass(?), 'SELECT')", relation.sql())
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        return relation
+                .select(Clause.of("concat(count(*), ' ', sum(hashtext(xmin::text)))"), rows)
+                .query(relation.session(), row -> row.getString(1))
+                .stream()
+                .findFirst();
     }
 
     /**
@@ -125,13 +172,11 @@ final class OpenWriters {
     }
 
     /**
-     * Gives up when a wait has brought no progress. One look at a large table may take longer than that wait.
+     * Returns what is left when a wait has brought no progress. One look at a large table may take longer than that wait.
      *
      * @param open says what is left, which never grows
      */
-    private static void await(Database database, Callable<List<String>> open) throws Exception {
-        Duration retryTime = database.limits().retryTime();
-        Duration longest = retryTime.compareTo(LONGEST_WAIT) < 0 ? retryTime : LONGEST_WAIT;
+    private static List<String> await(Database database, Callable<List<String>> open) throws Exception {
         Outage pauses = new Outage(database);
         List<String> left = open.call();
         long progress = System.nanoTime();
@@ -141,11 +186,26 @@ final class OpenWriters {
             left = open.call();
             if (!left.containsAll(before)) {
                 progress = System.nanoTime();
-            } else if (System.nanoTime() - progress >= longest.toNanos()) {
-                throw new IllegalPlan("After " + longest.toSeconds() + " s a transaction is still open ("
-                        + String.join(", ", left) + "). It may commit rows below the newest, which no later run would"
-                        + " read. Nothing was read; run the job again when it has ended.");
+            } else if (Duration.ofNanos(System.nanoTime() - progress)
+                            .compareTo(database.limits().writerWait())
+                    >= 0) {
+                break;
             }
         }
+        return left;
+    }
+
+    private static void requireEnd(Database database, Callable<List<String>> open) throws Exception {
+        List<String> left = await(database, open);
+        if (!left.isEmpty()) {
+            throw refusal(database, String.join(", ", left), "");
+        }
+    }
+
+    static IllegalPlan refusal(Database database, String open, String advice) {
+        return new IllegalPlan(
+                "After " + database.limits().writerWait().toSeconds() + " s a transaction is still open (" + open
+                        + "). It may commit rows below the newest, which no later run would read. Nothing was read; run the job"
+                        + " again when it has ended, or wait longer with Jdbc.retryFor." + advice);
     }
 }

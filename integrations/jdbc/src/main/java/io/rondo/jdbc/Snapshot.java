@@ -1,13 +1,11 @@
 package io.rondo.jdbc;
 
 import io.rondo.engine.executed.connector.Connectors;
-import io.rondo.engine.executed.connector.HeldResources;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,24 +27,15 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
     private static final int PROBES = 5;
     private static final int ANSWER_SECONDS = 5;
 
-    /**
-     * The id of the snapshot that tasks should read, or the empty string.
-     *
-     * @param fresh whether it must be taken now; otherwise all tables of the job share the first
-     */
-    static String forJob(Database database, boolean fresh) throws Exception {
-        if (database.snapshot().isPresent() || database.dialect() != Dialect.POSTGRES) {
-            return database.snapshot().orElse("");
-        }
-        Object key =
-                fresh ? new Object() : List.of(Snapshot.class, database.url().canonical());
-        return HeldResources.hold(key, () -> database.retrying(Outage::passes, () -> export(database)))
-                .map(Snapshot::id)
-                .orElse("");
+    /** The id of the snapshot that tasks should read, or the empty string. */
+    static String forJob(Database database) throws Exception {
+        return database.snapshot().isPresent()
+                ? database.snapshot().get()
+                : JobSnapshots.of(database).forTasks(database);
     }
 
     /** One slot is left to tasks, which could not run otherwise. */
-    private static Optional<Snapshot> export(Database database) throws Exception {
+    static Optional<Snapshot> export(Database database) throws Exception {
         Optional<Slot> slot = Slot.take(database, 1, database::connectOnce);
         boolean usable = false;
         try {

@@ -53,7 +53,7 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
     private List<Split> findSplits(long length) throws Exception {
         requireReachable();
         awaitMigration();
-        String snapshot = Snapshot.forJob(database, false);
+        String snapshot = Snapshot.forJob(database);
         try (Link link = new Link(database)) {
             return link.call(session -> {
                 Relation relation = begin(session, snapshot);

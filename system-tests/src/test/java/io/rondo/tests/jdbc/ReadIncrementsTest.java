@@ -498,6 +498,59 @@ class ReadIncrementsTest extends ReadDatabases {
         assertOpenTransactionIsAwaited(Kind.POSTGRES, "serial", insert, "SELECT 1");
         assertOpenTransactionIsAwaited(
                 Kind.POSTGRES, "serial", "SELECT nextval('events_k_seq')", "INSERT INTO events VALUES (1, lastval())");
-        assertOpenTransactionIsAwaited(Kind.POSTGRES, "timestamptz DEFAULT now()", "SELECT 1", insert);
+        assertOpenTransactionIsAwaited(Kind.POSTGRES, "timestamptz DEFAULT now()", insert, "SELECT 1");
+    }
+
+    @OnDatabases
+    void aCrowdedSecondIsReadOnceItIsOver(Kind kind) throws Exception {
+        String type = kind == Kind.POSTGRES ? "timestamptz" : "datetime";
+        sql(
+                kind,
+                "CREATE TABLE stock (n int PRIMARY KEY, k " + type
+                        + "); INSERT INTO stock SELECT n, '2022-02-15 10:09:17' FROM " + numbers(kind, 1001));
+        Runs runs = new Runs(jdbc(kind), "stock");
+        assertEquals(upTo(1001), runs.next());
+        assertEquals(List.of(), runs.next());
+    }
+
+    @Test
+    @Tag("process")
+    void aTransactionThatHasNotWrittenHoldsUpOnlyTheRowsSinceItsStart() throws Exception {
+        Kind kind = Kind.POSTGRES;
+        sql(
+                kind,
+                "CREATE TABLE visits (n int, k timestamptz DEFAULT now()); INSERT INTO visits VALUES (1, '2024-01-01')");
+        Runs runs = new Runs(jdbc(kind).retryFor(Duration.ZERO), "visits");
+        try (Connection report = DriverManager.getConnection(databases.url(kind))) {
+            report.setAutoCommit(false);
+            Clients.sql(report, "SELECT 1");
+            sql(kind, "INSERT INTO visits VALUES (3)");
+            assertEquals(List.of(1), runs.nextWarning("still open"));
+            Clients.sql(report, "INSERT INTO visits VALUES (2)");
+            report.commit();
+        }
+        assertEquals(List.of(2, 3), runs.next());
+    }
+
+    @Test
+    @Tag("process")
+    void theSnapshotIsTakenAnewIfAnAwaitedWriterCommitsBelowTheEnd() throws Exception {
+        Kind kind = Kind.POSTGRES;
+        sql(kind, "CREATE TABLE seats (n int PRIMARY KEY); INSERT INTO seats VALUES (2)");
+        Jdbc watched = Jdbc.database(databases.url(kind) + "&socketFactory=" + WatchedSockets.class.getName());
+        try (Connection slow = DriverManager.getConnection(databases.url(kind))) {
+            slow.setAutoCommit(false);
+            Clients.sql(slow, "INSERT INTO seats VALUES (1)");
+            WatchedSockets.beforeRequest = (request, socket) -> {
+                if (request.contains("xact_start")) {
+                    assertDoesNotThrow(slow::commit);
+                }
+            };
+            assertEquals(
+                    List.of(new Row(1), new Row(2)),
+                    new IncrementalRuns<>(watched, "seats", "n", Row.class).nextInSnapshot());
+        } finally {
+            WatchedSockets.beforeRequest = (request, socket) -> {};
+        }
     }
 }
