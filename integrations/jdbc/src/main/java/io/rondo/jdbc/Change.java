@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param definition the columns and constraints with which a missing table is created; empty if it is not
  * @param version the quoted column by which an upsert keeps the newer row; empty if there is none
  * @param deletesMarked whether the staging table has the column {@link StagingTable#MARKED}
+ * @param alterations the statements that give a mirror the staged columns
  */
 record Change(
         String replaced,
@@ -24,8 +25,9 @@ record Change(
         List<String> added,
         String definition,
         String version,
-        boolean deletesMarked) {
-    static final Change APPEND = new Change("", List.of(), List.of(), "", "", false);
+        boolean deletesMarked,
+        List<String> alterations) {
+    static final Change APPEND = new Change("", List.of(), List.of(), "", "", false, List.of());
 
     /** Tells stored changes from the receipts beside them. */
     static final String PREFIX = "change ";
@@ -39,14 +41,16 @@ record Change(
                 list(words[2]),
                 decoded(words[3]),
                 more ? decoded(words[4]) : "",
-                more && Boolean.parseBoolean(words[5]));
+                more && Boolean.parseBoolean(words[5]),
+                words.length > 6 ? list(words[6]) : List.of());
     }
 
-    /** A stored digest vouches for it, so the last two words are there only if they count. */
+    /** A stored digest vouches for it, so the last three words are there only if they count. */
     String line() {
         return PREFIX
                 + String.join(" ", encoded(replaced), word(key), word(added), encoded(definition))
-                + (writesAllRows() ? "" : " " + encoded(version) + " " + deletesMarked);
+                + (writesAllRows() && alterations.isEmpty() ? "" : " " + encoded(version) + " " + deletesMarked)
+                + (alterations.isEmpty() ? "" : " " + word(alterations));
     }
 
     boolean writesAllRows() {

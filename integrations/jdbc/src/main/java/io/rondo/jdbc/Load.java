@@ -120,7 +120,7 @@ final class Load {
 
     /** The database would convert values from their staged types without a word. */
     void requireSameTypes() throws SQLException {
-        if (change.definition().isEmpty() || server.exists(table())) {
+        if (change.alterations().isEmpty() && (change.definition().isEmpty() || server.exists(table()))) {
             server.requireTransactional(table());
             Map<String, SqlType> present = server.columns(table());
             types.forEach((column, type) -> {
@@ -289,8 +289,11 @@ final class Load {
         return sameKey() + (change.version().isEmpty() ? "" : " AND (" + oldIsNewer() + ") IS NOT TRUE");
     }
 
+    /** An identity column takes the job's values, as it does with COPY. */
     String insert(String source) {
-        return "INSERT INTO " + table() + " (" + columnList() + ") SELECT " + columnList() + " FROM " + source;
+        return "INSERT INTO " + table() + " (" + columnList() + ")"
+                + (server instanceof PostgresServer ? " OVERRIDING SYSTEM VALUE" : "") + " SELECT " + columnList()
+                + " FROM " + source;
     }
 
     /** The second half of an upsert. */

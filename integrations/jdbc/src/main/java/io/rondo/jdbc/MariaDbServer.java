@@ -114,6 +114,25 @@ final class MariaDbServer extends Server {
     }
 
     @Override
+    List<String> requiredColumns(String table) throws SQLException {
+        return rows("SHOW COLUMNS FROM " + table + " WHERE `Null` = 'NO' AND `Key` <> 'PRI'").stream()
+                .map(row -> row.get(0))
+                .toList();
+    }
+
+    /** MODIFY drops what it does not repeat, such as a default or a collation. */
+    @Override
+    String alteration(String table, String column, Optional<String> type, boolean relaxed) throws SQLException {
+        String present = columns(table).get(column).text();
+        Matcher line = Pattern.compile("(?md)^ +[`\"]?" + Pattern.quote(column.replace("`", "``")) + "[`\"]? "
+                        + Pattern.quote(present) + "(.*?),?$")
+                .matcher(rows("SHOW CREATE TABLE " + table).get(0).get(1));
+        String attributes = line.find() ? line.group(1) : "";
+        return "ALTER TABLE " + table + " MODIFY " + quoted(column) + " " + type.orElse(present)
+                + (relaxed ? attributes.replaceFirst(" NOT NULL", " NULL") : attributes);
+    }
+
+    @Override
     void requireTransactional(String table) throws SQLException {
         Matcher engine =
                 ENGINE.matcher(rows("SHOW CREATE TABLE " + table).get(0).get(1));
@@ -220,13 +239,14 @@ final class MariaDbServer extends Server {
         }
     }
 
-    /** The table cannot be created within the loading transaction, so this is the last moment. */
+    /** The table cannot be created or altered within the loading transaction, so this is the last moment. */
     @Override
     void afterChecks(Load load) throws SQLException {
         if (!load.change().definition().isEmpty() && !exists(load.table())) {
             run("CREATE TABLE IF NOT EXISTS " + load.table() + " ("
                     + load.change().definition() + ") ENGINE = InnoDB");
         }
+        alter(load.table(), load.change().alterations());
     }
 
     @Override

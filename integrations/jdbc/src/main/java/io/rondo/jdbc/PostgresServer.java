@@ -155,7 +155,34 @@ final class PostgresServer extends Server {
                 + " OR c.oid IN (SELECT relid FROM pg_partition_tree(to_regclass(" + literal(table) + "))))");
     }
 
+    @Override
+    List<String> requiredColumns(String table) throws SQLException {
+        return session.texts(
+                "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass(?) AND attnum > 0 AND attnotnull AND attidentity = ''"
+                        + " AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisprimary AND attnum = ANY (indkey))",
+                table);
+    }
+
+    @Override
+    void alter(String table, List<String> statements) throws SQLException {
+        if (statements.isEmpty()) {
+            return;
+        } else if (isPublished(table)) {
+            throw new ConnectorRefusal("A publication includes " + table
+                    + ", whose subscribers must get the same columns. Run this there and here: "
+                    + String.join("; ", statements) + ".");
+        }
+        lockBriefly(table);
+        super.alter(table, statements);
+    }
+
     /** All readers of the table queue behind the wait for its lock, so that is short. */
+    private void lockBriefly(String table) throws SQLException {
+        String usual = rows("SHOW lock_timeout").get(0).get(0);
+        run("SET LOCAL lock_timeout = '" + ALTER_WAIT_SECONDS + "s'; LOCK TABLE " + table
+                + "; SET LOCAL lock_timeout = " + literal(usual));
+    }
+
     @Override
     void addColumn(String table, String column, String type) throws SQLException {
         String addition = addition(table, column, type);
@@ -164,10 +191,8 @@ final class PostgresServer extends Server {
                     "A publication includes " + table + ", and subscribers that lack the new column would"
                             + " stop. Run this on each subscriber and then here: " + addition + ".");
         }
-        String usual = rows("SHOW lock_timeout").get(0).get(0);
         try {
-            run("SET LOCAL lock_timeout = '" + ALTER_WAIT_SECONDS + "s'; LOCK TABLE " + table
-                    + "; SET LOCAL lock_timeout = " + literal(usual));
+            lockBriefly(table);
         } catch (SQLException e) {
             throw LOCK_TIMEOUT_STATE.equals(e.getSQLState())
                     ? new SQLException(
@@ -374,6 +399,7 @@ final class PostgresServer extends Server {
             run("SELECT pg_advisory_xact_lock(" + Branch.FORMAT + ", " + literal(load.table())
                     + "::regclass::oid::int)");
         }
+        alter(load.table(), load.change().alterations());
     }
 
     @Override

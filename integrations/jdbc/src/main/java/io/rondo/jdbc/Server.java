@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 
 /**
@@ -153,6 +154,26 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
 
     String addition(String table, String column, String type) {
         return "ALTER TABLE " + table + " ADD COLUMN " + quoted(column) + " " + type;
+    }
+
+    /** The columns outside the primary key that are NOT NULL, as far as {@link #alteration} can change that. */
+    List<String> requiredColumns(String table) throws SQLException {
+        return List.of();
+    }
+
+    /** The statement that gives a column another type, lets it be null, or both. */
+    String alteration(String table, String column, Optional<String> type, boolean relaxed) throws SQLException {
+        String alter = " ALTER COLUMN " + quoted(column);
+        StringJoiner actions = new StringJoiner(",", "ALTER TABLE " + table, "");
+        type.ifPresent(wider -> actions.add(alter + " TYPE " + wider));
+        return (relaxed ? actions.add(alter + " DROP NOT NULL") : actions).toString();
+    }
+
+    /** Runs statements that change a table's columns. */
+    void alter(String table, List<String> statements) throws SQLException {
+        for (String statement : statements) {
+            run(statement);
+        }
     }
 
     // Staging

@@ -208,7 +208,7 @@ final class SqliteServer extends Server {
     /** Staging tables lack collations, and a compound query has those of its first part. */
     @Override
     String comparable(Load load) throws SQLException {
-        return exists(load.table())
+        return exists(load.table()) && load.change().alterations().isEmpty()
                 ? "(SELECT " + load.columnList()
                         + (load.change().deletesMarked() ? ", 0 AS " + StagingTable.MARKED : "") + " FROM "
                         + load.table() + " WHERE 0 UNION ALL " + load.newest()
@@ -222,6 +222,7 @@ final class SqliteServer extends Server {
             run("CREATE TABLE IF NOT EXISTS " + load.table() + " ("
                     + load.change().definition() + ")");
         }
+        alter(load.table(), load.change().alterations());
     }
 
     @Override

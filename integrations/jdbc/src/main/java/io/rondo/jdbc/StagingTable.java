@@ -1,6 +1,8 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import java.sql.SQLException;
@@ -9,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -65,6 +68,9 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
             Load load = load(server, List.of());
             server.requireCreatable(table, load.change().definition());
             load.checkRows();
+        } else if (mode.mirrors()) {
+            server.requireTransactional(table);
+            createForMirror(server);
         } else {
             server.requireTransactional(table);
             if (mode.addsColumns()) {
@@ -73,6 +79,60 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
             List<Column> columns = match(server, server.columns(table));
             server.createStaging(name, table, names(columns), mark(server));
             load(server, List.of()).explain();
+        }
+    }
+
+    /** It has the columns that the target will have after its migration. */
+    private void createForMirror(Server server) throws SQLException {
+        Migration migration = migration(server);
+        if (migration.kept().isEmpty()) {
+            server.createStaging(
+                    name,
+                    migration.changed().entrySet().stream()
+                                    .map(column -> server.quoted(column.getKey()) + " " + column.getValue())
+                                    .collect(Collectors.joining(", "))
+                            + mark(server).map(", "::concat).orElse(""));
+        } else {
+            server.createStaging(
+                    name, table, migration.kept().stream().map(server::quoted).toList(), mark(server));
+        }
+        Set<String> staged = server.stagedColumns(name).keySet();
+        for (Map.Entry<String, String> column : migration.changed().entrySet()) {
+            if (!staged.contains(column.getKey())) {
+                server.run(server.addition(server.staging(name), column.getKey(), column.getValue()));
+            }
+        }
+        if (migration.isEmpty()) {
+            load(server, List.of()).explain();
+        }
+    }
+
+    /** The target must exist. Throws {@link IllegalPlan} if it is a mirror with another key. */
+    Migration migration(Server server) throws SQLException {
+        Migration migration = new Migration(server, table, written(), fields(type, mode.primaryKey()));
+        if (mode.mirrors()) {
+            migration.requireSameKey(fields(type, mode.key()).stream()
+                    .map(field -> type.fields().get(field).name())
+                    .toList());
+        }
+        return migration;
+    }
+
+    /** For a job that has published. A later version of the program may be finishing it, so both must lack a column. */
+    void dropOldColumns(Server server) throws SQLException {
+        try {
+            List<String> old = new ArrayList<>(
+                    mode.mirrors() && server.exists(table) ? migration(server).dropped() : List.of());
+            if (!old.isEmpty() && server.exists(server.staging(name))) {
+                old.removeAll(server.stagedColumns(name).keySet());
+                server.transaction(() -> server.alter(
+                        table,
+                        old.stream()
+                                .map(column -> "ALTER TABLE " + table + " DROP COLUMN " + server.quoted(column))
+                                .toList()));
+            }
+        } catch (ConnectorRefusal | IllegalPlan e) {
+            Connectors.warn("The table " + table + " keeps columns that the record lacks: " + e.getMessage());
         }
     }
 
@@ -142,6 +202,13 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
 
     /** @param receipts of the chosen attempts, for this table and others */
     Load load(Server server, List<String> receipts) throws SQLException {
+        Load plain = load(server, receipts, List.of());
+        return mode.mirrors() && server.exists(table)
+                ? load(server, receipts, migration(server).statements(plain.source()))
+                : plain;
+    }
+
+    private Load load(Server server, List<String> receipts, List<String> alterations) throws SQLException {
         List<Column> columns = columns(server);
         Change change = new Change(
                 mode.replaced(),
@@ -149,7 +216,8 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
                 quoted(columns, mode.added()),
                 mode.createsTable() ? declarations(server, true) : "",
                 version(columns),
-                !mode.mark().isEmpty());
+                !mode.mark().isEmpty(),
+                alterations);
         return new Load(server, this, change, receipts);
     }
 
@@ -178,14 +246,15 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
 
     /** The columns of a table that is made from the record. */
     private String declarations(Server server, boolean withConstraints) {
-        List<Integer> key = fields(type, mode.key());
+        List<Integer> key = fields(type, mode.primaryKey());
         List<String> parts = new ArrayList<>();
         for (int i = 0; i < type.fields().size(); i++) {
             RowType.Field field = type.fields().get(i);
             if (fields(type, mode.mark()).contains(i)) {
                 continue;
             }
-            boolean required = key.contains(i) || !field.type().nullable();
+            // A mirror leaves constraints to its source, and SQLite could not drop this one later.
+            boolean required = key.contains(i) || !(field.type().nullable() || mode.mirrors());
             parts.add(server.quoted(field.name()) + " " + server.declare(field.type(), key.contains(i) ? key.size() : 0)
                     + (withConstraints && required ? " NOT NULL" : ""));
         }

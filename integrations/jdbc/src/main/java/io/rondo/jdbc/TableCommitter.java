@@ -315,6 +315,11 @@ final class TableCommitter implements Committer {
                 }
                 throw refused;
             }
+            if (published.isPresent()) {
+                for (StagingTable table : tables) {
+                    table.dropOldColumns(server);
+                }
+            }
             List<String> kept = new ArrayList<>();
             for (StagingTable table : tables) {
                 if (!server.dropStaging(table.name())) {

@@ -5,16 +5,25 @@ import io.rondo.api.io.Attempt;
 import io.rondo.api.io.Committer;
 import io.rondo.api.io.JointSink;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.ScalarType.Kind;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
 /** A table as a sink. The tables of one URL, however it is spelt, share a committer. */
-record TableSink<R>(Database database, String table, RowType<R> type, WriteMode mode) implements JointSink<Object, R> {
+record TableSink<R>(Database database, String table, RowType<R> type, WriteMode mode)
+        implements JointSink<Object, R>, TrackedSink {
+    private static final String MISSING = "missing";
+    private static final String EMPTY = "empty";
+    private static final String FILLED = "filled";
+
     private static final Set<Kind> NO_VERSIONS =
             Set.of(Kind.BOOLEAN, Kind.FLOAT, Kind.DOUBLE, Kind.BYTES, Kind.FORMATTED);
 
@@ -23,6 +32,7 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
             throw new IllegalPlan("Jdbc writes to PostgreSQL, MariaDB, MySQL and SQLite, not to " + database.url()
                     + ". Write files, or a Sink of your own.");
         }
+        StagingTable.fields(type, mode.primaryKey());
         List<Integer> key = StagingTable.fields(type, mode.key());
         for (int field : StagingTable.fields(type, mode.added())) {
             if (key.contains(field) || !Number.class.isAssignableFrom(type.classOf(field))) {
@@ -56,6 +66,56 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
         return database.url().isPostgres()
                 ? database.url().canonical()
                 : database.url().withoutPassword();
+    }
+
+    @Override
+    public String target() {
+        return name();
+    }
+
+    @Override
+    public Effect effect() {
+        if (!mode.replaced().isEmpty()) {
+            return Effect.REPLACES;
+        }
+        return mode.key().isEmpty() || !mode.added().isEmpty() ? Effect.ADDS : Effect.UPSERTS;
+    }
+
+    @Override
+    public boolean mirrors() {
+        return mode.mirrors();
+    }
+
+    /** A user may have the right to add rows and not to read them. What else is wrong, the reservation reports. */
+    @Override
+    public State inspect(Optional<String> earlier) throws Exception {
+        try (Session session = database.connect();
+                Server server = Server.on(session, database.url(), "", "")) {
+            return server.exists(table)
+                    ? inspect(server, earlier.orElse(EMPTY))
+                    : new State(MISSING, Finding.DROPPED, true);
+        } catch (SQLException | ConnectorRefusal e) {
+            if (mirrors()) {
+                throw e;
+            }
+            return new State(earlier.orElse(EMPTY), Finding.INTACT, false);
+        }
+    }
+
+    /** A table that was empty before the last run too is one whose rows others take away. */
+    private State inspect(Server server, String earlier) throws SQLException {
+        boolean empty = server.rows("SELECT 1 FROM " + table + " LIMIT 1").isEmpty();
+        Migration migration = staging("").migration(server);
+        Finding finding = Finding.INTACT;
+        if (!migration.added().isEmpty() && (mirrors() || mode.addsColumns())) {
+            finding = Finding.LACKS_COLUMNS;
+        } else if (empty
+                && (mirrors()
+                        || earlier.equals(FILLED)
+                        || (earlier.equals(MISSING) && !mode.key().isEmpty()))) {
+            finding = Finding.EMPTIED;
+        }
+        return new State(empty ? EMPTY : FILLED, finding, !migration.isEmpty());
     }
 
     /** A digest keeps the name within PostgreSQL's 63 bytes. */

@@ -17,11 +17,12 @@ public final class WriteMode {
     /** The condition of {@link #replaceAll}. */
     static final String ALL_ROWS = "1 = 1";
 
-    private static final WriteMode APPEND = new WriteMode("", Upsert.NONE, Set.of());
+    private static final WriteMode APPEND = new WriteMode("", Upsert.NONE, Set.of(), List.of());
 
     private enum Option {
         CREATES_TABLE,
         ADDS_COLUMNS,
+        MIRRORS,
         ALLOWS_SKIPPED_ROWS
     }
 
@@ -43,10 +44,14 @@ public final class WriteMode {
     private final Upsert upsert;
     private final Set<Option> options;
 
-    private WriteMode(String replaced, Upsert upsert, Set<Option> options) {
+    /** That of a table that is created; empty for an upsert's key, or for none. */
+    private final List<String> primaryKey;
+
+    private WriteMode(String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey) {
         this.replaced = replaced;
         this.upsert = upsert;
         this.options = options;
+        this.primaryKey = primaryKey;
     }
 
     /** Adds the rows. */
@@ -74,7 +79,7 @@ public final class WriteMode {
         if (KeyOrigin.readsClock(condition)) {
             throw readsClock(condition);
         }
-        return new WriteMode(condition, Upsert.NONE, Set.of());
+        return new WriteMode(condition, Upsert.NONE, Set.of(), List.of());
     }
 
     static IllegalPlan readsClock(String condition) {
@@ -90,7 +95,7 @@ public final class WriteMode {
      *     or have a unique index
      */
     public static WriteMode upsert(String key, String... more) {
-        return new WriteMode("", new Upsert(names(key, more), List.of(), List.of(), List.of()), Set.of());
+        return new WriteMode("", new Upsert(names(key, more), List.of(), List.of(), List.of()), Set.of(), List.of());
     }
 
     /**
@@ -105,7 +110,7 @@ public final class WriteMode {
         List<String> all = Stream.concat(added().stream(), names(component, more).stream())
                 .distinct()
                 .toList();
-        return new WriteMode(replaced, new Upsert(key(), all, version(), mark()), options);
+        return new WriteMode(replaced, new Upsert(key(), all, version(), mark()), options, primaryKey);
     }
 
     /**
@@ -117,7 +122,7 @@ public final class WriteMode {
      */
     public WriteMode keepingNewer(String component) {
         requireUpsert("keep the newer version");
-        return new WriteMode(replaced, new Upsert(key(), added(), List.of(component), mark()), options);
+        return new WriteMode(replaced, new Upsert(key(), added(), List.of(component), mark()), options, primaryKey);
     }
 
     /**
@@ -128,7 +133,7 @@ public final class WriteMode {
      */
     public WriteMode deletingMarked(String component) {
         requireUpsert("delete marked rows");
-        return new WriteMode(replaced, new Upsert(key(), added(), version(), List.of(component)), options);
+        return new WriteMode(replaced, new Upsert(key(), added(), version(), List.of(component)), options, primaryKey);
     }
 
     private void requireUpsert(String ability) {
@@ -140,6 +145,24 @@ public final class WriteMode {
     /** The same mode, which creates the table from the record if there is none. An upsert's key is its primary key. */
     public WriteMode creatingTable() {
         return with(Option.CREATES_TABLE);
+    }
+
+    /**
+     * The same with a primary key for the table that is created.
+     *
+     * @param key names a component of the record, as {@code more} do
+     */
+    public WriteMode creatingTable(String key, String... more) {
+        return new WriteMode(replaced, upsert, options, names(key, more)).creatingTable();
+    }
+
+    /**
+     * The same mode for a table that is a copy of the job's source, and has the record's columns. The commit creates the
+     * table, adds and widens columns, allows the nulls that it writes, and <b>drops the columns that the record lacks</b>.
+     * If this is an upsert of {@link Jdbc#incrementalRows}, a table that is new or empty gets all rows of the source.
+     */
+    public WriteMode mirroring() {
+        return creatingTable().with(Option.MIRRORS);
     }
 
     /**
@@ -161,7 +184,7 @@ public final class WriteMode {
     private WriteMode with(Option option) {
         Set<Option> all = EnumSet.of(option);
         all.addAll(options);
-        return new WriteMode(replaced, upsert, all);
+        return new WriteMode(replaced, upsert, all, primaryKey);
     }
 
     boolean allowsSkippedRows() {
@@ -186,6 +209,14 @@ public final class WriteMode {
 
     List<String> mark() {
         return upsert.mark;
+    }
+
+    List<String> primaryKey() {
+        return primaryKey.isEmpty() ? key() : primaryKey;
+    }
+
+    boolean mirrors() {
+        return options.contains(Option.MIRRORS);
     }
 
     boolean addsColumns() {

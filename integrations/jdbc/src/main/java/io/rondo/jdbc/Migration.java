@@ -1,0 +1,170 @@
+package io.rondo.jdbc;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.formats.row.RowType;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * How a table's columns differ from those of a record that it {@linkplain WriteMode#mirroring mirrors}. Columns are added
+ * and widened with the load. They are dropped after it, since MariaDB cannot undo that.
+ */
+final class Migration {
+    private static final Map<String, Integer> WHOLE_DIGITS =
+            Map.of("tinyint", 3, "smallint", 5, "mediumint", 7, "int", 10, "integer", 10, "bigint", 19);
+    private static final Set<String> DECIMALS = Set.of("numeric", "decimal");
+    private static final Set<String> SINGLES = Set.of("real", "float");
+    private static final Set<String> PRINTABLE =
+            Set.of("double", "boolean", "uuid", "date", "time", "timestamp", "datetime");
+
+    private final Server server;
+    private final String table;
+    private final List<String> kept = new ArrayList<>();
+    private final List<String> dropped;
+
+    /** The types of these columns, by their bare names. */
+    private final Map<String, String> added = new LinkedHashMap<>();
+
+    private final Map<String, String> widened = new LinkedHashMap<>();
+
+    /**
+     * @param row its components with a default need no column
+     * @param key the places of the primary key's components
+     */
+    Migration(Server server, String table, RowType<?> row, List<Integer> key) throws SQLException {
+        this.server = server;
+        this.table = table;
+        Map<String, SqlType> present = server.columns(table);
+        this.dropped = new ArrayList<>(present.keySet());
+        for (int i = 0; i < row.fields().size(); i++) {
+            int place = i;
+            RowType.Field field = row.fields().get(i);
+            String declared = server.declare(field.type(), key.contains(i) ? key.size() : 0);
+            Optional<String> column = present.containsKey(field.name())
+                    ? Optional.of(field.name())
+                    : dropped.stream()
+                            .filter(name -> row.fieldOf(name) == place)
+                            .findFirst();
+            if (column.isPresent()) {
+                dropped.remove(column.get());
+                wider(present.get(column.get()), declared)
+                        .ifPresentOrElse(type -> widened.put(column.get(), type), () -> kept.add(column.get()));
+            } else if (!row.hasDefault(i)) {
+                added.put(field.name(), declared);
+            }
+        }
+    }
+
+    /** The type that holds the values of both; empty if the column has it, or none is known. SQLite's have no width. */
+    private Optional<String> wider(SqlType column, String declared) {
+        SqlType wanted = SqlType.of(declared.replace("[]", ""), declared.endsWith("[]"));
+        if (server.session.dialect() == Dialect.SQLITE || column.array() != wanted.array()) {
+            return Optional.empty();
+        } else if (isExact(column) && isExact(wanted)) {
+            if (covers(column, wanted)) {
+                return Optional.empty();
+            }
+            int scale = Math.max(scale(column), scale(wanted));
+            return Optional.of(
+                    covers(wanted, column)
+                            ? declared
+                            : "decimal(" + (Math.max(wholeDigits(column), wholeDigits(wanted)) + scale) + ", " + scale
+                                    + ")" + (column.array() ? "[]" : ""));
+        }
+        String kind = column.kind();
+        boolean widens =
+                switch (wanted.kind()) {
+                    case "double" ->
+                        SINGLES.contains(kind) || (WHOLE_DIGITS.containsKey(kind) && !kind.equals("bigint"));
+                    case "timestamp", "timestamptz", "datetime" -> kind.equals("date");
+                    case "text", "longtext", "varchar" ->
+                        isExact(column) || SINGLES.contains(kind) || PRINTABLE.contains(kind);
+                    default -> false;
+                };
+        return widens ? Optional.of(declared) : Optional.empty();
+    }
+
+    private static boolean isExact(SqlType type) {
+        return WHOLE_DIGITS.containsKey(type.kind()) || DECIMALS.contains(type.kind());
+    }
+
+    /** A whole type holds only some of the numbers with its digits. */
+    private static boolean covers(SqlType type, SqlType other) {
+        int partial = WHOLE_DIGITS.containsKey(type.kind()) && DECIMALS.contains(other.kind()) ? 1 : 0;
+        return wholeDigits(type) - partial >= wholeDigits(other) && scale(type) >= scale(other);
+    }
+
+    private static int wholeDigits(SqlType type) {
+        return WHOLE_DIGITS.getOrDefault(type.kind(), type.size() < 0 ? Integer.MAX_VALUE : type.size() - type.scale());
+    }
+
+    private static int scale(SqlType type) {
+        return DECIMALS.contains(type.kind()) ? type.scale() : 0;
+    }
+
+    /** The columns that stay as they are. */
+    List<String> kept() {
+        return kept;
+    }
+
+    Set<String> added() {
+        return added.keySet();
+    }
+
+    List<String> dropped() {
+        return dropped;
+    }
+
+    boolean isEmpty() {
+        return added.isEmpty() && widened.isEmpty() && dropped.isEmpty();
+    }
+
+    /** The types of the columns that are added or widened. */
+    Map<String, String> changed() {
+        Map<String, String> all = new LinkedHashMap<>(widened);
+        all.putAll(added);
+        return all;
+    }
+
+    /** Old rows could not be matched by a key that they lack, and new ones need a value in the primary key. */
+    void requireSameKey(List<String> key) throws SQLException {
+        List<String> primary = dropped.isEmpty()
+                ? List.of()
+                : new Relation(server.session, table)
+                        .primaryKey().stream().map(SqlWords::name).toList();
+        if (key.stream().anyMatch(added::containsKey)
+                || dropped.stream().map(server::quoted).map(SqlWords::name).anyMatch(primary::contains)) {
+            throw new IllegalPlan("The key of " + table
+                    + " has other columns than the record's. Rename them there too, or run DROP TABLE " + table
+                    + " to have it copied anew.");
+        }
+    }
+
+    /** @param staged the job's rows as an item of FROM */
+    List<String> statements(String staged) throws SQLException {
+        List<String> statements = new ArrayList<>();
+        added.forEach((column, type) -> statements.add(server.addition(table, column, type)));
+        Set<String> relaxed = new HashSet<>();
+        for (String column : server.requiredColumns(table)) {
+            if (dropped.contains(column)
+                    || !server.rows("SELECT 1 FROM " + staged + " WHERE " + server.quoted(column) + " IS NULL LIMIT 1")
+                            .isEmpty()) {
+                relaxed.add(column);
+            }
+        }
+        Set<String> altered = new TreeSet<>(relaxed);
+        altered.addAll(widened.keySet());
+        for (String column : altered) {
+            statements.add(server.alteration(
+                    table, column, Optional.ofNullable(widened.get(column)), relaxed.contains(column)));
+        }
+        return statements;
+    }
+}

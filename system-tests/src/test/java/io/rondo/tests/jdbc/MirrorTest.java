@@ -1,0 +1,326 @@
+package io.rondo.tests.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Args;
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Text;
+import io.rondo.api.io.Source;
+import io.rondo.base.log.ProcessLog;
+import io.rondo.client.JobFailed;
+import io.rondo.client.JobResult;
+import io.rondo.client.Rondo;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.formats.row.Column;
+import io.rondo.iceberg.Iceberg;
+import io.rondo.iceberg.IcebergTable;
+import io.rondo.jdbc.Jdbc;
+import io.rondo.jdbc.WriteMode;
+import io.rondo.testing.database.Clients;
+import io.rondo.tests.jdbc.Databases.Kind;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Whole jobs that keep copies of tables while these change. */
+@Isolated("diverts the log")
+@Tag("process")
+class MirrorTest extends ReadDatabases {
+    private static Rondo rondo;
+
+    /** Tasks run in this process, and define the same. */
+    private static volatile Consumer<Plan> program;
+
+    @TempDir
+    Path directory;
+
+    private final List<String> told = new CopyOnWriteArrayList<>();
+    private Jdbc shop;
+
+    record First(int id, int amount, String name) {}
+
+    record Second(long id, Long amount, String title, String tier) {}
+
+    record Tiered(int id, @Column(optional = true) String tier) {}
+
+    record Id(int id) {}
+
+    static final class Current implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            program.accept(plan);
+        }
+    }
+
+    @BeforeAll
+    static void startEngine() {
+        rondo = Rondo.embedded();
+    }
+
+    @AfterAll
+    static void stopEngine() {
+        rondo.close();
+    }
+
+    @BeforeEach
+    void listen() {
+        ProcessLog.divert(event -> event.logger().equals(ProcessLog.NOTICES) && told.add(event.message()));
+    }
+
+    @AfterEach
+    void stopListening() {
+        ProcessLog.divert(event -> false);
+    }
+
+    private void createItems(Kind kind) throws Exception {
+        shop = jdbc(kind);
+        sql(
+                kind,
+                "DROP TABLE IF EXISTS items; DROP TABLE IF EXISTS twin; DROP TABLE IF EXISTS other;"
+                        + " CREATE TABLE items (id bigint PRIMARY KEY, amount bigint, name text); INSERT INTO items VALUES (1, 10, 'a'), (2, 20, 'b')");
+    }
+
+    private JobResult run(Consumer<Plan> definition) throws Exception {
+        told.clear();
+        program = definition;
+        return rondo.run(Current.class);
+    }
+
+    private <R> Source<Long, R, ?> news(String table, Class<R> type) {
+        return shop.incrementalRows(
+                table, "id", type, directory.resolve("position").toString());
+    }
+
+    private <R> JobResult copy(Class<R> type, WriteMode mode) throws Exception {
+        return run(plan -> plan.read(news("items", type)).write(shop.table("twin", type, mode)));
+    }
+
+    private static <R> List<R> rows(Source<Long, R, ?> source) throws Exception {
+        JobStorages.Use storages = JobStorages.use(uri -> new LocalStorage());
+        try (storages) {
+            return Databases.bySplit(source, 1_000_000).stream()
+                    .flatMap(List::stream)
+                    .sorted(Comparator.comparing(Object::toString))
+                    .toList();
+        }
+    }
+
+    private void assertCopied(String table, Class<?> type) throws Exception {
+        assertEquals(rows(shop.rows("items", type)), rows(shop.rows(table, type)));
+    }
+
+    private void assertTold(String part) {
+        assertTrue(told.stream().anyMatch(message -> message.contains(part)), told::toString);
+    }
+
+    private IcebergTable lakeTable(String name) {
+        return Iceberg.jdbc(
+                        "jdbc:sqlite:" + directory.resolve("catalog.db"),
+                        directory.resolve("lake").toString())
+                .table("db." + name);
+    }
+
+    private static void migrate(Kind kind) throws Exception {
+        sql(
+                kind,
+                "ALTER TABLE items RENAME COLUMN name TO title; ALTER TABLE items ADD tier varchar(9) DEFAULT 'basic';"
+                        + " INSERT INTO items VALUES (3000000000, NULL, 'c', 'gold')");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTableFollowsItsSource(Kind kind) throws Exception {
+        createItems(kind);
+        if (kind != Kind.SQLITE) {
+            sql(kind, "CREATE TABLE twin (id int PRIMARY KEY, amount int NOT NULL, name varchar(9) NOT NULL)");
+        }
+        WriteMode mirror = WriteMode.upsert("id").mirroring();
+        copy(First.class, mirror);
+        assertTrue(copy(First.class, mirror).nothingNew());
+        migrate(kind);
+        copy(Second.class, mirror);
+        assertCopied("twin", Second.class);
+        assertSays("no column name", assertThrows(IllegalPlan.class, () -> rows(shop.rows("twin", First.class))));
+        for (String loss : List.of("DROP TABLE twin", "DELETE FROM twin")) {
+            sql(kind, loss);
+            copy(Second.class, mirror);
+            assertCopied("twin", Second.class);
+        }
+        assertTrue(copy(Second.class, mirror).nothingNew());
+        sql(kind, "ALTER TABLE twin RENAME COLUMN id TO number");
+        assertSays("DROP TABLE twin", assertThrows(JobFailed.class, () -> copy(Second.class, mirror)));
+    }
+
+    @Test
+    void anIcebergTableFollowsItsSource() throws Exception {
+        createItems(Kind.SQLITE);
+        IcebergTable twin = lakeTable("twin");
+        run(plan -> plan.read(news("items", First.class))
+                .write(twin.upsert(First.class, "id").mirroring()));
+        migrate(Kind.SQLITE);
+        run(plan -> plan.read(news("items", Second.class))
+                .write(twin.upsert(Second.class, "id").mirroring()));
+        assertEquals(rows(shop.rows("items", Second.class)), rows(twin.read(Second.class)));
+        assertTrue(run(program).nothingNew());
+    }
+
+    @Test
+    void aMirrorGainsAndLosesTables() throws Exception {
+        createItems(Kind.SQLITE);
+        WriteMode mirror = WriteMode.upsert("id").mirroring();
+        copy(Id.class, mirror);
+        sql(Kind.SQLITE, "CREATE TABLE fresh (id int PRIMARY KEY)");
+        run(program.andThen(plan -> plan.read(news("fresh", Id.class)).write(shop.table("other", Id.class, mirror))));
+        assertEquals(List.of(), rows(shop.rows("other", Id.class)));
+        assertTrue(copy(Id.class, mirror).nothingNew());
+    }
+
+    @Test
+    void aNewColumnIsNamedAndThenLoadedAndItsRenameIsRefused() throws Exception {
+        createItems(Kind.SQLITE);
+        WriteMode upsert = WriteMode.upsert("id").creatingTable().addingColumns();
+        copy(Id.class, upsert);
+        assertEquals(List.of(), told);
+        sql(Kind.SQLITE, "ALTER TABLE items ADD tier text DEFAULT 'basic'");
+        copy(Id.class, upsert);
+        assertTold("no component for it: the column tier");
+        copy(Tiered.class, upsert);
+        assertCopied("twin", Tiered.class);
+        sql(Kind.SQLITE, "ALTER TABLE items RENAME COLUMN tier TO level");
+        assertSays("overwrite values with null", assertThrows(Exception.class, () -> run(program)));
+    }
+
+    @Test
+    void rowsAreNeverAddedTwiceToCloseAGap() throws Exception {
+        createItems(Kind.SQLITE);
+        run(plan -> {
+            var items = plan.read(news("items", Id.class));
+            items.write(shop.table("twin", Id.class, WriteMode.upsert("id").creatingTable()));
+            items.write(shop.table("other", Id.class, WriteMode.append().creatingTable()));
+        });
+        sql(Kind.SQLITE, "DROP TABLE twin; INSERT INTO items (id) VALUES (3)");
+        run(program);
+        assertTold("has been dropped. This run reads only what is new");
+        assertCopied("other", Id.class);
+    }
+
+    private JobResult newsAndWhole(WriteMode ofNews, WriteMode ofWhole) throws Exception {
+        return run(plan -> {
+            plan.read(news("items", Id.class)).write(shop.table("twin", Id.class, ofNews.creatingTable()));
+            plan.read(shop.rows("items", First.class))
+                    .write(shop.table("other", First.class, ofWhole.creatingTable("id")));
+        });
+    }
+
+    @Test
+    void aWholeTableIsRefreshedWithoutNewsUnlessThatHarmsAnOutput() throws Exception {
+        createItems(Kind.SQLITE);
+        newsAndWhole(WriteMode.append(), WriteMode.replaceAll());
+        sql(Kind.SQLITE, "UPDATE items SET amount = 7");
+        assertFalse(run(program).nothingNew());
+        assertTrue(newsAndWhole(WriteMode.append(), WriteMode.append()).nothingNew());
+        assertTold("add the same rows to other");
+        assertTrue(newsAndWhole(WriteMode.replaceAll(), WriteMode.replaceAll()).nothingNew());
+        assertTold("Not read: items");
+        assertTrue(run(plan -> {
+                    plan.read(news("items", Id.class))
+                            .write(Text.values(directory.resolve("today").toString()));
+                    plan.read(shop.rows("items", First.class))
+                            .write(shop.table("other", First.class, WriteMode.replaceAll()));
+                })
+                .nothingNew());
+        assertCopied("other", First.class);
+        assertCopied("twin", Id.class);
+    }
+
+    record Marked(int id, boolean gone) {}
+
+    @Test
+    void deletesAreFollowedWithoutNews() throws Exception {
+        createItems(Kind.SQLITE);
+        copy(Id.class, WriteMode.upsert("id").mirroring());
+        sql(Kind.SQLITE, "DELETE FROM items WHERE id = 1");
+        run(plan -> plan.read(shop.rows("twin", "id", Id.class))
+                .antiJoin(plan.read(shop.rows("items", "id", Id.class)))
+                .map(row -> new Marked(row.id(), true))
+                .union(plan.read(news("items", Id.class)).map(row -> new Marked(row.id(), false)))
+                .write(shop.table(
+                        "twin",
+                        Marked.class,
+                        WriteMode.upsert("id").deletingMarked("gone").mirroring())));
+        assertCopied("twin", Id.class);
+    }
+
+    @Test
+    void idsAreWrittenToAnIdentityColumn() throws Exception {
+        createItems(Kind.POSTGRES);
+        sql(Kind.POSTGRES, "CREATE TABLE twin (id int GENERATED ALWAYS AS IDENTITY (START 7) PRIMARY KEY)");
+        copy(Id.class, WriteMode.upsert("id"));
+        assertCopied("twin", Id.class);
+    }
+
+    /** The password is fetched for each connection, so both tables grow between any two. */
+    @Test
+    void allTablesShareOneSnapshotOnOneConnection() throws Exception {
+        createItems(Kind.POSTGRES);
+        sql(Kind.POSTGRES, "CREATE TABLE other AS TABLE items");
+        Jdbc target = Jdbc.database("jdbc:sqlite:" + directory.resolve("target.db"));
+        try (Connection writer = DriverManager.getConnection(databases.url(Kind.POSTGRES))) {
+            shop = shop.maxConnections(2).password(() -> {
+                Clients.sql(
+                        writer,
+                        "WITH added AS (INSERT INTO items SELECT txid_current() RETURNING id) INSERT INTO other TABLE added");
+                return null;
+            });
+            WriteMode append = WriteMode.append().creatingTable();
+            run(plan -> {
+                plan.read(news("items", Id.class)).write(target.table("a", Id.class, append));
+                plan.read(news("other", Id.class)).write(target.table("b", Id.class, append));
+                plan.read(shop.rows("other", Id.class)).write(target.table("c", Id.class, append));
+            });
+        }
+        assertEquals(List.of(), told);
+        assertEquals(rows(target.rows("a", Id.class)), rows(target.rows("b", Id.class)));
+        assertEquals(rows(target.rows("a", Id.class)), rows(target.rows("c", Id.class)));
+    }
+
+    @Test
+    void aLongReportStopsNoUpsertAndItsLateRowIsNotLost() throws Exception {
+        createItems(Kind.POSTGRES);
+        sql(Kind.POSTGRES, "ALTER TABLE items ADD updated timestamptz DEFAULT now()");
+        try (Connection report = DriverManager.getConnection(databases.url(Kind.POSTGRES))) {
+            report.setAutoCommit(false);
+            Clients.sql(report, "SELECT 1");
+            sql(Kind.POSTGRES, "INSERT INTO items (id) VALUES (3)");
+            run(plan -> plan.read(shop.retryFor(Duration.ZERO)
+                            .incrementalRows("items", "updated", Id.class, directory + "/position"))
+                    .write(shop.table("twin", Id.class, WriteMode.upsert("id").creatingTable())));
+            assertCopied("twin", Id.class);
+            Clients.sql(report, "INSERT INTO items (id) VALUES (4)");
+            report.commit();
+        }
+        run(program);
+        assertCopied("twin", Id.class);
+    }
+}
