@@ -258,11 +258,23 @@ public final class LocalStorage implements OutputStorage {
     }
 
     private record LocalInputFile(FileChannel channel, long length) implements InputFile {
+        /** The JDK reads through a native buffer of the requested size. One of this size stays in a core's own cache. */
+        private static final int PIECE = 128 << 10;
+
         @Override
         public int read(long position, byte[] target, int offset, int count) throws IOException {
-            return position >= length
-                    ? -1
-                    : channel.read(ByteBuffer.wrap(target, offset, (int) Math.min(count, length - position)), position);
+            if (position >= length) {
+                return -1;
+            }
+            int wanted = (int) Math.min(count, length - position);
+            for (int done = 0, read; done < wanted; done += read) {
+                read = channel.read(
+                        ByteBuffer.wrap(target, offset + done, Math.min(PIECE, wanted - done)), position + done);
+                if (read < 0) {
+                    return done > 0 ? done : -1;
+                }
+            }
+            return wanted;
         }
 
         @Override
