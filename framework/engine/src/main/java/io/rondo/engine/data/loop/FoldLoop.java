@@ -60,6 +60,11 @@ public abstract class FoldLoop {
         waiting += count;
     }
 
+    /** Says that the caller has given this many groups their first state. */
+    public final void begun(int count) {
+        waiting -= count;
+    }
+
     /** Says that all groups have been removed. */
     public final void clear() {
         waiting = 0;

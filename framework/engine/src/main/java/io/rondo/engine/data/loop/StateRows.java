@@ -28,6 +28,7 @@ public final class StateRows {
     }
 
     private static final int WORDS_PER_LINE = 8;
+    private static final int BLOCK = 256;
 
     private final int stride;
     private final Column words = Column.ofNumbers(0);
@@ -81,6 +82,25 @@ public final class StateRows {
         return sum;
     }
 
+    /** Copies a range of groups into a column for each primitive, in blocks that stay in the cache for all columns. */
+    public Column[] toColumns(int from, int count) {
+        Column[] columns = new Column[stride];
+        Arrays.setAll(columns, word -> Column.ofNumbers(count));
+        for (int done = 0; done < count; done += BLOCK) {
+            for (int word = 0; word < stride; word++) {
+                copy(from * stride + word, columns[word].numbers, done, Math.min(count, done + BLOCK));
+            }
+        }
+        return columns;
+    }
+
+    private void copy(int first, long[] target, int from, int to) {
+        long[] all = words.numbers;
+        for (int row = from; row < to; row++) {
+            target[row] = all[first + row * stride];
+        }
+    }
+
     /** The columns of one state: that of all primitives, and its own for the rest. */
     public final class State {
         private final Shape shape;
@@ -127,14 +147,9 @@ public final class StateRows {
             return columns[column] != words;
         }
 
-        /** Copies a range of groups of a column that it does not own into an ordinary one. */
-        public Column copyOf(int column, int from, int count) {
-            Column copy = Column.ofNumbers(count);
-            int at = from * stride + place.first + primitivesBefore(shape, column);
-            for (int i = 0; i < count; i++, at += stride) {
-                copy.numbers[i] = words.numbers[at];
-            }
-            return copy;
+        /** Where a column that it does not own is among those of {@link StateRows#toColumns}. */
+        public int indexOf(int column) {
+            return place.first + primitivesBefore(shape, column);
         }
     }
 }

@@ -9,13 +9,14 @@ import java.util.Arrays;
 
 /**
  * Adds compact decimals to their {@link DecimalTotal}s in place, without the {@code BigDecimal} that a {@link FoldLoop}
- * makes for each row. It leaves to that loop the first number of a group, another scale, and a sum that overflows.
+ * makes for each row. It leaves to that loop another scale, and a sum that overflows.
  */
 final class DecimalSums {
-    // The primitives of a total, in the order of its components.
+    // The components of a total.
     private static final int COUNT = 0;
     private static final int UNSCALED = 1;
     private static final int SCALE = 2;
+    private static final int REST = 3;
 
     private static final int FEW_GROUPS = 128;
 
@@ -24,6 +25,12 @@ final class DecimalSums {
 
     private static final int NUMBER_BITS = Long.SIZE - 1 - 2 * COUNT_BITS;
 
+    private final StateRows.State totals;
+    private final FoldLoop loop;
+
+    /** Has 1 for each group whose total is null. */
+    private final Column missing;
+
     private final long[] subtotals = new long[FEW_GROUPS];
 
     /** The rows that were left, and their groups. */
@@ -31,30 +38,36 @@ final class DecimalSums {
 
     final int[] otherGroups = new int[Column.BATCH_ROWS];
 
+    DecimalSums(StateRows.State totals, FoldLoop loop) {
+        this.totals = totals;
+        this.loop = loop;
+        this.missing = totals.columns()[REST + 1];
+    }
+
     /** Returns the number of rows that it has left. */
-    int add(Column decimals, int[] rows, int[] groups, int count, StateRows.State totals) {
-        if (count >= FEW_GROUPS
-                && groups[0] < FEW_GROUPS
-                && decimals.nulls == null
-                && addSubtotals(decimals.numbers, rows, groups, count, totals)) {
+    int add(Column decimals, int[] rows, int[] groups, int count) {
+        boolean[] nulls = decimals.nulls;
+        if (nulls == null) {
+            return add(decimals.numbers, rows, groups, count);
+        }
+        int present = 0;
+        for (int i = 0; i < count; i++) { // without a branch, which the processor could not predict
+            otherRows[present] = rows[i];
+            otherGroups[present] = groups[i];
+            present += nulls[rows[i]] ? 0 : 1;
+        }
+        return add(decimals.numbers, otherRows, otherGroups, present);
+    }
+
+    private int add(long[] decimals, int[] rows, int[] groups, int count) {
+        if (count >= FEW_GROUPS && groups[0] < FEW_GROUPS && addSubtotals(decimals, rows, groups, count)) {
             return 0;
         }
         long[] words = totals.words();
         int others = 0;
         for (int i = 0; i < count; i++) {
-            if (decimals.isNull(rows[i])) {
-                continue;
-            }
-            long decimal = decimals.numbers[rows[i]];
-            long unscaled = Compact.unscaled(decimal);
-            int at = totals.start(groups[i]);
-            long before = words[at + UNSCALED];
-            long sum = before + unscaled;
-            boolean fits = ((before ^ sum) & (unscaled ^ sum)) >= 0;
-            if (fits && words[at + COUNT] > 0 && words[at + SCALE] == Compact.scale(decimal)) {
-                words[at + COUNT]++;
-                words[at + UNSCALED] = sum;
-            } else {
+            long decimal = decimals[rows[i]];
+            if (!add(words, groups[i], 1, Compact.unscaled(decimal), Compact.scale(decimal))) {
                 otherRows[others] = rows[i];
                 otherGroups[others++] = groups[i];
             }
@@ -62,8 +75,46 @@ final class DecimalSums {
         return others;
     }
 
+    private boolean add(long[] words, int group, long count, long unscaled, long scale) {
+        int at = totals.start(group);
+        long before = words[at + UNSCALED];
+        long sum = before + unscaled;
+        if (words[at + COUNT] == 0) {
+            words[at + SCALE] = scale;
+            missing.numbers[group] = 0;
+            loop.begun(1);
+        } else if (words[at + SCALE] != scale || ((before ^ sum) & (unscaled ^ sum)) < 0) {
+            return false;
+        }
+        words[at + COUNT] += count;
+        words[at + UNSCALED] = sum;
+        return true;
+    }
+
+    /** The same for the totals of other tables. A null total has the count 0. */
+    int addTotals(Column[] given, int[] rows, int[] groups, int count) {
+        long[] words = totals.words();
+        long[] counts = given[COUNT].numbers;
+        int others = 0;
+        for (int i = 0; i < count; i++) {
+            int row = rows[i];
+            if (counts[row] > 0
+                    && !(given[REST].isNull(row)
+                            && add(
+                                    words,
+                                    groups[i],
+                                    counts[row],
+                                    given[UNSCALED].numbers[row],
+                                    given[SCALE].numbers[row]))) {
+                otherRows[others] = row;
+                otherGroups[others++] = groups[i];
+            }
+        }
+        return others;
+    }
+
     /** Few groups take one addition for each row, and are checked once. Returns false, with no change, if a check fails. */
-    private boolean addSubtotals(long[] decimals, int[] rows, int[] groups, int count, StateRows.State totals) {
+    private boolean addSubtotals(long[] decimals, int[] rows, int[] groups, int count) {
         long[] sums = subtotals;
         Arrays.fill(sums, 0);
         long first = decimals[rows[0]];
@@ -80,10 +131,10 @@ final class DecimalSums {
         return lastGroup < FEW_GROUPS
                 && Compact.scale(differences) == 0
                 && Compact.unscaled(magnitudes) >> NUMBER_BITS == 0
-                && addToTotals(lastGroup, Compact.scale(first), totals);
+                && addToTotals(lastGroup, Compact.scale(first));
     }
 
-    private boolean addToTotals(int lastGroup, int scale, StateRows.State totals) {
+    private boolean addToTotals(int lastGroup, int scale) {
         long[] words = totals.words();
         for (int group = 0; group <= lastGroup; group++) {
             int at = totals.start(group);

@@ -20,7 +20,7 @@ import java.util.List;
 public final class FoldTable extends GroupTable {
 
     /** With more groups, the columns of a usual table no longer fit into a core's own cache. */
-    static final int CACHED_GROUPS = 1 << 14;
+    public static final int CACHED_GROUPS = 1 << 14;
 
     @SuppressWarnings("unused") // see Column.readAhead
     private long touched;
@@ -39,7 +39,7 @@ public final class FoldTable extends GroupTable {
     private long rowsInAll;
     private long bytes;
 
-    /** @param sums null unless the part adds a column of decimals */
+    /** @param sums null unless the part adds a column of decimals, or their totals */
     private record Part(Shape shape, StateRows.State state, RowGetter values, FoldLoop loop, DecimalSums sums) {
         Column[] states() {
             return state.columns();
@@ -60,14 +60,10 @@ public final class FoldTable extends GroupTable {
             RowGetter getter = part.state().type() == Long.class ? new LongStates() : state.getter();
             boolean addsDecimals = part.state().type() == DecimalTotal.class
                     && part.state().isRecord()
-                    && input.values.type() == BigDecimal.class
+                    && (input.values.type() == BigDecimal.class || input.start == FoldLoop.SAME)
                     && input.of == FoldLoop.SAME;
-            parts.add(new Part(
-                    part.state(),
-                    state,
-                    in,
-                    FoldLoop.of(input.of, input.start, part.merge(), in, getter, state.setter()),
-                    addsDecimals ? new DecimalSums() : null));
+            FoldLoop loop = FoldLoop.of(input.of, input.start, part.merge(), in, getter, state.setter());
+            parts.add(new Part(part.state(), state, in, loop, addsDecimals ? new DecimalSums(state, loop) : null));
         }
         this.range = new ColumnBuffer(ofStates.width(), 0);
     }
@@ -102,10 +98,11 @@ public final class FoldTable extends GroupTable {
 
     /** Fills those in, with a range of groups. */
     private Column[] withPrimitives(Column[] all, int from, int count) {
+        Column[] copies = primitives.toColumns(from, count);
         int index = 0;
         for (Part part : parts) {
             for (int i = 0; i < part.shape.width(); i++, index++) {
-                all[index] = part.state.owns(i) ? all[index] : part.state.copyOf(i, from, count);
+                all[index] = part.state.owns(i) ? all[index] : copies[part.state.indexOf(i)];
             }
         }
         return all;
@@ -172,8 +169,10 @@ public final class FoldTable extends GroupTable {
     /** Merges the rows of the last batch into one part's states. */
     public void merge(int index, Column[] values, int[] rows, int count, Cursor cursor) throws Exception {
         Part part = parts.get(index);
-        if (part.sums != null && values[0].compact != null) {
-            int others = part.sums.add(values[0], rows, groups, count, part.state);
+        if (part.sums != null && (values.length > 1 || values[0].compact != null)) {
+            int others = values.length > 1
+                    ? part.sums.addTotals(values, rows, groups, count)
+                    : part.sums.add(values[0], rows, groups, count);
             runLoop(part, values, part.sums.otherRows, part.sums.otherGroups, others, cursor);
         } else {
             runLoop(part, values, rows, groups, count, cursor);
