@@ -215,6 +215,7 @@ final class FoldSender implements BatchOperator {
     @Override
     public void finish() throws Exception {
         flush();
+        table.release();
         host.cursor().leave();
         if (shuffle != null) {
             host.sent(chunks != null ? offered : offered - emitted);

@@ -1,8 +1,11 @@
 package io.rondo.engine.executed.operator;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.table.FoldTable;
+import io.rondo.engine.executed.table.Texts;
 import io.rondo.engine.planned.usage.CopiedComponents;
 import io.rondo.engine.planned.usage.CopiedComponents.Source;
 import java.io.IOException;
@@ -94,6 +97,9 @@ final class PassingColumns {
             }
             to.packed = from.packed;
             to.copy(from, rows, places, count);
+            if (to.compact == Compact.TEXT && from.capacity() > FoldTable.CACHED_GROUPS) {
+                Texts.readAhead(to, places, count);
+            }
             if (to.objects != null && (from.codes != null || from.capacity() <= MAX_CODES)) {
                 to.codes = to.codes == null ? new long[Column.BATCH_ROWS] : to.codes;
                 for (int j = 0; j < count; j++) {

@@ -57,6 +57,9 @@ final class RowOrder {
     /** Where the ranges end that are sorted one by one; null unless the groups were found. */
     private int[] ends;
 
+    /** The keys of these ranges; null unless they are whole keys. */
+    private long[] keysOfRanges;
+
     private int nextRange;
     private int sorted;
 
@@ -77,7 +80,7 @@ final class RowOrder {
         }
     }
 
-    /** @param keys rows with equal keys may get the same span in it */
+    /** @param keys may be left with the bytes of the distinct keys alone; see {@link #sharesKeys} */
     RowOrder(Column keys, int size, Codec<?> codec) {
         Optional<EncodedOrder> ownOrder = codec.order();
         this.keys = keys;
@@ -123,9 +126,11 @@ final class RowOrder {
         for (int from = 0; from < size; from += found.length) {
             findGroups(table, from, Math.min(found.length, size - from), groups);
             if (table.bytes() > (long) (BYTES_PER_ROW - 2 * Integer.BYTES) * size) {
+                table.release();
                 return false;
             }
         }
+        table.release();
         Column distinct = table.columns()[0];
         int[] inOrder = IntStream.range(0, table.size()).toArray();
         new PointerSort(new Spans(distinct)).sort(inOrder, 0, inOrder.length);
@@ -139,12 +144,14 @@ final class RowOrder {
             next[inOrder[i]] = start;
         }
         for (int from = 0; from < size; from += found.length) {
-            place(groups, from, Math.min(size, from + found.length), next, distinct.numbers);
+            place(groups, from, Math.min(size, from + found.length), next);
         }
         SpareArrays.offer(groups);
         if (!keysGoOn) {
             SpareArrays.offer(keys.packed.bytes);
             keys.packed = distinct.packed;
+            keysOfRanges = new long[inOrder.length];
+            Arrays.setAll(keysOfRanges, range -> distinct.numbers[inOrder[range]]);
             sorted = size;
         }
         return true;
@@ -164,19 +171,27 @@ final class RowOrder {
         }
     }
 
-    /** Whole keys are replaced by those of the table, so that a reader finds them equal without their bytes. */
-    private void place(int[] groups, int from, int to, int[] next, long[] distinct) {
+    private void place(int[] groups, int from, int to, int[] next) {
         for (int row = from; row < to; row++) {
             rows[next[groups[row]]++] = row;
         }
-        for (int row = from; !keysGoOn && row < to; row++) {
-            keys.numbers[row] = distinct[groups[row]];
-        }
     }
 
-    /** Whether equal keys have the same span. */
+    /** Whether the spans of the keys come from {@link #listKeys}, and not from their column. */
     boolean sharesKeys() {
-        return ends != null && !keysGoOn;
+        return keysOfRanges != null;
+    }
+
+    /** Gives equal keys the same span, so that a reader finds them equal without their bytes. No call may begin before the last. */
+    void listKeys(int from, int count, long[] spans) {
+        while (ends[nextRange] <= from) {
+            nextRange++;
+        }
+        for (int range = nextRange, start = 0; start < count; range++) {
+            int end = Math.min(count, ends[range] - from);
+            Arrays.fill(spans, start, end, keysOfRanges[range]);
+            start = end;
+        }
     }
 
     /** Lists the rows that have the next places in the order. */

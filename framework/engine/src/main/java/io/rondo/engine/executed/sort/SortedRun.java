@@ -6,6 +6,7 @@ import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.executed.table.SpareArrays;
 import io.rondo.engine.executed.table.Texts;
+import java.util.BitSet;
 
 /**
  * Rows in memory, in the order of their keys. Only the rows' numbers are sorted. The columns stay where they are, and
@@ -15,6 +16,10 @@ final class SortedRun implements Run {
     private final ColumnBuffer rows;
     private final RowOrder order;
     private final Column[] batch;
+
+    /** The columns whose texts are {@linkplain Texts#inline inlined}. */
+    private final BitSet inlined = new BitSet();
+
     private final int[] listed = new int[Column.BATCH_ROWS];
     private int given;
     private boolean closed;
@@ -26,6 +31,9 @@ final class SortedRun implements Run {
         for (int i = 0; i < batch.length; i++) {
             if (rows.columns()[i] != null) {
                 batch[i] = rows.columns()[i].alike(Column.BATCH_ROWS);
+                inlined.set(
+                        i,
+                        i != FlatRows.KEYS && batch[i].packed != null && Texts.inline(rows.columns()[i], rows.size()));
             }
         }
     }
@@ -40,7 +48,7 @@ final class SortedRun implements Run {
         long bytes = 0;
         for (int i = 0; i < batch.length; i++) {
             if (batch[i] != null) {
-                batch[i].copy(rows.columns()[i], listed, Column.ALL_ROWS, count);
+                gather(i, count);
                 bytes += batch[i].packed == null ? 0 : textBytes(batch[i], count);
             }
         }
@@ -48,13 +56,24 @@ final class SortedRun implements Run {
         for (int i = 0; i < batch.length; i++) {
             if (i == FlatRows.KEYS && order.sharesKeys()) {
                 batch[i].packed = rows.columns()[i].packed;
-            } else if (batch[i] != null && batch[i].packed != null) {
+            } else if (batch[i] != null && batch[i].packed != null && !inlined.get(i)) {
                 batch[i].packed.position = 0;
                 Texts.copy(rows.columns()[i].packed.bytes, batch[i].numbers, 0, count, batch[i].packed);
             }
         }
         given += count;
         return count;
+    }
+
+    private void gather(int column, int count) {
+        if (column == FlatRows.KEYS && order.sharesKeys()) {
+            order.listKeys(given, count, batch[column].numbers);
+            return;
+        }
+        batch[column].copy(rows.columns()[column], listed, Column.ALL_ROWS, count);
+        if (inlined.get(column)) {
+            Texts.expand(batch[column], count);
+        }
     }
 
     private static long textBytes(Column texts, int count) {

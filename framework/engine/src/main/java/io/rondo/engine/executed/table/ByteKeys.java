@@ -133,7 +133,6 @@ public final class ByteKeys implements KeyTable {
             int some = Math.min(READ_AHEAD, count - from);
             reserve(some);
             Column keys = packed(batch, rows, from, some);
-            keys.packed.ensure(INLINE);
             byte[] bytes = keys.packed.bytes;
             for (int i = 0; i < some; i++) {
                 hashes[i] = hash(bytes, keys.start(rows[from + i]), keys.length(rows[from + i]));
@@ -147,8 +146,12 @@ public final class ByteKeys implements KeyTable {
         }
     }
 
+    /** The encodings of some keys, with room for {@link #INLINE} bytes after the last. */
     private Column packed(Column keys, int[] rows, int from, int count) {
         if (!strings) {
+            keys.packed.ensure(INLINE);
+            return keys;
+        } else if (keys.compact != null && canStayInPlace(keys, rows, from, count)) {
             return keys;
         }
         ByteOutput out = texts.packed;
@@ -163,7 +166,19 @@ public final class ByteKeys implements KeyTable {
             }
             texts.numbers[rows[i]] = Column.span(start, out.position);
         }
+        out.ensure(INLINE);
         return texts;
+    }
+
+    private static boolean canStayInPlace(Column texts, int[] rows, int from, int count) {
+        int lastEnd = texts.packed.bytes.length - INLINE;
+        for (int i = from; i < from + count; i++) {
+            int row = rows[i];
+            if (texts.isNull(row) || !isOwnEncoding(texts, row) || texts.start(row) + texts.length(row) > lastEnd) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** A slot may lie in two lines of the cache. */
@@ -234,9 +249,11 @@ public final class ByteKeys implements KeyTable {
             return;
         }
         long[] before = slots;
-        slots = new long[2 * before.length];
+        int used = SLOT * (mask + 1);
+        slots = SpareArrays.longs(2 * used);
+        Arrays.fill(slots, 0, 2 * used, 0);
         mask = 2 * mask + 1;
-        for (int from = 0; from < before.length; from += SLOT) {
+        for (int from = 0; from < used; from += SLOT) {
             if (before[from] != 0) {
                 int index = home(before[from]);
                 while (slots[SLOT * index] != 0) {
@@ -245,6 +262,7 @@ public final class ByteKeys implements KeyTable {
                 System.arraycopy(before, from, slots, SLOT * index, SLOT);
             }
         }
+        SpareArrays.offer(before);
     }
 
     @Override
@@ -268,5 +286,11 @@ public final class ByteKeys implements KeyTable {
         recent.clear();
         known.position = 0;
         size = 0;
+    }
+
+    @Override
+    public void release() {
+        SpareArrays.offer(slots);
+        slots = null;
     }
 }

@@ -111,4 +111,9 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
 
     /** Removes all groups, and keeps the arrays. */
     public abstract void clear();
+
+    /** Leaves its large arrays to later tables. To be called last. */
+    public final void release() {
+        keys.release();
+    }
 }

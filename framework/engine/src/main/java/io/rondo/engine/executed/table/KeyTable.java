@@ -26,4 +26,7 @@ interface KeyTable {
 
     /** Removes all keys, and keeps the arrays. */
     void clear();
+
+    /** Leaves its large arrays to later tables. It cannot be searched or cleared after that. */
+    default void release() {}
 }

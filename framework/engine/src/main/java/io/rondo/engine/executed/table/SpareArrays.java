@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntFunction;
 
 /**
- * The large arrays of finished sorts, for later ones: fresh arrays would have to be paged in, zeroed and moved by the
+ * The large arrays of finished sorts and tables, for later ones: fresh arrays would have to be paged in, zeroed and moved by the
  * collector. The references are weak, so they keep no memory from other uses. An array that it gives may be a little
  * longer than wanted, and may hold anything. Thread-safe.
  */

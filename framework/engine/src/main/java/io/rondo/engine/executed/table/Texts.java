@@ -37,9 +37,7 @@ public final class Texts {
             sum += source[Math.min(source.length - 1, start)]
                     + source[Math.min(source.length - 1, start + Math.max(SHORT - 1, (int) spans[i]))];
         }
-        if (sum == Integer.MIN_VALUE) { // hardly ever, so that the threads do not compete for the field
-            touched = sum;
-        }
+        keep(sum);
         out.ensure(Math.toIntExact(bytes + SHORT));
         byte[] target = out.bytes;
         int at = out.position;
@@ -56,6 +54,69 @@ public final class Texts {
             }
             spans[i] = Column.span(at, at + length);
             at += length;
+        }
+        out.position = at;
+    }
+
+    /** Brings the beginnings of the listed texts into the cache. A span of a null row may point anywhere. */
+    public static void readAhead(Column texts, int[] rows, int count) {
+        byte[] bytes = texts.packed.bytes;
+        int sum = 0;
+        for (int i = 0; i < count && bytes.length > 0; i++) {
+            sum += bytes[Math.min(bytes.length - 1, texts.start(rows[i]) & Integer.MAX_VALUE)];
+        }
+        keep(sum);
+    }
+
+    private static void keep(int sum) {
+        if (sum == Integer.MIN_VALUE) { // hardly ever, so that the threads do not compete for the field
+            touched = sum;
+        }
+    }
+
+    /**
+     * Replaces each span by its text and length, if no text has more than seven bytes, as encoded numbers seldom have.
+     * Fetching a row then misses the cache once and not twice. Returns whether it has.
+     */
+    public static boolean inline(Column texts, int size) {
+        for (int from = 0; from < size; from += Column.BATCH_ROWS) {
+            if (!fitInline(texts, from, Math.min(size, from + Column.BATCH_ROWS))) {
+                return false;
+            }
+        }
+        texts.packed.ensure(Long.BYTES);
+        for (int from = 0; from < size; from += Column.BATCH_ROWS) {
+            inline(texts, from, Math.min(size, from + Column.BATCH_ROWS));
+        }
+        return true;
+    }
+
+    private static void inline(Column texts, int from, int to) {
+        byte[] bytes = texts.packed.bytes;
+        for (int row = from; row < to; row++) {
+            texts.numbers[row] = (long) LONGS.get(bytes, texts.start(row)) << Byte.SIZE | texts.length(row);
+        }
+    }
+
+    private static boolean fitInline(Column texts, int from, int to) {
+        int lengths = 0;
+        for (int row = from; row < to; row++) {
+            lengths |= texts.length(row);
+        }
+        return lengths < Long.BYTES;
+    }
+
+    /** Gives the first rows, which were copied from an {@linkplain #inline inlined} column, bytes and spans again. */
+    public static void expand(Column texts, int count) {
+        ByteOutput out = texts.packed;
+        out.position = 0;
+        out.ensure(Long.BYTES * count + SHORT);
+        int at = 0;
+        for (int row = 0; row < count; row++) {
+            int end = at + (byte) texts.numbers[row];
+            LONGS.set(out.bytes, at, texts.numbers[row] >>> Byte.SIZE);
+            texts.numbers[row] = Column.span(at, end);
+            at = end;
         }
         out.position = at;
     }

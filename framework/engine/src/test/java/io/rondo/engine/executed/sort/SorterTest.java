@@ -50,6 +50,7 @@ class SorterTest {
     record Row(
             int number,
             String text,
+            String code,
             Double score,
             LocalDate day,
             DayOfWeek weekday,
@@ -112,6 +113,7 @@ class SorterTest {
             Row row = new Row(
                     number,
                     orNull("é".repeat(rarely() ? 120_000 : random.nextInt(9))),
+                    orNull(("\0é" + number + "abc").substring(0, random.nextInt(7))),
                     orNull(random.nextGaussian()),
                     orNull(LocalDate.ofEpochDay(random.nextInt(-900_000, 900_000))),
                     orNull(DayOfWeek.of(1 + random.nextInt(7))),
