@@ -60,9 +60,9 @@ public abstract class FoldLoop {
         waiting += count;
     }
 
-    /** Says that the caller has given this many groups their first state. */
-    public final void begun(int count) {
-        waiting -= count;
+    /** Says that the caller has given a group its first state. */
+    public final void begun() {
+        waiting--;
     }
 
     /** Says that all groups have been removed. */

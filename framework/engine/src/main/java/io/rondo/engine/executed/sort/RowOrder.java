@@ -182,7 +182,7 @@ final class RowOrder {
         return keysOfRanges != null;
     }
 
-    /** Gives equal keys the same span, so that a reader finds them equal without their bytes. No call may begin before the last. */
+    /** Gives equal keys the same span, so that a reader finds them equal without their bytes. {@code from} must never decrease. */
     void listKeys(int from, int count, long[] spans) {
         while (ends[nextRange] <= from) {
             nextRange++;

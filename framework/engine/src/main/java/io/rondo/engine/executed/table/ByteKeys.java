@@ -281,8 +281,7 @@ public final class ByteKeys implements KeyTable {
 
     @Override
     public void clear() {
-        Arrays.fill(slots, 0);
-
+        Arrays.fill(slots, 0, SLOT * (mask + 1), 0);
         recent.clear();
         known.position = 0;
         size = 0;

@@ -9,7 +9,7 @@ import java.util.Arrays;
 
 /**
  * Adds compact decimals to their {@link DecimalTotal}s in place, without the {@code BigDecimal} that a {@link FoldLoop}
- * makes for each row. It leaves to that loop another scale, and a sum that overflows.
+ * makes for each row. It leaves to that loop another scale, a sum that overflows, and a total with a rest.
  */
 final class DecimalSums {
     // The components of a total.
@@ -26,7 +26,9 @@ final class DecimalSums {
     private static final int NUMBER_BITS = Long.SIZE - 1 - 2 * COUNT_BITS;
 
     private final StateRows.State totals;
-    private final FoldLoop loop;
+
+    /** Is run for each group that gets its first number. */
+    private final Runnable begun;
 
     /** Has 1 for each group whose total is null. */
     private final Column missing;
@@ -38,9 +40,9 @@ final class DecimalSums {
 
     final int[] otherGroups = new int[Column.BATCH_ROWS];
 
-    DecimalSums(StateRows.State totals, FoldLoop loop) {
+    DecimalSums(StateRows.State totals, Runnable begun) {
         this.totals = totals;
-        this.loop = loop;
+        this.begun = begun;
         this.missing = totals.columns()[REST + 1];
     }
 
@@ -67,7 +69,7 @@ final class DecimalSums {
         int others = 0;
         for (int i = 0; i < count; i++) {
             long decimal = decimals[rows[i]];
-            if (!add(words, groups[i], 1, Compact.unscaled(decimal), Compact.scale(decimal))) {
+            if (!tryAdd(words, groups[i], 1, Compact.unscaled(decimal), Compact.scale(decimal))) {
                 otherRows[others] = rows[i];
                 otherGroups[others++] = groups[i];
             }
@@ -75,14 +77,14 @@ final class DecimalSums {
         return others;
     }
 
-    private boolean add(long[] words, int group, long count, long unscaled, long scale) {
+    private boolean tryAdd(long[] words, int group, long count, long unscaled, long scale) {
         int at = totals.start(group);
         long before = words[at + UNSCALED];
         long sum = before + unscaled;
         if (words[at + COUNT] == 0) {
             words[at + SCALE] = scale;
             missing.numbers[group] = 0;
-            loop.begun(1);
+            begun.run();
         } else if (words[at + SCALE] != scale || ((before ^ sum) & (unscaled ^ sum)) < 0) {
             return false;
         }
@@ -91,7 +93,7 @@ final class DecimalSums {
         return true;
     }
 
-    /** The same for the totals of other tables. A null total has the count 0. */
+    /** Adds the totals of other tables, and returns the number of rows that it has left. A null total has the count 0. */
     int addTotals(Column[] given, int[] rows, int[] groups, int count) {
         long[] words = totals.words();
         long[] counts = given[COUNT].numbers;
@@ -100,7 +102,7 @@ final class DecimalSums {
             int row = rows[i];
             if (counts[row] > 0
                     && !(given[REST].isNull(row)
-                            && add(
+                            && tryAdd(
                                     words,
                                     groups[i],
                                     counts[row],

@@ -63,7 +63,8 @@ public final class FoldTable extends GroupTable {
                     && (input.values.type() == BigDecimal.class || input.start == FoldLoop.SAME)
                     && input.of == FoldLoop.SAME;
             FoldLoop loop = FoldLoop.of(input.of, input.start, part.merge(), in, getter, state.setter());
-            parts.add(new Part(part.state(), state, in, loop, addsDecimals ? new DecimalSums(state, loop) : null));
+            parts.add(
+                    new Part(part.state(), state, in, loop, addsDecimals ? new DecimalSums(state, loop::begun) : null));
         }
         this.range = new ColumnBuffer(ofStates.width(), 0);
     }
@@ -169,8 +170,9 @@ public final class FoldTable extends GroupTable {
     /** Merges the rows of the last batch into one part's states. */
     public void merge(int index, Column[] values, int[] rows, int count, Cursor cursor) throws Exception {
         Part part = parts.get(index);
-        if (part.sums != null && (values.length > 1 || values[0].compact != null)) {
-            int others = values.length > 1
+        boolean areTotals = values.length > 1; // a decimal has one column
+        if (part.sums != null && (areTotals || values[0].compact != null)) {
+            int others = areTotals
                     ? part.sums.addTotals(values, rows, groups, count)
                     : part.sums.add(values[0], rows, groups, count);
             runLoop(part, values, part.sums.otherRows, part.sums.otherGroups, others, cursor);

@@ -75,8 +75,9 @@ public final class Texts {
     }
 
     /**
-     * Replaces each span by its text and length, if no text has more than seven bytes, as encoded numbers seldom have.
-     * Fetching a row then misses the cache once and not twice. Returns whether it has.
+     * Replaces each span by the text itself, and returns true, if no text has more than seven bytes. Most encoded numbers
+     * are that short. Fetching a row then misses the cache once and not twice. The lowest byte of the word is the length,
+     * the text follows, and the bytes above the text mean nothing.
      */
     public static boolean inline(Column texts, int size) {
         for (int from = 0; from < size; from += Column.BATCH_ROWS) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -202,9 +203,9 @@ class CompactColumnsTest {
         Shape shape = Shape.of(DecimalTotal.class);
         StateRows words = new StateRows(List.of(shape));
         StateRows.State totals = words.add(shape);
-        List<DecimalTotal> before = List.of(
+        List<DecimalTotal> before = Arrays.asList(
                 new DecimalTotal(2, 150, 2, BigDecimal.TEN),
-                new DecimalTotal(0, 0, 2, null),
+                null,
                 new DecimalTotal(1, 150, 3, null),
                 new DecimalTotal(1, Long.MAX_VALUE - 24, 2, null),
                 new DecimalTotal(1, 150, 2, null));
@@ -217,20 +218,33 @@ class CompactColumnsTest {
         setter.bind(totals.columns(), count);
         Column decimals = Column.ofCompact(Compact.DECIMAL, count);
         for (int row = 0; row < count; row++) {
-            setter.set(row, before.get(row));
+            setter.set(row, row == 1 ? new DecimalTotal(0, 0, 0, null) : before.get(row));
             decimals.setNumber(row, Compact.decimal(25, 2));
         }
         decimals.setNull(4);
+        totals.columns()[shape.width() - 1].numbers[1] = 1; // as in a new group, the total is null
 
-        DecimalSums sums = new DecimalSums();
-        int left = sums.add(decimals, Column.ALL_ROWS, Column.ALL_ROWS, count, totals);
+        AtomicInteger begun = new AtomicInteger();
+        DecimalSums sums = new DecimalSums(totals, begun::incrementAndGet);
+        int left = sums.add(decimals, Column.ALL_ROWS, Column.ALL_ROWS, count);
 
-        assertArrayEquals(new int[] {1, 2, 3}, Arrays.copyOf(sums.otherRows, left));
+        assertArrayEquals(new int[] {2, 3}, Arrays.copyOf(sums.otherRows, left));
         RowGetter getter = totals.getter();
         getter.bind(totals.columns());
         assertEquals(new DecimalTotal(3, 175, 2, BigDecimal.TEN), getter.get(0));
+        assertEquals(new DecimalTotal(1, 25, 2, null), getter.get(1));
+        assertEquals(1, begun.get());
         assertEquals(
-                before.subList(1, count),
-                IntStream.range(1, count).mapToObj(getter::get).toList());
+                before.subList(2, count),
+                IntStream.range(2, count).mapToObj(getter::get).toList());
+
+        Column[] sent = shape.allocate(count);
+        RowSetter sender = shape.setter();
+        sender.bind(sent, count);
+        IntStream.range(0, count).forEach(row -> sender.set(row, before.get(row)));
+        left = sums.addTotals(sent, Column.ALL_ROWS, new int[] {1, 1, 1, 1, 1}, count);
+
+        assertArrayEquals(new int[] {0, 2, 3}, Arrays.copyOf(sums.otherRows, left));
+        assertEquals(new DecimalTotal(2, 175, 2, null), getter.get(1));
     }
 }
