@@ -155,7 +155,7 @@ public final class MemoryService {
     }
 
     private synchronized void unwatch(Watcher watcher) {
-        watchers.remove(watcher);
+        watchers.removeIf(other -> other.calls() == watcher.calls());
     }
 
     private void membersChanged() {

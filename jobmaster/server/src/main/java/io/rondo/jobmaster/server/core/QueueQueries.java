@@ -29,10 +29,8 @@ final class QueueQueries {
     /** Null until it is needed; it is the same for all jobs of a list. */
     private String holders;
 
-    private record Needs(int level, boolean earlierWorkers) {}
-
-    /** By what a job needs: the workers that are not being drained, and whether they can run it. */
-    private final Map<Needs, Map<Boolean, List<Workers.Worker>>> byNeeds = new HashMap<>();
+    /** By a job's level and its need for earlier workers: the workers that are not being drained, and whether they can run it. */
+    private final Map<Map.Entry<Integer, Boolean>, Map<Boolean, List<Workers.Worker>>> byNeeds = new HashMap<>();
 
     QueueQueries(JobMasterState state, Workers workers, ShareTree shares, long now) {
         shares.refresh(now);
@@ -81,7 +79,7 @@ final class QueueQueries {
 
     private List<Workers.Worker> workersFor(Job job, boolean able) {
         return byNeeds.computeIfAbsent(
-                        new Needs(workers.levelFor(job), job.needsEarlierWorkers()),
+                        Map.entry(workers.levelFor(job), job.needsEarlierWorkers()),
                         needs -> workers.all().stream()
                                 .filter(worker ->
                                         worker.slots() > 0 && !state.draining().contains(worker.id()))
