@@ -2,6 +2,7 @@ package io.rondo.engine.recorded;
 
 import io.rondo.api.Args;
 import io.rondo.api.Lookup;
+import io.rondo.engine.data.bytecode.Stateless;
 import io.rondo.engine.data.codec.ImmutableTypes;
 import io.rondo.engine.recorded.graph.TaskBinding;
 import java.lang.reflect.Field;
@@ -55,6 +56,7 @@ final class CapturedLookups {
         return ImmutableTypes.isImmutable(object)
                 || object instanceof Pattern
                 || object instanceof Args
+                || object instanceof Stateless
                 || object instanceof TaskBinding;
     }
 

@@ -31,12 +31,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Records the steps of a program and makes a {@link JobPlan} of them. */
 final class PlanRecorder implements Plan {
@@ -62,7 +64,7 @@ final class PlanRecorder implements Plan {
     private final List<Runnable> postponed = new ArrayList<>();
     private int writes;
     private boolean finished;
-    private Optional<Instant> startTime = Optional.empty();
+    private final Map<String, String> fixed = new HashMap<>();
 
     private Optional<String> name = Optional.empty();
     private Optional<Boolean> speculation = Optional.empty();
@@ -103,16 +105,18 @@ final class PlanRecorder implements Plan {
 
     @Override
     public Instant startTime() {
-        if (startTime.isEmpty()) {
-            if (finished) {
-                throw new IllegalPlan(
-                        "A step asks for plan.startTime(). Call it in define, and let the step use the variable.");
-            }
-            String stored = settings.get(JobPlan.START_TIME);
-            startTime =
-                    Optional.of(stored == null ? Instant.now().truncatedTo(ChronoUnit.MILLIS) : Instant.parse(stored));
+        if (finished && !fixed.containsKey(JobPlan.START_TIME)) {
+            throw new IllegalPlan(
+                    "A step asks for plan.startTime(). Call it in define, and let the step use the variable.");
         }
-        return startTime.get();
+        return Instant.parse(fixed(
+                JobPlan.START_TIME,
+                any -> Instant.now().truncatedTo(ChronoUnit.MILLIS).toString()));
+    }
+
+    String fixed(String key, Function<Map<String, String>, String> finder) {
+        return fixed.computeIfAbsent(
+                key, any -> settings.containsKey(key) ? settings.get(key) : finder.apply(settings));
     }
 
     void forgetName() {
@@ -357,6 +361,6 @@ final class PlanRecorder implements Plan {
         rejects.finish();
         finished = true;
         return new JobPlan(
-                name.orElse(otherwise), inputs, steps, outputs, speculation.orElse(true), startTime, binding);
+                name.orElse(otherwise), inputs, steps, outputs, speculation.orElse(true), Map.copyOf(fixed), binding);
     }
 }

@@ -9,8 +9,11 @@ import io.rondo.api.codec.NoCodecException;
 import io.rondo.base.text.ShellWords;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.StepTypes;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Turns programs into plans. */
@@ -82,6 +85,17 @@ public final class Plans {
     /** The same for a caller that can do without those that the program does not show. */
     public static StepTypes lazyTypes(Dataset<?, ?> dataset) {
         return ((RecordedDataset<?, ?>) dataset).use().types();
+    }
+
+    /**
+     * A text that the client finds out, and that tasks get with the job.
+     *
+     * @param subject tells it from the plan's other such texts; it is not stored
+     * @param finder is given the job's settings
+     */
+    public static String atSubmission(Plan plan, String subject, Function<Map<String, String>, String> finder) {
+        String key = "rondo.fixed." + UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8));
+        return plan instanceof PlanRecorder recorder ? recorder.fixed(key, finder) : finder.apply(Map.of());
     }
 
     /** As {@link Plan#name}, but the engine's plan may have a name already. */

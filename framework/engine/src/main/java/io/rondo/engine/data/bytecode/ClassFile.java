@@ -57,7 +57,7 @@ public final class ClassFile {
         this.reader = reader;
     }
 
-    /** Empty for classes of the JDK, for those made at run time, and if the file is unreadable or may have changed. */
+    /** Empty for classes of the JDK, for those that others make at run time, and if the file is unreadable or may have changed. */
     public static Optional<ClassFile> of(Class<?> type) {
         return FILES.get(type);
     }
@@ -72,6 +72,9 @@ public final class ClassFile {
     }
 
     private static byte[] bytesOf(Class<?> type) throws IOException, URISyntaxException {
+        if (type.getClassLoader() instanceof GeneratedClass generated) {
+            return generated.bytes();
+        }
         CodeSource source = type.getProtectionDomain().getCodeSource();
         URL location = type.isHidden() || source == null ? null : source.getLocation();
         if (location == null) {

@@ -46,6 +46,9 @@ public final class ResultTypes {
     }
 
     private static DataType of(Serializable function, String step, boolean values) {
+        if (function instanceof ColumnFunction declared) {
+            return DataType.of(declared.result());
+        }
         Type type = KNOWN.get(function.getClass())
                 .updateAndGet(known -> known != null
                         ? known

@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.codec.NoCodecException;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
+import io.rondo.base.integration.Integrations;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
@@ -72,8 +73,8 @@ public final class SourceSplits {
     }
 
     public static Split decode(EncodedSplit split, Source<?, ?, ?> source) throws ClassNotFoundException {
-        return (Split)
-                codec(Class.forName(split.type(), false, source.getClass().getClassLoader()))
-                        .decode(split.bytes());
+        // A source of the engine's own class path may pass on the splits of an integration.
+        ClassLoader loader = Integrations.installed().extend(source.getClass().getClassLoader());
+        return (Split) codec(Class.forName(split.type(), false, loader)).decode(split.bytes());
     }
 }

@@ -347,9 +347,7 @@ public final class JobPlanner {
     /** The program's own settings take precedence over those of the submitter. */
     private static Map<String, String> settings(JobPlan plan, Map<String, String> given) {
         Map<String, String> settings = new TreeMap<>(given);
-        if (plan.startTime().isPresent()) {
-            settings.put(JobPlan.START_TIME, plan.startTime().get().toString());
-        }
+        settings.putAll(plan.fixed());
         if (!plan.speculation() || !connectors(plan).allMatch(PathConnector::allowsSpeculation)) {
             settings.put(SettingKey.SPECULATION.key(), "false");
         }
@@ -412,10 +410,12 @@ public final class JobPlanner {
     }
 
     /** Everything that the program throws is reported as a USER error. */
-    private static JobPlan define(JobRequest request) {
+    private JobPlan define(JobRequest request) {
         Program program = request.program().program();
         IgnoredCode ignored = IgnoredCode.watch();
-        try (ignored) {
+        JobStorages.Use files = JobStorages.use(storages);
+        try (ignored;
+                files) {
             // A mapper may read an argument later, so unread ones are refused only where a mistake destroys data.
             if (request.mode() == SaveMode.ERROR_IF_EXISTS) {
                 JobPlan plan = Plans.defineWithLines(program, request.arguments(), request.settings());

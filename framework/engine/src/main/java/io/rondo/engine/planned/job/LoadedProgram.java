@@ -2,6 +2,7 @@ package io.rondo.engine.planned.job;
 
 import io.rondo.api.Program;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.integration.Integrations;
 import io.rondo.engine.planned.loading.UnloadingClassLoader;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -55,7 +56,7 @@ public record LoadedProgram(Program program, URLClassLoader loader) implements A
                         .map(LoadedProgram::url)
                         .filter(url -> !known.contains(url.toString()))
                         .toArray(URL[]::new),
-                own);
+                Integrations.installed().extend(own));
     }
 
     /** The class named by the jar's manifest as {@code Main-Class}, or null. */

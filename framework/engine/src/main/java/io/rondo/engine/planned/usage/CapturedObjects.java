@@ -3,6 +3,7 @@ package io.rondo.engine.planned.usage;
 import io.rondo.api.Args;
 import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
+import io.rondo.engine.data.bytecode.Stateless;
 import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.recorded.graph.TaskBinding;
@@ -48,7 +49,7 @@ final class CapturedObjects {
 
     /** @param inEngine whether the engine holds the object, so that no function reaches it if it is a container */
     private void visit(Object object, boolean inEngine) {
-        if (object == null || object instanceof TaskBinding || object instanceof Args) {
+        if (object == null || object instanceof TaskBinding || object instanceof Args || object instanceof Stateless) {
             return;
         }
         Class<?> type = object.getClass();

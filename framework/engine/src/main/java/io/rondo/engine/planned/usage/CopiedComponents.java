@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.usage;
 
 import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.data.codec.ColumnFunction;
 import io.rondo.engine.planned.usage.CopyTracer.Outcome;
 import io.rondo.engine.planned.usage.CopyTracer.Part;
 import io.rondo.engine.planned.usage.code.Members;
@@ -33,6 +34,9 @@ public record CopiedComponents(List<Optional<Source>> sources, List<BitSet> read
      */
     public static Optional<CopiedComponents> of(
             Object function, List<Class<?>> parameters, Class<?> result, int missing) {
+        if (function instanceof ColumnFunction declared) {
+            return of(declared, parameters.get(0), result);
+        }
         SerializedLambda lambda =
                 PlainRecords.isPlain(result) && parameters.stream().anyMatch(PlainRecords::isPlain)
                         ? LambdaBody.serialized(function)
@@ -53,11 +57,9 @@ public record CopiedComponents(List<Optional<Source>> sources, List<BitSet> read
         List<Optional<Source>> sources = new ArrayList<>();
         for (var component : result.getRecordComponents()) {
             int index = sources.size();
-            // Only a setter gives all NaNs the same bits, as keys need them.
-            boolean isReal = List.of(double.class, float.class, Double.class, Float.class)
-                    .contains(component.getType());
+
             sources.add(commonSource(tracer.outcomes, index)
-                    .filter(source -> !isReal
+                    .filter(source -> !isReal(component.getType())
                             && isBoxOrSame(
                                     component.getType(),
                                     parameters
@@ -71,6 +73,32 @@ public record CopiedComponents(List<Optional<Source>> sources, List<BitSet> read
         }
         return Optional.of(new CopiedComponents(sources, tracer.read))
                 .filter(found -> sources.stream().anyMatch(Optional::isPresent));
+    }
+
+    private static Optional<CopiedComponents> of(ColumnFunction function, Class<?> parameter, Class<?> result) {
+        if (function.sources().isEmpty() || !PlainRecords.isPlain(parameter) || !PlainRecords.isPlain(result)) {
+            return Optional.empty();
+        }
+        BitSet read = function.computation()
+                .map(computation -> NeededComponents.readBy(computation, 0, parameter))
+                .orElseGet(BitSet::new);
+        List<Optional<Source>> sources = new ArrayList<>();
+        for (var component : result.getRecordComponents()) {
+            int source = function.sources().get(sources.size());
+            boolean passes = source != ColumnFunction.NONE
+                    && !function.converted().contains(sources.size())
+                    && !isReal(component.getType());
+            if (!passes && source != ColumnFunction.NONE) {
+                read.set(source);
+            }
+            sources.add(passes ? Optional.of(new Source(0, source)) : Optional.empty());
+        }
+        return Optional.of(new CopiedComponents(sources, List.of(read)));
+    }
+
+    /** Only a setter gives all NaNs the same bits, as keys need them. */
+    private static boolean isReal(Class<?> type) {
+        return List.of(double.class, float.class, Double.class, Float.class).contains(type);
     }
 
     private static boolean isBoxOrSame(Class<?> target, Class<?> source) {

@@ -6,6 +6,7 @@ import io.rondo.api.Function2;
 import io.rondo.api.Mapper;
 import io.rondo.engine.data.bytecode.Beans;
 import io.rondo.engine.data.bytecode.PlainRecords;
+import io.rondo.engine.data.codec.ColumnFunction;
 import io.rondo.engine.planned.usage.code.CallGraph;
 import io.rondo.engine.planned.usage.code.Callee;
 import java.lang.invoke.MethodHandleInfo;
@@ -62,6 +63,8 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes, BitSet wrappe
     static FunctionUse of(Object function, int parameter, Class<?> record) {
         if (!ConstructorUse.isKnown(record)) {
             return whole(record);
+        } else if (function instanceof ColumnFunction declared) {
+            return of(declared, record);
         }
         Class<?> type = function instanceof Class<?> given ? given : function.getClass();
         SerializedLambda lambda = LambdaBody.serialized(function);
@@ -75,6 +78,20 @@ record FunctionUse(BitSet read, boolean returned, boolean escapes, BitSet wrappe
             known.put(key, use);
         }
         return use;
+    }
+
+    private static FunctionUse of(ColumnFunction function, Class<?> record) {
+        FunctionUse computing = function.computation()
+                .map(computation -> of(computation, 0, record))
+                .orElseGet(() -> new FunctionUse(new BitSet(), false, false, new BitSet()));
+        if (function.sources().isEmpty() || computing.escapes || computing.returned) {
+            return whole(record);
+        }
+        BitSet read = (BitSet) computing.read.clone();
+        function.sources().stream()
+                .filter(source -> source != ColumnFunction.NONE)
+                .forEach(read::set);
+        return new FunctionUse(read, false, false, new BitSet());
     }
 
     /** The same for any subject. The answer is not kept. */

@@ -1,6 +1,8 @@
 package io.rondo.engine.planned.usage;
 
 import io.rondo.engine.data.bytecode.Component;
+import io.rondo.engine.data.bytecode.GeneratedClass;
+import io.rondo.engine.data.bytecode.RowClassWriter;
 import io.rondo.engine.planned.usage.code.CallGraph;
 import io.rondo.engine.planned.usage.code.Callee;
 import io.rondo.engine.planned.usage.code.Operation;
@@ -22,6 +24,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -127,6 +130,10 @@ final class RecordTracer {
             read.set(fields.get(call.name)); // an accessor
             return Kind.OTHER;
         }
+        if (onRecord && kind == Kind.RECORD && GeneratedClass.of(record).isPresent()) {
+            read.set(askedColumn(call));
+            return Kind.OTHER;
+        }
         if (makesResult(call)) {
             wrapped.set(argument - 1);
             return Kind.OTHER;
@@ -156,6 +163,21 @@ final class RecordTracer {
         depth--;
         returning.put(key, marks.returned);
         return marks.returned;
+    }
+
+    /** The component of a generated row that {@code get("name")} or {@code get("name", Type.class)} reads. */
+    private int askedColumn(MethodInsnNode call) {
+        UnknownCode.require(call.name.equals("get"));
+        AbstractInsnNode at = call;
+        Object first = null;
+        for (int left = Type.getArgumentTypes(call.desc).length; left > 0; left--) {
+            at = at.getPrevious(); // a label, where two branches meet
+            UnknownCode.require(at instanceof LdcInsnNode);
+            first = ((LdcInsnNode) at).cst;
+        }
+        UnknownCode.require(
+                first instanceof String name && RowClassWriter.isComponentName(name) && fields.containsKey(name));
+        return fields.get((String) first);
     }
 
     private Kind given() {

@@ -1,10 +1,9 @@
 package io.rondo.engine.recorded.graph;
 
 import io.rondo.api.Output;
-import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.OptionalInt;
 
 /**
@@ -12,7 +11,7 @@ import java.util.OptionalInt;
  * and each attempt create their own; only the {@link #fingerprint} is sent. For one thread.
  *
  * @param steps by their ids; each comes after its inputs
- * @param startTime empty unless the program has asked for it
+ * @param fixed what the program has found out at its submission, as settings for its tasks
  */
 public record JobPlan(
         String name,
@@ -20,7 +19,7 @@ public record JobPlan(
         List<Step> steps,
         List<OutputPlan<?, ?>> outputs,
         boolean speculation,
-        Optional<Instant> startTime,
+        Map<String, String> fixed,
         TaskBinding binding) {
     /** The name of the output that stands in if the program only shows records. */
     public static final String OF_SHOW = "show";

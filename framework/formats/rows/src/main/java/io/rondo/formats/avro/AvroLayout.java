@@ -1,6 +1,7 @@
 package io.rondo.formats.avro;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.data.bytecode.GeneratedClass;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
@@ -13,7 +14,9 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,6 +35,8 @@ record AvroLayout(Schema schema, ValueWriter writer) {
     /** As the specification has it. The Java library also takes other alphabets, and other readers then refuse the file. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
+    private static final Pattern NOT_IN_NAME = Pattern.compile("^\\d|\\W");
+
     /** The property of a field that has the name of its column, if Avro does not allow that. */
     private static final String COLUMN = "rondo.column";
 
@@ -47,12 +52,22 @@ record AvroLayout(Schema schema, ValueWriter writer) {
         }
     }
 
-    /** The column's name, or the component's if Avro allows only that. */
-    private static String nameOf(RowType.Field field) {
+    /** The column's name, or the component's if Avro allows only that. Rows without a record escape it as Iceberg does. */
+    private static String nameOf(RowType<?> type, RowType.Field field) {
+        if (GeneratedClass.of(type.javaClass()).isPresent()) {
+            return NOT_IN_NAME
+                    .matcher(field.name())
+                    .replaceAll(found ->
+                            String.format(Locale.ROOT, "_x%X", found.group().codePointAt(0)));
+        }
         return Stream.of(field.name(), field.component())
                 .filter(name -> NAME.matcher(name).matches())
                 .findFirst()
                 .orElseThrow(() -> new AvroRuntimeException("it does not allow the name " + field.name()));
+    }
+
+    static String columnOf(Schema.Field field) {
+        return Objects.requireNonNullElse(field.getProp(COLUMN), field.name());
     }
 
     /** As {@link RowType#positionsIn}. A field that was written under its component's name is found by its column's too. */
@@ -100,7 +115,7 @@ record AvroLayout(Schema schema, ValueWriter writer) {
         ValueWriter[] writers = new ValueWriter[type.fields().size()];
         for (int i = 0; i < writers.length; i++) {
             RowType.Field field = type.fields().get(i);
-            String name = nameOf(field);
+            String name = nameOf(type, field);
             AvroLayout layout = column(field.type(), path + "." + name + "_record");
             Schema.Field column = new Schema.Field(
                     name, layout.schema, null, field.type().nullable() ? JsonProperties.NULL_VALUE : null);

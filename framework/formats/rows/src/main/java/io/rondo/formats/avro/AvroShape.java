@@ -62,7 +62,7 @@ public final class AvroShape {
             return new Shape.Unreadable("it contains itself");
         }
         List<Shape.Member> members = schema.getFields().stream()
-                .map(field -> new Shape.Member(field.name(), of(field.schema())))
+                .map(field -> new Shape.Member(AvroLayout.columnOf(field), of(field.schema())))
                 .toList();
         enclosing.remove(schema.getFullName());
         return new Shape.Struct(members);

@@ -13,7 +13,7 @@ import java.util.Optional;
  * The dialect, the columns and the first rows of a CSV file or a sheet, for someone who has no record for it yet.
  *
  * @param dialect in words
- * @param options the {@link CsvOptions} that a job needs for the file, as Java source; empty if it needs none
+ * @param needed the options that a job needs for the file
  * @param names as {@link ColumnNames} numbers them; none if the file has no rows
  * @param rows each with a text or a null for each name
  * @param badRows how many rows among them were left out for their quotes or their number of fields
@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 public record CsvPreview(
         String dialect,
-        String options,
+        CsvOptions needed,
         char delimiter,
         boolean header,
         List<String> names,
@@ -42,6 +42,11 @@ public record CsvPreview(
     public static CsvPreview of(InputFile file, FileSlice whole, String setting, int maxRows) throws IOException {
         CsvOptions given = CsvSetting.addTo(CsvOptions.DEFAULT, setting);
         return of(file, whole, given, CsvSetting.assertsHeader(setting), maxRows, List.of());
+    }
+
+    /** The needed options as Java source; empty if there are none. */
+    public String options() {
+        return new GridOptions(needed).source();
     }
 
     /** @param earlier the notes on options that an earlier look at the file has added */
@@ -66,16 +71,15 @@ public record CsvPreview(
             }
             sorted.explain(notes::add);
             int width = sorted.width();
-            List<String> calls = CsvSetting.calls(table.names() == null ? given.withoutHeader() : given);
+            CsvOptions needed = table.names() == null ? given.withoutHeader() : given;
             if (table.names() == null && table.firstRow() > head.start()) {
-                calls.removeIf(call -> call.startsWith("withSkippedLines"));
-                calls.add("withSkippedLines(" + dialect.linesBefore() + ")");
+                needed = needed.withSkippedLines(Math.toIntExact(dialect.linesBefore()));
             }
             if (width == 1 && dialect.syntax().delimiter() == ';' && !given.gives(CsvOption.DELIMITER)) {
-                calls.add("withDelimiter(';')");
+                needed = needed.withDelimiter(';');
             }
             if (width > 1 && !given.gives(CsvOption.SKIP_EMPTY_ROWS) && hasRowOfDelimiters(head, table, found)) {
-                calls.add("withoutEmptyRows()");
+                needed = needed.withoutEmptyRows();
                 notes.add(
                         "rows of nothing but delimiters are left out. Without withoutEmptyRows(), a record of no primitives reads them as nulls");
             }
@@ -86,7 +90,7 @@ public record CsvPreview(
                             head,
                             source.returnsEndLines(),
                             sorted.good().stream().anyMatch(row -> row.lines() > 1)),
-                    calls.isEmpty() ? "" : "CsvOptions.DEFAULT." + String.join(".", calls),
+                    needed,
                     dialect.syntax().delimiter(),
                     table.names() != null,
                     sorted.names(),

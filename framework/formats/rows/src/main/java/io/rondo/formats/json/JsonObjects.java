@@ -11,6 +11,7 @@ import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.shape.Sampled;
 import io.rondo.formats.text.TextColumn;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -96,10 +97,14 @@ final class JsonObjects {
     void read(JsonParser parser, int row) throws IOException {
         Arrays.fill(found, MISSING);
         int depth = parser.getParsingContext().getNestingDepth();
+        String unknown = null;
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
             parser.nextToken();
             Match match = match(name);
             int field = match.field();
+            if (field < 0 && refusesOthers() && parser.currentToken() != JsonToken.VALUE_NULL) {
+                unknown = name;
+            }
             if (field < 0 || match.found() < found[field]) {
                 parser.skipChildren();
                 continue;
@@ -116,6 +121,10 @@ final class JsonObjects {
                 }
             }
         }
+        if (unknown != null) {
+            throw new BadValue("the sample from which the columns were found lacks it. Take a larger sample")
+                    .in(unknown);
+        }
         for (int field = 0; field < columns.length; field++) {
             if (found[field] == MISSING) {
                 columns[field].set(row, type.absent(field));
@@ -123,6 +132,11 @@ final class JsonObjects {
                 throw failures[field];
             }
         }
+    }
+
+    /** Whether a member without a field makes a bad row. */
+    boolean refusesOthers() {
+        return Sampled.class.isAssignableFrom(type.javaClass());
     }
 
     Match match(String name) {

@@ -69,6 +69,9 @@ final class PlainObjects implements LineRows.Shortcut {
         for (int member = 0; (match = members.next(member)) != null; member++) {
             int field = match.field();
             if (field < 0 || match.found() < found[field]) {
+                if (objects.refusesOthers()) {
+                    throw LineTokens.unusual();
+                }
                 tokens.skipValue();
                 continue;
             }

@@ -178,4 +178,16 @@ class CsvColumns extends GuessedSample<List<String>> {
     boolean readsDirectories() {
         return first != null && first.header();
     }
+
+    @Override
+    TableLayout layout() {
+        return new TableLayout(FileFormat.CSV, first == null ? CsvOptions.DEFAULT : first.needed(), List.of());
+    }
+
+    @Override
+    List<String> losses() {
+        return widest > MAX_COLUMNS
+                ? List.of("It has " + widest + " columns, and a row at most " + MAX_COLUMNS + ".")
+                : otherOptions.stream().toList();
+    }
 }

@@ -3,6 +3,7 @@ package io.rondo.formats.preview;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.Json;
+import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.json.JsonSample;
 import io.rondo.formats.json.RowShape;
 import io.rondo.formats.shape.Shape;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The columns of JSON files. */
 final class JsonColumns extends GuessedSample<Map<String, Object>> {
@@ -146,5 +148,14 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
                     found.add(new Shape.Member(name, place.shape(prefix + name, depth, allRows, objects, notes))));
             return new Shape.Struct(found);
         }
+    }
+
+    @Override
+    TableLayout layout() {
+        return new TableLayout(
+                FileFormat.JSON,
+                CsvOptions.DEFAULT,
+                Stream.concat(Stream.of(first.rowShape().name()), first.members().stream())
+                        .toList());
     }
 }

@@ -98,4 +98,9 @@ final class LineColumn extends Sample {
     boolean readsDirectories() {
         return false;
     }
+
+    @Override
+    TableLayout layout() {
+        return new TableLayout(FileFormat.TEXT);
+    }
 }

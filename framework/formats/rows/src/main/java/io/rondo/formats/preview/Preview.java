@@ -42,11 +42,28 @@ public record Preview(
         List<List<Object>> rows,
         String source,
         String read,
-        List<String> notes) {
+        List<String> notes,
+        Findings findings) {
     public static final int USUAL_ROWS_TO_GUESS = 20_000;
 
     /** No more files are opened. */
     static final int MAX_FILES = 100;
+
+    /**
+     * What a reader without a record needs.
+     *
+     * @param partial whether the types are guessed from only some of the rows
+     * @param files how many were looked at
+     * @param notes those that do not concern the record
+     * @param losses sentences on what these columns and this layout would miss
+     */
+    public record Findings(
+            Shape.Struct columns,
+            TableLayout layout,
+            boolean partial,
+            int files,
+            List<String> notes,
+            List<String> losses) {}
 
     /** @param type as Java names it */
     public record Column(String name, String type, boolean fromDirectory) {}
@@ -81,13 +98,17 @@ public record Preview(
                 ? Optional.empty()
                 : reading(first, opener, format.title(), file -> Compressions.of(file, first));
         Sample sample = sample(format, first, request);
-        boolean allFiles = fill(sample, files, opener, format);
+        int seen = fill(sample, files, opener, format);
 
         List<String> notes = new ArrayList<>();
-        Shape.Struct inFiles = sample.columns(allFiles, notes::add);
+        Shape.Struct inFiles = sample.columns(seen == files.size(), notes::add);
         List<Shape.Member> ofDirectories = sample.readsDirectories() ? ofDirectories(files, inFiles, notes) : List.of();
+        List<String> losses = new ArrayList<>();
         List<Shape.Member> members =
-                new ArrayList<>(ReadableColumns.of(inFiles, notes::add).members());
+                new ArrayList<>(ReadableColumns.of(inFiles, losses::add).members());
+        notes.addAll(losses);
+        losses.addAll(sample.losses());
+        var remarks = notes.stream().distinct().toList();
         int firstOfDirectories = members.size();
         members.addAll(ofDirectories);
 
@@ -111,9 +132,10 @@ public record Preview(
                                 .map(column -> row.get(column.name))
                                 .toList())
                         .toList(),
-                columns.isEmpty() ? "" : source(record, sample),
+                columns.isEmpty() ? "" : source(record, sample.imports()),
                 "plan.read(" + sample.input(RecordSource.literal(request.path())) + named + ")" + sample.afterRead(),
-                notes.stream().distinct().toList());
+                notes.stream().distinct().toList(),
+                new Findings(new Shape.Struct(members), sample.layout(), sample.isPartial(), seen, remarks, losses));
     }
 
     private static Sample sample(FileFormat format, FileSlice first, Request request) {
@@ -128,9 +150,8 @@ public record Preview(
         };
     }
 
-    /** Returns whether the sample has seen all files. */
-    private static boolean fill(Sample sample, List<FileSlice> files, Opener opener, FileFormat format)
-            throws IOException {
+    /** Returns how many files the sample has seen. */
+    private static int fill(Sample sample, List<FileSlice> files, Opener opener, FileFormat format) throws IOException {
         int added = 0;
         do {
             FileSlice slice = files.get(added++);
@@ -147,7 +168,7 @@ public record Preview(
                 });
             }
         } while (added < Math.min(files.size(), MAX_FILES) && sample.wantsMore());
-        return added == files.size();
+        return added;
     }
 
     private interface Reading<T> {
@@ -195,9 +216,14 @@ public record Preview(
         return members;
     }
 
-    private static String source(RecordSource record, Sample sample) {
+    /** A file of Java with a record {@code Row} for these columns. */
+    public static String recordOf(Shape.Struct columns) {
+        return source(new RecordSource(columns, false, note -> {}), List.of()).stripLeading();
+    }
+
+    private static String source(RecordSource record, List<Class<?>> others) {
         SortedSet<String> imports = new TreeSet<>(record.imports());
-        sample.imports().forEach(type -> imports.add(type.getName()));
+        others.forEach(type -> imports.add(type.getName()));
         return imports.stream().map(name -> "import " + name + ";\n").collect(Collectors.joining()) + "\n"
                 + record.declarations();
     }

@@ -38,6 +38,13 @@ abstract class Sample {
         return "";
     }
 
+    abstract TableLayout layout();
+
+    /** Sentences on what one input with that layout would miss. */
+    List<String> losses() {
+        return List.of();
+    }
+
     /** The Java expression for an input of the record {@code Row}, given that for its path. */
     abstract String input(String path);
 

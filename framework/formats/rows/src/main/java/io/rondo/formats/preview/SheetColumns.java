@@ -83,4 +83,9 @@ final class SheetColumns extends CsvColumns {
     List<Class<?>> imports() {
         return neededOptions().isEmpty() ? List.of(Excel.class) : List.of(Excel.class, CsvOptions.class);
     }
+
+    @Override
+    TableLayout layout() {
+        return new TableLayout(FileFormat.EXCEL, super.layout().options(), List.of(reference()));
+    }
 }

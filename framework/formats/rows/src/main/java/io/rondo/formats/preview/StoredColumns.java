@@ -160,4 +160,9 @@ final class StoredColumns extends Sample {
                     default -> Avro.class;
                 });
     }
+
+    @Override
+    TableLayout layout() {
+        return new TableLayout(format);
+    }
 }

@@ -1,6 +1,7 @@
 package io.rondo.formats.row;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.data.bytecode.GeneratedClass;
 import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.DataType;
 import java.util.ArrayList;
@@ -206,7 +207,8 @@ public final class RowType<R> implements ColumnType {
         List<ScalarType> scalars = new ArrayList<>();
         for (Field field : fields) {
             if (!(field.type() instanceof ScalarType scalar)) {
-                throw new IllegalPlan("The component " + field.component() + " of " + javaClass.getName() + " is "
+                throw new IllegalPlan("The component " + field.component() + " of "
+                        + (GeneratedClass.of(javaClass).isPresent() ? this : javaClass.getName()) + " is "
                         + field.type() + ", and " + format + " has no nested values. Use a flat record.");
             }
             scalars.add(scalar);
@@ -355,6 +357,9 @@ public final class RowType<R> implements ColumnType {
 
     @Override
     public String toString() {
+        if (GeneratedClass.of(javaClass).isPresent()) {
+            return "the rows";
+        }
         return (javaClass.isRecord() || rowClass == null ? "the record " : "the class ") + javaClass.getSimpleName();
     }
 

@@ -36,7 +36,17 @@ public final class SheetPreview {
         }
         List<Area> areas = Area.named(workbook, reference);
         if (areas.isEmpty()) {
-            return new CsvPreview("", "", '\t', false, List.of(), List.of(), 0, preview.notes, NumberStyle.POINT, true);
+            return new CsvPreview(
+                    "",
+                    CsvOptions.DEFAULT,
+                    '\t',
+                    false,
+                    List.of(),
+                    List.of(),
+                    0,
+                    preview.notes,
+                    NumberStyle.POINT,
+                    true);
         } else if (areas.size() > 1) {
             preview.notes.add("only the first of the sheets "
                     + areas.stream().map(Area::sheet).toList() + " is looked at");
@@ -108,7 +118,7 @@ public final class SheetPreview {
         }
         return new CsvPreview(
                 header.hasNames() ? "header in line " + header.rowsAbove() : "no header",
-                new GridOptions(needed).source(),
+                needed,
                 '\t',
                 header.hasNames(),
                 columns.stream().map(names::get).toList(),

@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.usage.code;
 
 import io.rondo.api.Plan;
+import io.rondo.engine.data.bytecode.Stateless;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
 import java.lang.reflect.Field;
@@ -49,6 +50,9 @@ public final class KnownClasses {
 
     /** Of the API or the engine, whose objects hold the user's functions, and show no state to them. */
     public static boolean isOfRondo(Class<?> type) {
+        if (Stateless.class.isAssignableFrom(type)) {
+            return true;
+        }
         return type.getName().startsWith("io.rondo.")
                 && (type.getProtectionDomain() == Plan.class.getProtectionDomain()
                         || type.getProtectionDomain() == KnownClasses.class.getProtectionDomain())
@@ -72,6 +76,7 @@ public final class KnownClasses {
 
     private static boolean isValue(Class<?> type) {
         return !Copies.needed(DataType.of(type))
+                || Stateless.class.isAssignableFrom(type)
                 || CONSTANT.matcher(type.getName()).matches();
     }
 

@@ -1,0 +1,94 @@
+package io.rondo.formats.table;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Input;
+import io.rondo.api.Text;
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.base.log.Warnings;
+import io.rondo.base.text.ShellWords;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.engine.planned.job.WholeFiles;
+import io.rondo.formats.csv.GridOptions;
+import io.rondo.formats.file.RowInput;
+import io.rondo.formats.preview.FileFormat;
+import io.rondo.formats.preview.Preview;
+import io.rondo.formats.preview.TableLayout;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Files as a table, with what a {@link Preview} finds. It serves Rondo's own modules, and is no part of the API. */
+public final class FileTable {
+    private FileTable() {}
+
+    /**
+     * Looks at the files, with the storages of this thread's job. Refuses those of which a column would be lost.
+     *
+     * @param settings those of the job
+     */
+    public static Table describe(
+            String path, Optional<FileFormat> format, OptionalInt sample, String sheet, Map<String, String> settings)
+            throws IOException {
+        Function<String, Storage> storages = JobStorages.find().orElse(uri -> new LocalStorage());
+        // The planner checks a cluster's address in the path later.
+        List<FileSlice> files = WholeFiles.of(
+                        Text.lines(path),
+                        settings,
+                        storages,
+                        part -> new PathResolution(true).uri(part.replaceFirst("^rondo://[^/]*:\\d+", "rondo:")))
+                .stream()
+                .filter(file -> file.fileLength() > 0)
+                .toList();
+        if (files.isEmpty()) {
+            throw new IllegalPlan("It is empty, and so has no columns.");
+        }
+        Preview preview = Preview.of(
+                files,
+                file -> storages.apply(file.uri()).open(file),
+                new Preview.Request(path, format, settings.getOrDefault(GridOptions.SETTING, ""), 0, sample, sheet));
+        Preview.Findings found = preview.findings();
+        if (preview.format() == FileFormat.TEXT || preview.columns().isEmpty()) {
+            throw new IllegalPlan(
+                    "It holds no table that Rondo can find. See rondo show " + ShellWords.path(path) + ".");
+        } else if (!found.losses().isEmpty()) {
+            throw new IllegalPlan(found.losses().get(0) + " A program with a record can read the rest.");
+        }
+        found.notes().forEach(Warnings::notice);
+        Table table = new Table(
+                nameOf(path),
+                new Schema(found.columns().members(), found.partial()),
+                List.of(),
+                found.layout().words());
+        RowInput<Row> input = found.layout().input(table.schema().rowClass());
+        for (FileSlice file : files.subList(found.files(), files.size())) {
+            try (InputFile opened = storages.apply(file.uri()).open(file)) {
+                List<String> others = input.unreadColumns(opened, file);
+                if (!others.isEmpty()) {
+                    throw new IllegalPlan("The file " + file.uri() + " has the column " + others.get(0)
+                            + ", which the files of the sample lack. Take a larger sample, or read these files apart.");
+                }
+            }
+        }
+        return table;
+    }
+
+    /** The last name in the path that is no pattern, without its suffixes. */
+    private static String nameOf(String path) {
+        return Stream.of(path.split("/", -1))
+                .map(part -> part.replaceFirst("(?s)\\..*", ""))
+                .filter(part -> part.matches("[^*?\\[{]+"))
+                .reduce("rows", (earlier, later) -> later);
+    }
+
+    public static Input<Long, Row> input(String path, Table table) {
+        return TableLayout.of(table.layout()).input(table.schema().rowClass()).at(path);
+    }
+}

@@ -1,0 +1,54 @@
+package io.rondo.formats.table;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.base.integration.Integrations;
+import io.rondo.engine.planned.io.Passwords;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.concurrent.Callable;
+
+/**
+ * Tables as a command names them. It serves Rondo's own modules, and is no part of the API.
+ *
+ * @param address a JDBC URL, or {@code iceberg:} and the URI of a catalog
+ * @param schema or the namespace
+ * @param password gives null if there is none
+ * @param properties of an Iceberg catalog, as the secrets are
+ */
+public record Location(
+        String address,
+        Optional<String> schema,
+        Callable<String> password,
+        int connections,
+        Map<String, String> properties,
+        Map<String, Callable<String>> secrets) {
+    public static final String JDBC = "jdbc:";
+    public static final String ICEBERG = "iceberg:";
+
+    /** An integration's way to its tables. */
+    public interface Opener {
+        /** Empty if the address is another integration's. */
+        Optional<Tables> open(Location location);
+    }
+
+    public static boolean isAddress(String word) {
+        return word.startsWith(JDBC) || word.startsWith(ICEBERG);
+    }
+
+    public Tables open() {
+        for (Opener opener :
+                ServiceLoader.load(Opener.class, Integrations.installed().extend(Opener.class.getClassLoader()))) {
+            Optional<Tables> tables = opener.open(this);
+            if (tables.isPresent()) {
+                return tables.get();
+            }
+        }
+        throw new IllegalPlan("This installation lacks rondo-" + address.substring(0, address.indexOf(':')) + ".");
+    }
+
+    @Override
+    public String toString() {
+        return Passwords.hiddenIn(address);
+    }
+}

@@ -1,0 +1,215 @@
+package io.rondo.formats.table;
+
+import io.rondo.api.Dataset;
+import io.rondo.api.Function1;
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.Output;
+import io.rondo.api.Plan;
+import io.rondo.api.io.Destination;
+import io.rondo.engine.data.bytecode.Stateless;
+import io.rondo.engine.data.codec.ColumnFunction;
+import io.rondo.engine.recorded.Plans;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.shape.Shape;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+
+/**
+ * A dataset whose columns are found when the job is submitted. Each step returns a new one, and throws an {@link
+ * IllegalPlan} that lists the columns if it is given a wrong name.
+ *
+ * <pre>{@code
+ * Rows.read(plan, "sales.csv")
+ *         .withColumn("gross", Double.class, row -> row.get("net", Double.class) * 1.2)
+ *         .drop("note")
+ *         .write(Parquet.rows("sales"));
+ * }</pre>
+ */
+public final class Rows {
+    private final Dataset<?, Row> dataset;
+    private final Schema schema;
+
+    private Rows(Dataset<?, Row> dataset, Schema schema) {
+        this.dataset = dataset;
+        this.schema = schema;
+    }
+
+    /** Reads a file, a directory or a pattern, with the format and the columns that {@code rondo show} finds. */
+    public static Rows read(Plan plan, String path) {
+        return read(plan, path, "");
+    }
+
+    /** The same for a sheet, a table or a range of workbooks. */
+    public static Rows read(Plan plan, String path, String sheet) {
+        Table table = atSubmission(
+                plan,
+                path + " " + sheet,
+                settings -> FileTable.describe(path, Optional.empty(), OptionalInt.empty(), sheet, settings));
+        return of(plan.read(FileTable.input(path, table)));
+    }
+
+    /** Reads a table of a database or of Iceberg. Its name is text, not SQL. */
+    public static Rows read(Plan plan, Tables tables, String name) {
+        return of(plan.read(tables.read(atSubmission(
+                plan,
+                name + " of " + tables,
+                settings -> tables.describe(List.of(name)).get(0)))));
+    }
+
+    private static Table atSubmission(Plan plan, String subject, Function1<Map<String, String>, Table> finder) {
+        String text = Plans.atSubmission(plan, subject, settings -> {
+            try {
+                return new TableText.Writer().add(finder.apply(settings)).text();
+            } catch (Exception e) {
+                throw new IllegalPlan("Cannot find the columns of " + subject.strip() + ": " + e.getMessage(), e);
+            }
+        });
+        return new TableText.Reader(text).table();
+    }
+
+    /** The rows of a dataset of records, or of one that has kept the rows of {@link #dataset}, as a sort does. */
+    public static Rows of(Dataset<?, ?> dataset) {
+        Class<?> type = Plans.lazyTypes(dataset).rawValueClass();
+        if (type == Row.class) {
+            throw new IllegalPlan(
+                    "A function has made these rows, so their columns are unknown. Give their schema: Rows.of(dataset, schema).");
+        }
+        Schema schema = Schema.of(type);
+        return new Rows(converted(dataset, type, schema.rowClass()), schema);
+    }
+
+    /** The rows that a function returns, as it gets them from {@link Schema#row}. One of another schema fails the job. */
+    public static Rows of(Dataset<?, Row> dataset, Schema schema) {
+        return mapped(
+                dataset,
+                new ColumnFunction(schema.rowClass(), List.of(), Set.of(), Optional.empty(), new Cast(schema)));
+    }
+
+    private record Cast(Schema schema) implements BinaryOperator<Object>, Stateless {
+        @Override
+        public Object apply(Object row, Object unused) {
+            if (!schema.rowClass().isInstance(row)) {
+                throw schema.refusal("A row has another schema: " + ((Row) row).schema());
+            }
+            return row;
+        }
+    }
+
+    public Schema schema() {
+        return schema;
+    }
+
+    /** For all other steps, such as groups, joins and sorts. */
+    public Dataset<?, Row> dataset() {
+        return dataset;
+    }
+
+    /** The rows as records, whose components are matched and converted as when a file is read. */
+    public <R> Dataset<?, R> as(Class<R> type) {
+        try {
+            return converted(dataset, schema.rowClass(), type);
+        } catch (BadValue e) {
+            throw schema.refusal("The rows do not fit " + type.getSimpleName() + ": " + e.getMessage());
+        }
+    }
+
+    public Rows filter(Function1<? super Row, Boolean> test) {
+        return new Rows(dataset.filter(test), schema);
+    }
+
+    /** Only these columns, in this order. */
+    public Rows select(String... columns) {
+        return conform(schema.select(List.of(columns)));
+    }
+
+    public Rows drop(String... columns) {
+        List<String> kept = new ArrayList<>(schema.names());
+        kept.removeAll(schema.select(List.of(columns)).names());
+        return conform(schema.select(kept));
+    }
+
+    public Rows rename(String column, String name) {
+        return project(schema.rename(column, name), schema.names(), -1, Optional.empty());
+    }
+
+    /** Adds a column at the end, or replaces the one of this name. It has one of the types of {@link Schema#with}. */
+    @SuppressWarnings("unchecked")
+    public <T> Rows withColumn(String column, Class<T> type, Function1<? super Row, ? extends T> value) {
+        Schema result = schema.with(column, type);
+        return project(
+                result, result.names(), result.positionOf(column), Optional.of((Function1<Object, Object>) value));
+    }
+
+    /** The rows in another schema. Columns of the same name are converted to its types, and its other columns are null. */
+    public Rows conform(Schema other) {
+        return other.equals(schema) ? this : project(other, other.names(), -1, Optional.empty());
+    }
+
+    /** These rows and others, with the columns of both. Those that a side lacks are null, and a shared one gets the type it has here. */
+    public Rows union(Rows other) {
+        Schema both = schema;
+        for (Shape.Member member : other.schema.members()) {
+            both = schema.names().contains(member.name()) ? both : both.with(member.name(), member.shape());
+        }
+        return new Rows(conform(both).withoutKeys().union(other.conform(both).withoutKeys()), both);
+    }
+
+    private Dataset<Void, Row> withoutKeys() {
+        return dataset.keyBy(row -> null);
+    }
+
+    /** The rows under keys that are rows of these columns, for groups and joins. The sides of a join need equal schemas of keys. */
+    @SuppressWarnings("unchecked")
+    public Dataset<Row, Row> keyBy(List<String> columns) {
+        var keys = RowConversion.byName(
+                RowType.of(schema.rowClass()), RowType.of(schema.select(columns).rowClass()));
+        return (Dataset<Row, Row>) (Dataset<?, Row>) dataset.keyBy(keys.asFunction(Optional.empty()));
+    }
+
+    /** @param directories the columns by whose values the rows go to directories; usually none */
+    public Rows write(Output<Object, Record> files, String... directories) {
+        dataset.write(files, directories);
+        return this;
+    }
+
+    /** Writes to a table, whose sink is made for the class of the rows: {@code write(type -> shop.table("sales", type))}. */
+    public Rows write(Function<Class<Row>, ? extends Destination<Object, Row>> sink) {
+        dataset.write(sink.apply(schema.rowClass()));
+        return this;
+    }
+
+    private Rows project(
+            Schema result, List<String> origins, int computed, Optional<Function1<Object, Object>> computation) {
+        int[] sources = origins.stream().mapToInt(schema.names()::indexOf).toArray();
+        if (computed >= 0) {
+            sources[computed] = ColumnFunction.NONE;
+        }
+        try {
+            var conversion =
+                    new RowConversion(RowType.of(schema.rowClass()), RowType.of(result.rowClass()), sources, computed);
+            return mapped(dataset, conversion.asFunction(computation));
+        } catch (BadValue e) {
+            throw schema.refusal("The rows do not fit the schema: " + e.getMessage());
+        }
+    }
+
+    private static Rows mapped(Dataset<?, Row> dataset, ColumnFunction function) {
+        return of(dataset.map(function));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <R> Dataset<?, R> converted(Dataset<?, ?> dataset, Class<?> from, Class<R> to) {
+        return (Dataset<?, R>)
+                (from == to
+                        ? dataset
+                        : dataset.map(RowConversion.byName(RowType.of(from), RowType.of(to))
+                                .asFunction(Optional.empty())));
+    }
+}

@@ -1,0 +1,151 @@
+package io.rondo.formats.table;
+
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ListType;
+import io.rondo.formats.row.MapType;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.shape.Shape;
+import io.rondo.formats.shape.Shape.Member;
+import java.lang.invoke.MethodType;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.YearMonth;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** The types that the columns of a {@link Schema} can have. It serves Rondo's own modules, and is no part of the API. */
+public final class Shapes {
+    private static final List<Class<?>> SCALARS = List.of(
+            String.class,
+            Boolean.class,
+            Byte.class,
+            Short.class,
+            Integer.class,
+            Long.class,
+            Float.class,
+            Double.class,
+            BigDecimal.class,
+            BigInteger.class,
+            byte[].class,
+            UUID.class,
+            LocalDate.class,
+            LocalTime.class,
+            LocalDateTime.class,
+            Instant.class,
+            OffsetTime.class,
+            OffsetDateTime.class,
+            ZonedDateTime.class,
+            YearMonth.class,
+            Duration.class,
+            Period.class);
+
+    private Shapes() {}
+
+    public static Schema schemaOf(List<Member> members) {
+        return new Schema(members, false);
+    }
+
+    public static Shape.Struct of(Schema schema) {
+        return new Shape.Struct(schema.members());
+    }
+
+    /** The type with this simple name, in any case. */
+    public static Optional<Class<?>> scalar(String name) {
+        return SCALARS.stream()
+                .filter(type -> type.getSimpleName().equalsIgnoreCase(name))
+                .findFirst();
+    }
+
+    public static String scalarNames() {
+        return SCALARS.stream().map(Class::getSimpleName).collect(Collectors.joining(", "));
+    }
+
+    static boolean isScalar(Class<?> type) {
+        return SCALARS.contains(boxed(type));
+    }
+
+    static Class<?> boxed(Class<?> type) {
+        return type.isPrimitive() ? MethodType.methodType(type).wrap().returnType() : type;
+    }
+
+    static Class<?> classOf(Shape shape) {
+        if (shape instanceof Shape.Scalar scalar) {
+            return scalar.type();
+        }
+        return shape instanceof Shape.ListOf ? List.class : shape instanceof Shape.MapOf ? Map.class : Row.class;
+    }
+
+    /** Without primitives, and without digits that no format could store. */
+    static Member normalised(Member member) {
+        return new Member(member.name(), normalised(member.shape()), member.optional());
+    }
+
+    private static Shape normalised(Shape shape) {
+        if (shape instanceof Shape.Scalar scalar) {
+            return scalar.scale() < 0 || scalar.scale() > scalar.precision()
+                    ? new Shape.Scalar(scalar.type())
+                    : scalar.nullable();
+        } else if (shape instanceof Shape.ListOf list) {
+            return new Shape.ListOf(normalised(list.element()));
+        } else if (shape instanceof Shape.MapOf map) {
+            return new Shape.MapOf(map.key().nullable(), normalised(map.value()));
+        }
+        return new Shape.Struct(((Shape.Struct) shape)
+                .members().stream().map(Shapes::normalised).toList());
+    }
+
+    static List<Member> membersOf(RowType<?> record) {
+        return record.fields().stream()
+                .map(field -> new Member(field.name(), shapeOf(field.type()), field.optional()))
+                .toList();
+    }
+
+    private static Shape shapeOf(ColumnType type) {
+        if (type instanceof ScalarType scalar) {
+            boolean digits = scalar.hasDeclaredDigits();
+            return isScalar(scalar.javaClass())
+                    ? new Shape.Scalar(
+                            scalar.javaClass(),
+                            scalar.pattern(),
+                            digits ? scalar.precision() : 0,
+                            digits ? scalar.scale() : 0)
+                    : new Shape.Scalar(String.class);
+        } else if (type instanceof ListType list) {
+            return new Shape.ListOf(shapeOf(list.element()));
+        } else if (type instanceof MapType map) {
+            return new Shape.MapOf((Shape.Scalar) shapeOf(map.key()), shapeOf(map.value()));
+        }
+        return new Shape.Struct(membersOf((RowType<?>) type));
+    }
+
+    static String describe(List<Member> members) {
+        return members.stream()
+                .map(member -> member.name() + " " + describe(member.shape()))
+                .collect(Collectors.joining(", "));
+    }
+
+    public static String describe(Shape shape) {
+        if (shape instanceof Shape.Scalar scalar) {
+            return scalar.type().getSimpleName()
+                    + (scalar.precision() == 0 ? "" : "(" + scalar.precision() + "," + scalar.scale() + ")");
+        } else if (shape instanceof Shape.ListOf list) {
+            return "List<" + describe(list.element()) + ">";
+        } else if (shape instanceof Shape.MapOf map) {
+            return "Map<" + describe(map.key()) + ", " + describe(map.value()) + ">";
+        }
+        return "Row(" + describe(((Shape.Struct) shape).members()) + ")";
+    }
+}

@@ -1,0 +1,39 @@
+package io.rondo.formats.table;
+
+import io.rondo.api.io.Sink;
+import io.rondo.api.io.Source;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The tables of a database's schema or of an Iceberg namespace. All names are text, not SQL. Only {@link #names} and {@link
+ * #describe} connect, and {@code toString} has no secrets. The sinks create a table that is missing.
+ */
+public interface Tables {
+    /** In their order, without views, partitions and Rondo's own tables. */
+    List<String> names() throws Exception;
+
+    /** The columns and keys that these tables or views have now. */
+    List<Table> describe(List<String> names) throws Exception;
+
+    Source<Long, Row, ?> read(Table table);
+
+    /**
+     * Reads what no committed run has read.
+     *
+     * @param rising a column whose values rise with each change. A database needs it, and Iceberg does not.
+     */
+    Source<Long, Row, ?> readNew(Table table, Optional<String> rising, String position);
+
+    Sink<Object, Row> append(Table table);
+
+    /** Replaces the table's rows and columns. */
+    Sink<Object, Row> replace(Table table);
+
+    /**
+     * Replaces the table's columns, and the rows with the written keys.
+     *
+     * @param mark a column of booleans that is not written, and is true in rows that delete their key
+     */
+    Sink<Object, Row> upsert(Table table, Optional<String> mark);
+}

@@ -1,0 +1,193 @@
+package io.rondo.tests.tables;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.local.LocalJobRunner;
+import io.rondo.api.local.TestJob;
+import io.rondo.formats.Json;
+import io.rondo.formats.table.Rows;
+import io.rondo.formats.table.Schema;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Programs on rows whose columns are found at submission, row by row and in batches. */
+class RowsTest {
+    record Sale(int id, String town, double net) {}
+
+    record Address(String town, List<Integer> codes) {}
+
+    record Customer(long id, Address address, Map<String, Double> limits) {}
+
+    private static volatile BiFunction<Plan, Rows, Rows> steps;
+
+    @TempDir
+    Path directory;
+
+    public static final class Steps implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            steps.apply(plan, Rows.read(plan, args.get(0))).write(Json.rows(args.get(1)));
+        }
+    }
+
+    @BeforeEach
+    void writeInput() throws IOException {
+        input("id,town,net,a.b/c\n1,Oslo,2.5,x\n2,Bern,4.0,\n");
+    }
+
+    private void input(String text) throws IOException {
+        Files.writeString(directory.resolve("in"), text);
+    }
+
+    private List<String> run(String threshold, BiFunction<Plan, Rows, Rows> program) throws Exception {
+        steps = program;
+        return LocalJobRunner.run(TestJob.of(Steps.class, directory.resolve("in"), directory.resolve("out"))
+                        .setting("rondo.batch-threshold", threshold)
+                        .overwriting())
+                .text("main")
+                .replace("\"", "")
+                .lines()
+                .sorted()
+                .toList();
+    }
+
+    private void assertRows(BiFunction<Plan, Rows, Rows> program, String... expected) throws Exception {
+        assertEquals(List.of(expected), run("0", program));
+        assertEquals(List.of(expected), run("1g", program));
+    }
+
+    @Test
+    void stepsChangeSomeColumnsAndKeepTheRest() throws Exception {
+        assertRows(
+                (plan, rows) -> rows.filter(row -> row.get("town").equals("Oslo"))
+                        .withColumn(
+                                "gross",
+                                Double.class,
+                                row -> row.get("net", Number.class).doubleValue() * 2)
+                        .withColumn("id", String.class, row -> "no. " + row.get("id"))
+                        .rename("town", "the city")
+                        .drop("net"),
+                "{id:no. 1,the city:Oslo,a.b/c:x,gross:5.0}");
+    }
+
+    @Test
+    void aFunctionGetsTheColumnsWhoseNamesItComputes() throws Exception {
+        assertRows(
+                (plan, rows) -> rows.withColumn(
+                                "x",
+                                String.class,
+                                row -> "" + row.get(row.get("id", Number.class).intValue() == 1 ? "town" : "net"))
+                        .select("x"),
+                "{x:4.0}",
+                "{x:Oslo}");
+        assertRows(
+                (plan, rows) -> rows.withColumn("x", String.class, row -> "" + row.get(1) + row.get("a.b/c"))
+                        .select("x"),
+                "{x:Bernnull}",
+                "{x:Oslox}");
+    }
+
+    @Test
+    void rowsBecomeRecordsAndBack() throws Exception {
+        assertRows(
+                (plan, rows) -> Rows.of(rows.as(Sale.class).filter(sale -> sale.net() > 3))
+                        .drop("id"),
+                "{town:Bern,net:4.0}");
+        assertRows(
+                (plan, rows) -> Rows.of(Rows.of(rows.as(Sale.class)
+                                .filter(sale -> sale.id() == 1)
+                                .map(sale -> new Customer(
+                                        sale.id(), new Address(sale.town(), List.of(7)), Map.of("day", sale.net()))))
+                        .as(Customer.class)),
+                "{id:1,address:{town:Oslo,codes:[7]},limits:{day:2.5}}");
+    }
+
+    @Test
+    void rowsPassShufflesAsKeysAndValues() throws Exception {
+        List<String> key = List.of("id", "town");
+        assertRows(
+                (plan, rows) -> Rows.of(rows.keyBy(key)
+                                .antiJoin(rows.filter(row -> row.get("a.b/c") == null)
+                                        .keyBy(key))
+                                .sortedBy(row -> row.get("town", String.class)))
+                        .select("net", "id"),
+                "{net:2.5,id:1}");
+        assertRows(
+                (plan, rows) -> rows.select("id").union(rows.select("town")),
+                "{id:1,town:null}",
+                "{id:2,town:null}",
+                "{id:null,town:Bern}",
+                "{id:null,town:Oslo}");
+    }
+
+    @Test
+    void aFunctionMakesRowsOfAGivenSchema() throws Exception {
+        Schema names = Schema.EMPTY.with("name", String.class);
+        assertRows(
+                (plan, rows) -> Rows.of(rows.dataset().map(row -> names.row(row.get("town"))), names),
+                "{name:Bern}",
+                "{name:Oslo}");
+    }
+
+    @ParameterizedTest
+    @Tag("exhaustive")
+    @ValueSource(ints = {250, 251, 1000})
+    void rowsMayBeWiderThanRecords(int width) throws Exception {
+        input(joined(0, width, "c%d") + "\n" + joined(0, width, "%d") + "\n");
+        assertRows(
+                (plan, rows) -> Rows.of(rows.dataset().sortedBy(row -> "" + row.get("c7")))
+                        .drop("c0"),
+                "{" + joined(1, width, "c%d:%<d") + "}");
+    }
+
+    private static String joined(int from, int to, String format) {
+        return IntStream.range(from, to)
+                .mapToObj(i -> String.format(Locale.ROOT, format, i))
+                .collect(Collectors.joining(","));
+    }
+
+    @Test
+    void aWrongNameOrTypeListsTheColumns() {
+        assertRefused("no column city", (plan, rows) -> rows.drop("city"));
+        assertRefused("no column city", (plan, rows) -> rows.filter(row -> row.get("city") != null));
+        assertRefused("String, not Long", (plan, rows) -> rows.filter(row -> row.get("town", Long.class) > 0));
+        assertRefused("would be called id", (plan, rows) -> rows.rename("net", "id"));
+        assertRefused("no column address", (plan, rows) -> Rows.of(rows.as(Customer.class)));
+    }
+
+    private void assertRefused(String problem, BiFunction<Plan, Rows, Rows> program) {
+        String message = assertThrows(Exception.class, () -> run("0", program)).getMessage();
+        assertTrue(message.contains(problem) && message.contains(", town String, "), message);
+    }
+
+    @Test
+    void tasksKeepTheSchemaOfTheSubmission() throws Exception {
+        assertEquals(List.of("{id:3,town:Rome,net:1.5,a.b/c:y}"), run("0", (plan, rows) -> {
+            assertDoesNotThrow(() -> {
+                if (!Files.readString(directory.resolve("in")).startsWith("more")) {
+                    input("more,id,town,net,a.b/c\n0,3,Rome,1.5,y\n");
+                }
+            });
+            return rows;
+        }));
+    }
+}
