@@ -19,24 +19,24 @@ import java.util.List;
  */
 final class BinaryCopy {
     /** The signature, no flags, and no extension. */
-    private static final byte[] HEADER = "PGCOPY\n\377\r\n\0\0\0\0\0\0\0\0\0".getBytes(StandardCharsets.ISO_8859_1);
+    static final byte[] HEADER = "PGCOPY\n\377\r\n\0\0\0\0\0\0\0\0\0".getBytes(StandardCharsets.ISO_8859_1);
 
-    private static final VarHandle SHORTS = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    static final VarHandle SHORTS = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.BIG_ENDIAN);
+    static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
-    private static final int NULL_LENGTH = -1;
+    static final int NULL_LENGTH = -1;
     private static final int NO_MORE_ROWS = -1;
     private static final int JSONB_VERSION = 1;
 
-    private static final long EPOCH_DAY = LocalDate.of(2000, 1, 1).toEpochDay();
-    private static final long EPOCH_SECOND = EPOCH_DAY * 24 * 60 * 60;
+    static final long EPOCH_DAY = LocalDate.of(2000, 1, 1).toEpochDay();
+    static final long EPOCH_SECOND = EPOCH_DAY * 24 * 60 * 60;
 
     /** A numeric is a sequence of groups of four decimal digits, with the point between two groups. */
-    private static final int GROUP_DIGITS = 4;
+    static final int GROUP_DIGITS = 4;
 
-    private static final int GROUP_BASE = 10_000;
-    private static final int NEGATIVE = 0x4000;
+    static final int GROUP_BASE = 10_000;
+    static final int NEGATIVE = 0x4000;
     /** This many digits still fit a long when the last group is filled with zeros. */
     private static final int MAX_DECIMAL_DIGITS = 15;
 

@@ -109,12 +109,16 @@ final class CopyBatch implements Batch {
     }
 
     /** JDBC has no COPY, and the driver's classes are the job's. */
+    static Object copier(Connection connection) throws ReflectiveOperationException, SQLException {
+        Class<?> type = Class.forName(
+                "org.postgresql.PGConnection", true, connection.getClass().getClassLoader());
+        return type.getMethod("getCopyAPI").invoke(connection.unwrap(type));
+    }
+
     private static long copy(Server server, String statement, ByteOutput rows) throws SQLException {
-        Connection connection = server.session.connection();
+
         try {
-            Class<?> type = Class.forName(
-                    "org.postgresql.PGConnection", true, connection.getClass().getClassLoader());
-            Object copier = type.getMethod("getCopyAPI").invoke(connection.unwrap(type));
+            Object copier = copier(server.session.connection());
             return (Long) copier.getClass()
                     .getMethod("copyIn", String.class, InputStream.class)
                     .invoke(copier, statement, new ByteArrayInputStream(rows.bytes, 0, rows.position));

@@ -77,6 +77,10 @@ record Relation(Session session, String sql) {
 
     /** Whether this is a name alone, perhaps with its schema. */
     boolean isNamed() {
+        return isName(sql);
+    }
+
+    static boolean isName(String sql) {
         List<String> words = SqlWords.of(sql);
         return words.size() == 1 || (words.size() == 3 && words.get(1).equals("."));
     }
@@ -134,7 +138,7 @@ record Relation(Session session, String sql) {
         };
     }
 
-    private List<String> primaryKeyNames() throws SQLException {
+    List<String> primaryKeyNames() throws SQLException {
         List<String> words = SqlWords.of(sql);
         return switch (session.dialect()) {
             case POSTGRES ->

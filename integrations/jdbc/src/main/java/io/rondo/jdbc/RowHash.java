@@ -29,7 +29,7 @@ final class RowHash {
         return hash;
     }
 
-    private static long mixed(long hash, long value) {
+    static long mixed(long hash, long value) {
         long product = ((hash + GOLDEN_RATIO) ^ value) * GOLDEN_RATIO;
         return product ^ (product >>> Integer.SIZE);
     }

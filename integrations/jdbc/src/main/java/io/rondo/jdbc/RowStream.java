@@ -3,9 +3,7 @@ package io.rondo.jdbc;
 import io.rondo.engine.executed.connector.Connectors;
 import java.io.Closeable;
 import java.io.IOException;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.List;
 
 /**
  * The raw rows of a query, in bounded memory. If the connection breaks, the query runs again and goes on after the rows
@@ -13,12 +11,24 @@ import java.util.List;
  * remaining rows go to a {@link Spool}.
  */
 final class RowStream implements Closeable {
-    private static final int FIRST_FETCH_ROWS = 8;
-    private static final int MAX_FETCH_ROWS = 1_000;
-    private static final int FETCH_BYTES = 4 << 20;
+    /** A statement. Equal ones give rows of the same columns. */
+    interface Query {
+        int width();
 
-    /** A statement, and the columns of its rows. */
-    record Query(Clause sql, List<SourceColumn> columns, Check check) {}
+        Cursor open(Session session) throws SQLException;
+
+        /** Continues a hash of rows. */
+        long hash(long before, Object[] row);
+    }
+
+    interface Cursor {
+        boolean next(Object[] row) throws SQLException;
+
+        /** If rows are left, this may break the connection. */
+        void close() throws SQLException;
+    }
+
+    record Begun(Query query, Check check) {}
 
     /** Runs after the last row, in the same transaction, and throws if the query has missed rows. */
     interface Check {
@@ -28,29 +38,32 @@ final class RowStream implements Closeable {
 
     private final Database database;
     private final Link link;
-    private final Link.Work<Query> beginning;
-    private List<SourceColumn> columns;
+    private final Link.Work<Begun> beginning;
+    private Query query;
     private Check check;
     private boolean empty;
-    private Session session;
-    private ResultSet rows;
+
+    private Cursor rows;
     private Spool spool;
     private boolean ended;
     private long given;
     private long hashOfGiven;
-    private int fetchRows;
-    private int fetchedRows;
-    private long widestRow;
 
     /** @param beginning starts a transaction, and returns the query to run in it */
-    RowStream(Database database, Link.Work<Query> beginning) {
+    RowStream(Database database, Link.Work<Begun> beginning) {
         this.database = database;
         this.link = new Link(database, this::spoolRest);
         this.beginning = beginning;
     }
 
     void open() throws Exception {
-        link.call(this::start);
+        try {
+            link.call(this::start);
+        } catch (Exception e) {
+            try (this) {
+                throw e;
+            }
+        }
     }
 
     /** Fills in the next row, if there is one. */
@@ -70,7 +83,7 @@ final class RowStream implements Closeable {
                     return false;
                 }
                 given++;
-                hashOfGiven = RowHash.of(hashOfGiven, row, 0, row.length);
+                hashOfGiven = query.hash(hashOfGiven, row);
                 return true;
             } catch (SQLException e) {
                 rows = null;
@@ -81,23 +94,20 @@ final class RowStream implements Closeable {
     }
 
     private Void start(Session opened) throws Exception {
-        session = opened;
-        Query query = beginning.on(opened);
-        if (given > 0 && !query.columns().equals(columns)) {
+        Begun begun = beginning.on(opened);
+        if (given > 0 && !begun.query().equals(query)) {
             throw new IOException("The connection broke, and the columns have changed since.");
         }
-        columns = query.columns();
-        check = query.check();
+        query = begun.query();
+        check = begun.check();
         empty = true;
-        Object[] row = new Object[columns.size()];
-        fetchRows = FIRST_FETCH_ROWS;
-        fetchedRows = 0;
+        Object[] row = new Object[query.width()];
         try {
-            rows = query.sql().open(opened, fetchRows);
+            rows = query.open(opened);
             long skipped = 0;
             long hash = 0;
             for (; skipped < given && Connectors.waiting(() -> fetch(row)); skipped++) {
-                hash = RowHash.of(hash, row, 0, row.length);
+                hash = query.hash(hash, row);
             }
             if (skipped < given || hash != hashOfGiven) {
                 throw new IOException("The connection broke, and the rows that were read before have changed since.");
@@ -110,31 +120,12 @@ final class RowStream implements Closeable {
     }
 
     private boolean fetch(Object[] row) throws SQLException {
-        if (!rows.next()) {
+        if (!rows.next(row)) {
             check.run(empty);
             return false;
         }
         empty = false;
-        long bytes = 1;
-        for (int i = 0; i < row.length; i++) {
-            row[i] = columns.get(i).fetch(rows, i + 1);
-            bytes += row[i] instanceof String text ? text.length() : row[i] instanceof byte[] all ? all.length : 0;
-        }
-        widestRow = Math.max(widestRow, bytes);
-        if (++fetchedRows == fetchRows) {
-            resizeFetch();
-        }
         return true;
-    }
-
-    /** Drivers fetch by rows, so the number follows the size of the rows that have come. */
-    private void resizeFetch() throws SQLException {
-        fetchRows = (int) Math.max(1, Math.min(FETCH_BYTES / widestRow, Math.min(MAX_FETCH_ROWS, 4 * fetchRows)));
-        fetchedRows = 0;
-        widestRow = widestRow / 2;
-        if (session.dialect() != Dialect.SQLITE && rows.getFetchSize() > 0) {
-            rows.setFetchSize(fetchRows);
-        }
     }
 
     private void spoolRest() throws Exception {
@@ -143,7 +134,7 @@ final class RowStream implements Closeable {
         }
         Spool rest = new Spool();
         try {
-            Object[] row = new Object[columns.size()];
+            Object[] row = new Object[query.width()];
             while (Connectors.waiting(() -> fetch(row))) {
                 rest.add(row);
             }
@@ -151,7 +142,7 @@ final class RowStream implements Closeable {
         } catch (SQLException e) {
             // The query runs again when the next row is asked for, and then fails the reader if it must.
         } finally {
-            rows = null;
+            closeRows();
             if (spool == null) {
                 rest.close();
             }
@@ -160,9 +151,13 @@ final class RowStream implements Closeable {
 
     private void disconnect() throws IOException {
         try (link) {
-            if (rows != null && !ended && session.dialect() == Dialect.MARIADB) {
-                session.connection().abort(Runnable::run); // its next statement would first fetch all other rows
-            } else if (rows != null) {
+            closeRows();
+        }
+    }
+
+    private void closeRows() {
+        try {
+            if (rows != null) {
                 rows.close();
             }
         } catch (SQLException broken) {

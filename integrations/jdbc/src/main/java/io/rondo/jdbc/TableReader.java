@@ -13,20 +13,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * Reads a range as records, in the order of its key. A fetched row has the key, then the record's columns, and at the
  * {@link RowRange.Edges} its identity and whether it has the first and the last value.
  */
 final class TableReader<R> implements RecordReader<Long, R> {
-    /** A record's key that is only a position has the number of its range above these bits. */
-    private static final int ROW_BITS = 40;
-
-    private final Database database;
-    private final String table;
     private final RowType<R> type;
     private final RowRange range;
+    private final RangeScan scan;
     private final List<SourceColumn> fetched = new ArrayList<>();
     private final List<Integer> fields = new ArrayList<>();
     private final List<ValueReader> readers = new ArrayList<>();
@@ -41,22 +36,16 @@ final class TableReader<R> implements RecordReader<Long, R> {
     private R value;
 
     TableReader(Database database, String table, RowType<R> type, RowRange range) throws Exception {
-        this.database = database;
-        this.table = table;
+
         this.type = type;
         this.range = range;
+        this.scan = new RangeScan(database, table, range);
         this.keyColumns = range.order().key().size();
         this.values = new Object[type.fields().size()];
         this.seen = Ties.counted(range.edges().map(RowRange.Edges::seen).orElse(List.of()));
         this.taken = Ties.counted(range.edges().map(RowRange.Edges::taken).orElse(List.of()));
-        this.rows = new RowStream(database, this::begin);
-        try {
-            rows.open();
-        } catch (Exception e) {
-            try (rows) {
-                throw e;
-            }
-        }
+        this.rows = new RowStream(database, session -> scan.begin(session, this::query));
+        rows.open();
         this.row = new Object[fetched.size()];
     }
 
@@ -69,37 +58,7 @@ final class TableReader<R> implements RecordReader<Long, R> {
         }
     }
 
-    private RowStream.Query begin(Session session) throws SQLException {
-        boolean inSnapshot = Snapshot.begin(session, database, range.snapshot());
-        Relation relation = new Relation(session, table);
-        Clause query = query(relation);
-        relation.lock(range.where());
-        Rewrites.check(session, inSnapshot);
-        return new RowStream.Query(query, List.copyOf(fetched), empty -> check(relation, inSnapshot, empty));
-    }
-
-    private void check(Relation relation, boolean inSnapshot, boolean empty) throws SQLException {
-        Rewrites.check(relation.session(), inSnapshot); // a function locks its tables only when it runs
-        boolean lost = empty && hasLostRows(relation);
-        RowSecurity security = RowSecurity.of(relation);
-        if (lost || security.bindsUser()) { // the policies may have changed since the submission
-            security.check(lost);
-        }
-        if (lost && (!inSnapshot || relation.isTable())) { // a query's rows may also depend on the clock
-            throw new ConnectorRefusal("All rows that this task was to read have gone since the job was submitted, as"
-                    + " when a table is truncated for a reload. Run the job again.");
-        }
-    }
-
-    /**
-     * Whether an empty range shows that the table was emptied. The first range of a whole table had rows, and a reload
-     * with new keys leaves it empty. Updates may move all rows out of an increment.
-     */
-    private boolean hasLostRows(Relation relation) throws SQLException {
-        return range.rows() > 0 && ((range.number() == 0 && range.edges().isEmpty()) || !relation.has(Clause.ALWAYS));
-    }
-
-    private Clause query(Relation relation) throws SQLException {
+    private RowStream.Query query(Relation relation) throws SQLException {
         fetched.clear();
         fields.clear();
         readers.clear();
@@ -117,7 +76,7 @@ final class TableReader<R> implements RecordReader<Long, R> {
                 selected.add(Clause.of(column.selectedValue()));
             }
         }
-        String order = order(relation.session().dialect());
+        List<SourceColumn> ordering = List.copyOf(fetched);
         if (range.edges().isPresent()) {
             RowRange.Edges edges = range.edges().get();
             for (SourceColumn column : relation.columns(edges.identity())) {
@@ -129,30 +88,7 @@ final class TableReader<R> implements RecordReader<Long, R> {
                 selected.add(Clause.of("CASE WHEN ").plus(edge).plus(" THEN 1 END"));
             }
         }
-        // Without aliases, ORDER BY would take a name for the selected column, which may be cast.
-        for (int i = 0; i < selected.size(); i++) {
-            selected.set(i, selected.get(i).plus(" AS rondo_" + i));
-        }
-        return relation.select(selected.isEmpty() ? Clause.of("1") : Clause.list(selected), range.where())
-                .plus(order);
-    }
-
-    /** Rows with equal keys are ordered by their values, so that each attempt gets them in the same order. */
-    private String order(Dialect dialect) {
-        if (keyColumns == 0) {
-            return "";
-        }
-        List<String> terms = new ArrayList<>();
-        fetched.subList(0, keyColumns).forEach(column -> terms.add(column.sql()));
-        for (SourceColumn column : range.order().unique() ? List.<SourceColumn>of() : fetched) {
-            switch (dialect) {
-                case POSTGRES -> terms.add(column.sql() + "::text COLLATE \"C\"");
-                case MARIADB -> terms.add("SHA2(" + column.sql() + ", 256)"); // MySQL 9.6 has no MD5
-                case SQLITE -> terms.add(column.sql() + " COLLATE BINARY");
-                case OTHER -> {}
-            }
-        }
-        return " ORDER BY " + String.join(", ", terms);
+        return new FetchedRows(scan.select(relation, selected, ordering), List.copyOf(fetched));
     }
 
     @Override
@@ -162,7 +98,7 @@ final class TableReader<R> implements RecordReader<Long, R> {
                 return false;
             }
         } while (range.edges().isPresent() && !isNew());
-        key = range.order().whole() ? whole(row[0]) : (long) range.number() << ROW_BITS | read;
+        key = range.order().whole() ? whole(row[0]) : scan.position(read);
         read++;
         try {
             for (int i = 0; i < readers.size(); i++) {
@@ -196,12 +132,7 @@ final class TableReader<R> implements RecordReader<Long, R> {
     }
 
     private String rowName() {
-        return keyColumns == 0
-                ? "Row " + read
-                : "The row with the key "
-                        + Arrays.stream(row, 0, keyColumns)
-                                .map(SourceColumn::shown)
-                                .collect(Collectors.joining(", "));
+        return RangeScan.rowName(read, Arrays.asList(row).subList(0, keyColumns));
     }
 
     @Override

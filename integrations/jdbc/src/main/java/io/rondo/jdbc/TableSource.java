@@ -80,8 +80,12 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
 
     /** Refuses a wrong URL at once. A link would wait for it, and SQLite would create the file. */
     void requireReachable() throws Exception {
+        connectToExisting(database).close();
+    }
+
+    static Session connectToExisting(Database database) throws Exception {
         Map<String, String> existing = database.dialect() == Dialect.SQLITE ? SQLITE_READ_WRITE : Map.of();
-        database.retrying(Outage::isBusy, () -> database.connectOnce(existing)).close();
+        return database.retrying(Outage::isBusy, () -> database.connectOnce(existing));
     }
 
     /** Begins a transaction, and refuses a record that does not fit before the job exists. */
@@ -95,21 +99,24 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
 
     private List<RowRange> cut(Relation relation, long length, String snapshot) throws SQLException {
         List<String> expressions = key.isPresent() ? key.get() : relation.primaryKey();
+        TableSample sample = TableSample.of(relation);
+        long rows = sample.rowsOfTable();
         if (expressions.isEmpty()) {
             RowRange.Order none = new RowRange.Order(List.of(), false, false);
-            long rows = relation.count(Clause.ALWAYS);
+
             return List.of(new RowRange(0, Clause.ALWAYS, rows, none, snapshot, Optional.empty()));
         }
         Key columns = new Key(relation, relation.columns(expressions));
         boolean stable = isStable(relation, expressions);
-        long rows = relation.count(Clause.ALWAYS);
+
         if (rows == 0) {
             return List.of();
         }
         RowRange.Order order = order(columns, expressions, Clause.ALWAYS);
         long wanted = stable ? wantedSplits(rows, length, snapshot) : 1;
         long nulls = wanted > 1 ? relation.count(columns.hasNull()) : 0;
-        List<Clause> ranges = columns.ranges(columns.hasNoNull(), rows - nulls, wanted);
+        List<Clause> ranges = new Key(sample.relation(), columns.columns())
+                .ranges(columns.hasNoNull(), sample.rows() - nulls / sample.oneIn(), wanted);
         if (order.whole() && stable) { // rows that are added above stay out, so that a repeated task reads the same
             Clause last = ranges.remove(ranges.size() - 1);
             ranges.add(columns.greatest()
@@ -159,7 +166,10 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
 
     @Override
     public RecordReader<Long, R> open(Split split) throws Exception {
-        return new TableReader<>(database, table, type, split instanceof Keys keys ? range(keys) : (RowRange) split);
+        var scan = new RangeScan(database, table, split instanceof Keys keys ? range(keys) : (RowRange) split);
+        return PostgresBatches.suits(scan, type)
+                ? new PostgresBatches<>(scan, type)
+                : new TableReader<>(database, table, type, scan.range());
     }
 
     private RowRange range(Keys keys) {

@@ -11,7 +11,8 @@ import io.rondo.engine.recorded.EncodedSplit;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Reads a split of a source. Where the source gives no offsets, the records are numbered from 0. A source whose data lies in files may return a {@link SplitReader} of them, and so have batches. */
+/** Reads a split of a source. Where the source gives no offsets, the records are numbered from 0. A source whose data lies in files may return a {@link SplitReader} of them, and so have batches.
+ * Another may return a reader that is a {@link BatchReader} too, and throws each failure of a batch as a {@link ConnectorFailure}. */
 final class SourceReader implements SplitReader {
     private static final int MAX_NAME = 500;
 
@@ -21,6 +22,7 @@ final class SourceReader implements SplitReader {
     private String name;
     private RecordReader<?, ?> reader;
     private long index = -1;
+    private boolean gaveBatches;
 
     /** @param encoded empty if the source has no splits */
     @SuppressWarnings("unchecked")
@@ -32,7 +34,7 @@ final class SourceReader implements SplitReader {
 
     @Override
     public boolean next() throws Exception {
-        if (encoded.isEmpty()) {
+        if (encoded.isEmpty() || gaveBatches) {
             return false;
         } else if (opened() instanceof SplitReader files) {
             return files.next();
@@ -47,7 +49,13 @@ final class SourceReader implements SplitReader {
 
     @Override
     public BatchReader nextInBatches(Class<?> rowClass) throws Exception {
-        return encoded.isPresent() && opened() instanceof SplitReader files ? files.nextInBatches(rowClass) : null;
+        if (encoded.isEmpty() || gaveBatches) {
+            return null;
+        } else if (opened() instanceof SplitReader files) {
+            return files.nextInBatches(rowClass);
+        }
+        gaveBatches = reader instanceof BatchReader batches && batches.rowClass() == rowClass;
+        return gaveBatches ? (BatchReader) reader : null;
     }
 
     private RecordReader<?, ?> opened() {

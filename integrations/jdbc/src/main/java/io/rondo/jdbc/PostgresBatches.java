@@ -1,0 +1,234 @@
+package io.rondo.jdbc;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.RecordReader;
+import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.RowType;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+
+/** Reads a large range of PostgreSQL into columns. It gives the keys, the values and the failures of a {@link TableReader}. */
+final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader {
+    private static final int MIN_ROWS = 10_000;
+    private static final int BATCH_BYTES = 1 << 20;
+    private static final SourceColumn ABSENT =
+            new SourceColumn(Dialect.POSTGRES, "", "NULL::text", "text", Types.VARCHAR, 0);
+
+    /** The types of a key's column that the record lacks. */
+    private record KeyTypes(Long whole, String other) {}
+
+    private final String name;
+    private final RangeScan scan;
+    private final RowType<R> type;
+    private final RowStream stream;
+
+    /** One for each component, and then for the rest of the key. */
+    private final List<CopiedColumn> columns = new ArrayList<>();
+
+    private final List<CopiedColumn> key = new ArrayList<>();
+    private final byte[][] tuples = new byte[Column.BATCH_ROWS][];
+    private final int[] offsets = new int[Column.BATCH_ROWS];
+
+    /** The failure in the row after the batch. */
+    private RuntimeException pending;
+
+    private long rowsBefore;
+    private int count;
+    private int current;
+    private R value;
+
+    /** Only a table's name is taken, since the driver does not look for its own escapes in the query of a COPY. */
+    static boolean suits(RangeScan scan, RowType<?> type) {
+        return scan.database().dialect() == Dialect.POSTGRES
+                && scan.range().rows() >= MIN_ROWS
+                && scan.range().edges().isEmpty()
+                && Relation.isName(scan.table())
+                && type.javaClass().isRecord()
+                && !type.fields().isEmpty()
+                && !type.converts()
+                && !type.runsCode();
+    }
+
+    PostgresBatches(RangeScan scan, RowType<R> type) throws Exception {
+        this.name = scan.table() + " of " + scan.database().url() + ", split " + scan.range();
+        this.scan = scan;
+        this.type = type;
+        this.stream = new RowStream(scan.database(), session -> scan.begin(session, this::query));
+        stream.open();
+    }
+
+    private RowStream.Query query(Relation relation) throws SQLException {
+        columns.clear();
+        key.clear();
+        List<SourceColumn> ofKey = relation.columns(scan.range().order().key());
+        List<SourceColumn> all = relation.columns();
+        List<SourceColumn> ordering = new ArrayList<>(ofKey);
+        for (int position : TableReader.positions(type, all)) {
+            SourceColumn source = position < 0 ? ABSENT : all.get(position);
+            columns.add(
+                    new CopiedColumn(source, type.fields().get(columns.size()).type()));
+            ordering.add(source);
+        }
+        ofKey.forEach(source -> key.add(columnOfKey(source)));
+        List<Clause> selected =
+                columns.stream().map(column -> Clause.of(column.selected())).toList();
+        return new CopiedRows(scan.select(relation, selected, ordering).text(), ordering);
+    }
+
+    private CopiedColumn columnOfKey(SourceColumn source) {
+        boolean whole = scan.range().order().whole();
+        for (CopiedColumn column : columns) {
+            if (column.holds(source, whole)) {
+                return column;
+            }
+        }
+        var added = new CopiedColumn(
+                source, RowType.of(KeyTypes.class).fields().get(whole ? 0 : 1).type());
+        columns.add(added);
+        return added;
+    }
+
+    /** Returns false at the end. */
+    private boolean fill() throws Exception {
+        if (pending != null) {
+            throw pending;
+        }
+        rowsBefore += count;
+        count = 0;
+        current = 0;
+        Object[] raw = new Object[1];
+        for (long bytes = 0; count < tuples.length && bytes < BATCH_BYTES && stream.next(raw); count++) {
+            tuples[count] = (byte[]) raw[0];
+            bytes += tuples[count].length;
+        }
+        Arrays.fill(tuples, count, tuples.length, null);
+        Arrays.fill(offsets, Short.BYTES);
+        columns.forEach(column -> column.locate(tuples, offsets, count));
+        for (int i = 0; i < columns.size(); i++) {
+            decode(i);
+        }
+        if (count == 0 && pending != null) {
+            throw pending;
+        }
+        return count > 0;
+    }
+
+    private void decode(int index) {
+        CopiedColumn column = columns.get(index);
+        boolean isKey = scan.range().order().whole() && key.contains(column);
+        boolean isField = index < type.fields().size();
+        if (!isField && !isKey) {
+            return; // it only names bad rows
+        }
+        try {
+            column.decode(tuples, count);
+        } catch (BadValue e) {
+            endAt(column.badRow(), e);
+        }
+        boolean[] nulls = isKey || !type.fields().get(index).type().nullable() ? column.decoded().nulls : null;
+        for (int row = 0; nulls != null && row < count; row++) {
+            if (nulls[row]) {
+                endAt(
+                        row,
+                        isKey
+                                ? new BadValue("it has come since the job began, when all keys were whole numbers")
+                                : type.missing(index));
+            }
+        }
+    }
+
+    private void endAt(int row, BadValue problem) {
+        count = row;
+        pending = new IllegalPlan(
+                RangeScan.rowName(rowsBefore + row + 1, keyOf(row)) + " cannot be read: " + problem.getMessage() + ".",
+                problem);
+    }
+
+    private List<Object> keyOf(int row) {
+        try {
+            return key.stream().map(column -> column.value(tuples[row], row)).toList();
+        } catch (BadValue inKey) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public Class<?> rowClass() {
+        return type.javaClass();
+    }
+
+    /** All are decoded, which is their check. */
+    @Override
+    public void select(BitSet components) {}
+
+    @Override
+    public int nextBatch(int[] rows) {
+        boolean more = ConnectorFailure.calling(name, this::fill);
+        System.arraycopy(Column.ALL_ROWS, 0, rows, 0, count);
+        return more ? count : -1;
+    }
+
+    @Override
+    public Column column(int component, int[] rows, int listed) {
+        return columns.get(component).decoded();
+    }
+
+    @Override
+    public IOException refusal(int row, Throwable cause) {
+        return new IOException(type.refusal(cause));
+    }
+
+    @Override
+    public boolean next() throws Exception {
+        if (++current >= count && !fill()) {
+            return false;
+        }
+        Object[] values = new Object[type.fields().size()];
+        Arrays.setAll(values, field -> columns.get(field).decoded().get(current, type.classOf(field)));
+        value = type.create(values);
+        return true;
+    }
+
+    @Override
+    public Long key() {
+        return key(current);
+    }
+
+    @Override
+    public long key(int row) {
+        return scan.range().order().whole() ? key.get(0).decoded().numbers[row] : scan.position(offset(row));
+    }
+
+    @Override
+    public R value() {
+        return value;
+    }
+
+    @Override
+    public long offset() {
+        return offset(current);
+    }
+
+    @Override
+    public long offset(int row) {
+        return rowsBefore + row;
+    }
+
+    @Override
+    public double fraction() {
+        return Math.min(1, (double) rowsBefore / scan.range().rows());
+    }
+
+    @Override
+    public void close() throws IOException {
+        stream.close();
+    }
+}
