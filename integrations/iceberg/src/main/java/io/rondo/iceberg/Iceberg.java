@@ -1,8 +1,10 @@
 package io.rondo.iceberg;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.formats.table.Tables;
 import io.rondo.iceberg.catalog.CatalogAddress;
 import io.rondo.iceberg.catalog.TableAddress;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
@@ -87,5 +89,15 @@ public final class Iceberg {
      */
     public IcebergTable table(String name) {
         return new IcebergTable(TableAddress.of(catalog, name));
+    }
+
+    /** The tables of a namespace, for rows without a record. It is written as in {@link #table}. */
+    public Tables tables(String namespace) {
+        return new IcebergTables(
+                catalog,
+                List.of(TableAddress.of(catalog, namespace + ".any")
+                        .identifier()
+                        .namespace()
+                        .levels()));
     }
 }

@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.formats.row.RowType;
+import io.rondo.formats.table.Tables;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -201,5 +202,15 @@ public final class Jdbc {
      */
     public <R> Sink<Object, R> table(String table, Class<R> type, WriteMode mode) {
         return new TableSink<>(database, table, RowType.of(type), mode);
+    }
+
+    /** The tables of the connection's schema, for rows without a record. */
+    public Tables tables() {
+        return new JdbcTables(this, database, Optional.empty());
+    }
+
+    /** The same for another schema, whose name is text. */
+    public Tables tables(String schema) {
+        return new JdbcTables(this, database, Optional.of(schema));
     }
 }

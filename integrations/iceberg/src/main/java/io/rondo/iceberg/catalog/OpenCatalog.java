@@ -8,6 +8,8 @@ import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Catalog;
@@ -64,6 +68,22 @@ public final class OpenCatalog implements Closeable {
     /** Creates the tables of a JDBC catalog in a database that lacks them. Throws as {@link #worded}. */
     public static OpenCatalog toWrite(CatalogAddress address) throws Exception {
         return new OpenCatalog(address).connect(true);
+    }
+
+    /** False for a database that holds no catalog yet. Changes nothing, and throws as {@link #worded}. */
+    public static boolean exists(CatalogAddress address) throws Exception {
+        Matcher sqlite = Pattern.compile("jdbc:sqlite:([^:?]+)(\\?.*)?").matcher(address.uri());
+        if (!address.isJdbc()) {
+            return true;
+        } else if (sqlite.matches() && Files.notExists(Path.of(sqlite.group(1)))) {
+            return false; // a connection would create the file
+        }
+        OpenCatalog unopened = new OpenCatalog(address);
+        try (var connections = new JobConnections(address.uri(), unopened.properties)) {
+            return connections.holdsCatalogs();
+        } catch (RuntimeException | SQLException e) {
+            throw unopened.worded(e);
+        }
     }
 
     private OpenCatalog connect(boolean writing) throws Exception {

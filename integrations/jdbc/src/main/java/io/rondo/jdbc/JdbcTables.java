@@ -1,0 +1,160 @@
+package io.rondo.jdbc;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.api.io.Sink;
+import io.rondo.api.io.Source;
+import io.rondo.formats.table.Location;
+import io.rondo.formats.table.Row;
+import io.rondo.formats.table.Table;
+import io.rondo.formats.table.Tables;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** @param schema empty for that of the connection */
+record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) implements Tables {
+    private static final Pattern OF_RONDO = Pattern.compile("rondo_(commits|[0-9a-f]{32}.*)");
+    private static final int SQLITE_CANNOT_OPEN = 14;
+
+    /** Those of extensions belong to the server's installation, as pg_dump has it. */
+    private static final String OF_POSTGRES = """
+            SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+            WHERE nspname = coalesce(CAST(? AS text), current_schema()) AND relkind IN ('r', 'p') AND NOT relispartition
+            AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')""";
+
+    public static final class Opener implements Location.Opener {
+        @Override
+        public Optional<Tables> open(Location location) {
+            if (!location.address().startsWith(Location.JDBC)) {
+                return Optional.empty();
+            }
+            Jdbc jdbc = Jdbc.database(location.address())
+                    .password(location.password())
+                    .maxConnections(location.connections());
+            return Optional.of(location.schema().map(jdbc::tables).orElseGet(jdbc::tables));
+        }
+    }
+
+    JdbcTables {
+        if (schema.isPresent() && database.dialect() == Dialect.SQLITE) {
+            throw new IllegalPlan("SQLite has no schemas. Leave out " + schema.get() + ".");
+        }
+    }
+
+    @Override
+    public List<String> names() throws Exception {
+        try (Session session = TableSource.connectToExisting(database)) {
+            return names(session).stream()
+                    .filter(OF_RONDO.asMatchPredicate().negate())
+                    .sorted()
+                    .toList();
+        } catch (SQLException e) {
+            if (database.dialect() == Dialect.SQLITE && e.getErrorCode() == SQLITE_CANNOT_OPEN) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    private List<String> names(Session session) throws SQLException {
+        return switch (session.dialect()) {
+            case POSTGRES -> session.texts(OF_POSTGRES, schema.orElse(null));
+            case MARIADB ->
+                session.texts(
+                        "SELECT table_name FROM information_schema.tables WHERE table_schema = coalesce(?, database())"
+                                + " AND table_type IN ('BASE TABLE', 'SYSTEM VERSIONED')",
+                        schema.orElse(null));
+            case SQLITE ->
+                session.texts(
+                        "SELECT name FROM pragma_table_list WHERE type IN ('table', 'virtual') AND name NOT GLOB 'sqlite_*'");
+            case OTHER -> namesFromDriver(session.connection());
+        };
+    }
+
+    private List<String> namesFromDriver(Connection connection) throws SQLException {
+        String wanted = schema.orElse(connection.getSchema());
+        List<String> names = new ArrayList<>();
+        try (ResultSet tables = connection
+                .getMetaData()
+                .getTables(connection.getCatalog(), wanted, "%", new String[] {"TABLE", "BASE TABLE"})) {
+            while (tables.next()) {
+                if (wanted == null
+                        || wanted.equals(tables.getString("TABLE_SCHEM"))) { // the driver takes it for a pattern
+                    names.add(tables.getString("TABLE_NAME"));
+                }
+            }
+        }
+        return names;
+    }
+
+    @Override
+    public List<Table> describe(List<String> names) throws Exception {
+        try (Session session = TableSource.connectToExisting(database)) {
+            List<Table> tables = new ArrayList<>();
+            for (String name : names) {
+                Relation table = new Relation(session, sql(name));
+                tables.add(new Table(name, ColumnShapes.of(table), table.primaryKeyNames()));
+            }
+            return tables;
+        }
+    }
+
+    private String sql(String name) {
+        return schema.isPresent() ? jdbc.quoted(schema.get(), name) : jdbc.quoted(name);
+    }
+
+    @Override
+    public Source<Long, Row, ?> read(Table table) {
+        return jdbc.rows(
+                sql(table.name()),
+                table.key().stream().map(jdbc::quoted).toList(),
+                table.schema().rowClass());
+    }
+
+    @Override
+    public Source<Long, Row, ?> readNew(Table table, Optional<String> rising, String position) {
+        return jdbc.incrementalRows(
+                sql(table.name()),
+                rising.map(jdbc::quoted).orElse(""),
+                table.schema().rowClass(),
+                position);
+    }
+
+    @Override
+    public Sink<Object, Row> append(Table table) {
+        return sink(table, creating(table, WriteMode.append()));
+    }
+
+    @Override
+    public Sink<Object, Row> replace(Table table) {
+        return sink(table, creating(table, WriteMode.replaceAll()).mirroring());
+    }
+
+    @Override
+    public Sink<Object, Row> upsert(Table table, Optional<String> mark) {
+        WriteMode mode = WriteMode.upsert(
+                        table.key().get(0), table.key().stream().skip(1).toArray(String[]::new))
+                .mirroring();
+        return sink(table, mark.map(mode::deletingMarked).orElse(mode));
+    }
+
+    private static WriteMode creating(Table table, WriteMode mode) {
+        List<String> key = table.key();
+        return key.isEmpty()
+                ? mode.creatingTable()
+                : mode.creatingTable(key.get(0), key.stream().skip(1).toArray(String[]::new));
+    }
+
+    private Sink<Object, Row> sink(Table table, WriteMode mode) {
+        return jdbc.table(sql(table.name()), table.schema().rowClass(), mode);
+    }
+
+    @Override
+    public String toString() {
+        return schema.map(name -> name + " of ").orElse("") + database.url();
+    }
+}
