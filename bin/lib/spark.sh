@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # shares its variables with launch.sh and bin/submit
-# Sourced by bin/submit: hands the command to Spark. See docs/reference/spark.md.
+# Sourced by bin/submit and bin/copy: hands the command to Spark. See docs/reference/spark.md.
 
 # Sets engine, heap, master, deploy_mode and spark_options: those that Spark must know before it starts the command.
 read_spark_options() { # arguments; what follows the program is the program's
@@ -19,7 +19,7 @@ read_spark_options() { # arguments; what follows the program is the program's
     -Dspark.submit.deployMode=cluster) deploy_mode=cluster ;;
     -Dspark.*=*) spark_options+=(--conf "${word#-D}") ;;
     -*) ;;
-    *) return 0 ;;
+    *) [ -n "${spark_command:-}" ] || return 0 ;; # only bin/submit has a program
     esac
   done
 }
@@ -86,6 +86,7 @@ run_on_spark() { # arguments
     flags=("-Xmx${RONDO_HEAP_MB:-$(heap_megabytes)}m") heap_is_chosen=${RONDO_HEAP_MB:-}
   fi
   flags+=("${quiet_flags[@]}" -Dio.rondo.spark.own-process=true -Dlog4j2.configurationFile="$root/bin/lib/spark-logging.properties")
+  [ -z "${spark_command:-}" ] || flags+=("-Dio.rondo.spark.command=$spark_command")
   if has_option --json "$@"; then reserve_standard_output; fi
   yield_to_user_options
   set -- "${spark_options[@]}" "$jars/spark/rondo-spark.jar" "$@"

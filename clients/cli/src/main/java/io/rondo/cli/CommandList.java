@@ -30,7 +30,11 @@ final class CommandList {
     private static final List<Entry> ALL = List.of(
             parsed("submit", "runs a job from a source file, a directory or a jar", SubmitCommand::new),
             parsed("stream", "runs any commands as mapper and reducer", StreamCommand::new),
-            parsed("show", "prints a file's columns and first rows, and a record that reads it", ShowCommand::new),
+            parsed("copy", "copies files and tables into files, Iceberg or a database", CopyCommand::new),
+            parsed(
+                    "show",
+                    "prints the columns and first rows of a file or table, and a record for it",
+                    ShowCommand::new),
             foreign("new-job", "makes a Maven project for a job, with tests", "--update"),
             parsed("recover", "finishes or undoes a run that died without a cluster", RecoverCommand::new),
             parsed("position", "shows or changes how far incremental inputs have been read", PositionCommand::new),

@@ -39,13 +39,17 @@ final class JobJson {
 
     /** The state of a running or finished job, with its warnings and those of this command. */
     static String job(JobStatus status, List<OutputTarget> outputs) {
-        return Json.of(fields(status, outputs)
+        return Json.of(document(status, outputs));
+    }
+
+    static JsonObject document(JobStatus status, List<OutputTarget> outputs) {
+        return fields(status, outputs)
                 .with(
                         "warnings",
                         Stream.concat(
                                         Warnings.ofCommand().stream(),
                                         warnings(status).filter(text -> !Warnings.isKept(text)))
-                                .toList()));
+                                .toList());
     }
 
     private static Stream<String> warnings(JobStatus status) {

@@ -9,6 +9,7 @@ import io.rondo.base.text.Quantities;
 import io.rondo.command.Printout;
 import io.rondo.formats.preview.Preview;
 import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.table.Row;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +28,7 @@ final class PreviewReport {
 
     private static final int CELL_CHARS = 40;
     private static final String GAP = "  ";
-    private static final Pattern NUMBER_TYPE = Pattern.compile("(?i)int|integer|long|float|double|Big.*");
+    private static final Pattern NUMBER_TYPE = Pattern.compile("(?i)short|int|integer|long|float|double|Big.*");
 
     /** Letters of East Asia and emoji take two places of a terminal. */
     private static final Pattern WIDE = Pattern.compile(
@@ -77,8 +78,12 @@ final class PreviewReport {
     }
 
     /** The value with only such parts as JSON has. */
-    private static Object plain(Object value) {
-        if (value instanceof List<?> list) {
+    static Object plain(Object value) {
+        if (value instanceof Row row) {
+            Map<Object, Object> members = new LinkedHashMap<>();
+            row.schema().names().forEach(name -> members.put(name, plain(row.get(name))));
+            return members;
+        } else if (value instanceof List<?> list) {
             return list.stream().map(PreviewReport::plain).toList();
         } else if (value instanceof Map<?, ?> map) {
             Map<Object, Object> entries = new LinkedHashMap<>();
@@ -106,7 +111,7 @@ final class PreviewReport {
             head.add("From the names of directories: " + ofDirectories);
         }
         List<String> parts = new ArrayList<>(List.of(lines(head)));
-        parts.addAll(tables(preview));
+        parts.addAll(tables(preview.columns(), preview.rows()));
         if (!preview.source().isEmpty()) {
             parts.add(preview.source() + "\n\n// " + preview.read());
         }
@@ -116,15 +121,15 @@ final class PreviewReport {
         return String.join("\n\n", parts);
     }
 
-    private static String lines(List<String> lines) {
+    static String lines(List<String> lines) {
         return lines.stream().map(ControlCharacters::escaped).collect(Collectors.joining("\n"));
     }
 
-    private static List<String> tables(Preview preview) {
+    static List<String> tables(List<Preview.Column> columns, List<List<Object>> rows) {
         List<String> tables = new ArrayList<>();
         List<String> lines = List.of();
-        for (int i = 0; i < Math.min(MAX_COLUMNS, preview.columns().size()); i++) {
-            List<String> cells = aligned(preview, i);
+        for (int i = 0; i < Math.min(MAX_COLUMNS, columns.size()); i++) {
+            List<String> cells = aligned(columns, rows, i);
             if (lines.isEmpty()) {
                 lines = cells;
             } else if (width(lines.get(0) + GAP + cells.get(0)) > TABLE_WIDTH) {
@@ -147,12 +152,12 @@ final class PreviewReport {
     }
 
     /** A column's name, its type, a rule and its values, all of one width. */
-    private static List<String> aligned(Preview preview, int index) {
-        Preview.Column column = preview.columns().get(index);
-        int most = Math.max(CELL_CHARS, TABLE_WIDTH / preview.columns().size() - GAP.length());
+    private static List<String> aligned(List<Preview.Column> columns, List<List<Object>> rows, int index) {
+        Preview.Column column = columns.get(index);
+        int most = Math.max(CELL_CHARS, TABLE_WIDTH / columns.size() - GAP.length());
         List<String> cells = Stream.concat(
                         Stream.of(column.name(), column.type(), ""),
-                        preview.rows().stream().map(row -> cell(row.get(index))))
+                        rows.stream().map(row -> cell(row.get(index))))
                 .map(text ->
                         ControlCharacters.escaped(Excerpt.shortened(text, most)).replace("\t", "\\t"))
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -165,7 +170,7 @@ final class PreviewReport {
     }
 
     private static String cell(Object value) {
-        if (value instanceof List || value instanceof Map) {
+        if (value instanceof List || value instanceof Map || value instanceof Row) {
             return Json.of(plain(value));
         }
         return value == null ? "null" : ScalarType.format(value);

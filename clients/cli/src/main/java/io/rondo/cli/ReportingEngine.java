@@ -36,6 +36,7 @@ final class ReportingEngine extends ForwardingEngine {
     private final Map<String, Running> running = new ConcurrentHashMap<>();
     private final Set<String> temporary = ConcurrentHashMap.newKeySet();
     private final List<Ended> ended = new ArrayList<>();
+    private boolean printsEndings = true;
 
     ReportingEngine(Engine engine, JobShutdownHook hook, boolean quiet, boolean onCluster) {
         super(engine);
@@ -114,10 +115,15 @@ final class ReportingEngine extends ForwardingEngine {
             if (onCluster && status.state() == JobState.SUCCEEDED) {
                 master().ifPresent(jobs -> ShownTables.print(jobs, status));
             }
-            if (!quiet && status.state() == JobState.SUCCEEDED) {
+            if (!quiet && printsEndings && status.state() == JobState.SUCCEEDED) {
                 System.err.println(JobReport.ending(status, job.outputs()));
             }
         }
+    }
+
+    /** For a command that reports a success in its own words. */
+    synchronized void omitEndings() {
+        printsEndings = false;
     }
 
     void warnOfOutputsThatEndHere() {

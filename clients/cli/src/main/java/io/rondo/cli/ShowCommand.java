@@ -8,17 +8,22 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
+import io.rondo.cli.copy.CopyArguments;
+import io.rondo.cli.copy.Survey;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
 import io.rondo.command.Printout;
 import io.rondo.command.SettingOptions;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.WholeFiles;
 import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.preview.Preview;
+import io.rondo.formats.table.Location;
+import io.rondo.formats.table.Tables;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -35,16 +40,17 @@ import org.apache.commons.cli.Options;
 final class ShowCommand extends Command {
     private static final int USUAL_ROWS = 10;
     private static final int MAX_ROWS = 1_000_000;
-    private static final int MAX_SAMPLE = 100_000_000;
+    static final int MAX_SAMPLE = 100_000_000;
 
     private static final String FORMATS =
             Stream.of(FileFormat.values()).map(FileFormat::word).collect(Collectors.joining("|"));
 
     ShowCommand() {
-        super("show", "PATH", """
+        super("show", "PATH | URL [TABLE]", """
                 Prints the format, the columns and the first rows of a file, a directory or a pattern, and a Java
                 record that reads them. PATH is written as for a job; only rondo:/… needs a cluster.
-                -D rondo.csv=… and -D rondo.input-compression=… settle what is not found by itself.""");
+                -D rondo.csv=… and -D rondo.input-compression=… settle what is not found by itself.
+                For a JDBC URL, or iceberg: and a catalog's URI, it lists the tables or shows one.""");
     }
 
     public static void main(String[] args) {
@@ -53,7 +59,7 @@ final class ShowCommand extends Command {
 
     @Override
     protected Options options() {
-        return new Options()
+        return ofTables()
                 .addOption(option(
                         "cluster",
                         "ADDRESS",
@@ -84,7 +90,37 @@ final class ShowCommand extends Command {
         }
     }
 
+    private static Options ofTables() {
+        return CopyOptions.ofCatalog().addOptions(CopyOptions.ofSide("", "URL"));
+    }
+
+    private static Printout showTables(CommandLine line) {
+        List<String> words = line.getArgList();
+        if (words.size() > 2) {
+            throw new UsageException("Name a URL, and at most one table.", null);
+        }
+        int rows = number(line, "rows", USUAL_ROWS, 0, MAX_ROWS);
+        Tables tables = new CopyArguments(words.get(0), "", CopyOptions.words(line, ofTables()))
+                .tables(words.get(0), "")
+                .orElseThrow();
+        var report = new TableReport(tables);
+        try (RemoteStore remote = line.hasOption("cluster") ? ClusterCommand.openStore(line) : null) {
+            JobStorages.Use files =
+                    JobStorages.use((remote == null ? Storages.withoutStore() : new Storages(remote.store()))::of);
+            try (files) {
+                return Survey.asking(
+                        "input-unreadable",
+                        "Cannot read " + tables,
+                        () -> words.size() == 1 ? report.ofAll() : report.of(words.get(1), rows));
+            }
+        }
+    }
+
     private ExitCode show(CommandLine line) {
+        line.getArgList().stream().limit(1).forEach(CopyOptions::requireJdbcPrefix);
+        if (!line.getArgList().isEmpty() && Location.isAddress(line.getArgList().get(0))) {
+            return print(showTables(line));
+        }
         Settings settings = SettingOptions.with(SettingOptions.given(line));
         if (line.getArgList().size() != 1) {
             throw new UsageException("Name one file, directory or pattern. Put a pattern in quotes.", null);
@@ -106,7 +142,7 @@ final class ShowCommand extends Command {
         }
     }
 
-    private static FileFormat format(String word) {
+    static FileFormat format(String word) {
         return Stream.of(FileFormat.values())
                 .filter(format -> format.word().equalsIgnoreCase(word))
                 .findFirst()

@@ -187,42 +187,8 @@ public final class SubmitCommand extends Command {
     private ExitCode submit(
             CommandLine line, boolean spark, Supplier<Arguments> words, JobShutdownHook interruption, Executor lastStep)
             throws Exception {
-        Map<String, String> engine = new HashMap<>();
         Map<String, String> job = new HashMap<>();
-        divideSettings(line, engine, job);
-        if (line.hasOption("cluster")) {
-            engine.put("rondo.cluster", line.getOptionValue("cluster"));
-        }
-        if (line.hasOption("queue")) {
-            engine.put(SettingKey.QUEUE.key(), line.getOptionValue("queue"));
-        }
-        if (line.hasOption("rejects")) {
-            engine.put(SettingKey.REJECTS.key(), line.getOptionValue("rejects"));
-        }
-        if (line.hasOption("max-rejects")) {
-            engine.put(SettingKey.MAX_REJECTS.key(), line.getOptionValue("max-rejects"));
-        }
-        if (line.hasOption("incremental")) {
-            if (line.getOptionValue("incremental").isEmpty()) { // as from an unset variable, and all would be read
-                throw new UsageException("--incremental needs the path at which the position is kept.", null);
-            }
-            engine.put(SettingKey.INCREMENTAL.key(), line.getOptionValue("incremental"));
-        }
-        if (line.hasOption("changed-files")) {
-            engine.put(SettingKey.CHANGED_FILES.key(), line.getOptionValue("changed-files"));
-        }
-        if (line.hasOption("min-age")) {
-            engine.put(SettingKey.MIN_AGE.key(), line.getOptionValue("min-age"));
-        }
-        if (line.hasOption("fail-on-warning")) {
-            engine.put(SettingKey.FAIL_ON_WARNING.key(), "true");
-        }
-        if (Stream.of("reject-files", "fail-on-nothing-new", "fail-on-nothing-good")
-                .anyMatch(line::hasOption)) {
-            engine.put(
-                    SettingKey.FAIL_ON.key(),
-                    failures(line, SettingOptions.with(engine).jobSettings()));
-        }
+        Map<String, String> engine = engineSettings(line, job);
         Settings settings = SettingOptions.with(engine);
         if (settings.has(SettingKey.CLUSTER)) {
             try (Warnings.Watch warnings = Warnings.watch(settings.flag(SettingKey.FAIL_ON_WARNING))) {
@@ -241,9 +207,7 @@ public final class SubmitCommand extends Command {
             }
         }
         if (spark || line.hasOption("explain") || line.hasOption("mark-read")) {
-            Supplier<Engine> opening = () -> spark
-                    ? EngineProvider.named(SPARK, "rondo-spark").start(settings)
-                    : ClusterEngine.connect(settings);
+            Supplier<Engine> opening = () -> spark ? startSpark(settings) : ClusterEngine.connect(settings);
             return submit(line, words.get(), job, settings, opening, interruption, lastStep);
         }
         try (Engine embedded = EmbeddedEngine.start(settings)) { // it starts while the program is compiled and checked
@@ -313,6 +277,50 @@ public final class SubmitCommand extends Command {
         }
     }
 
+    /** The settings of the engine that the options give. Those of the program are added to {@code job}. */
+    static Map<String, String> engineSettings(CommandLine line, Map<String, String> job) {
+        Map<String, String> engine = new HashMap<>();
+        divideSettings(line, engine, job);
+        if (line.hasOption("cluster")) {
+            engine.put("rondo.cluster", line.getOptionValue("cluster"));
+        }
+        if (line.hasOption("queue")) {
+            engine.put(SettingKey.QUEUE.key(), line.getOptionValue("queue"));
+        }
+        if (line.hasOption("rejects")) {
+            engine.put(SettingKey.REJECTS.key(), line.getOptionValue("rejects"));
+        }
+        if (line.hasOption("max-rejects")) {
+            engine.put(SettingKey.MAX_REJECTS.key(), line.getOptionValue("max-rejects"));
+        }
+        if (line.hasOption("incremental")) {
+            if (line.getOptionValue("incremental").isEmpty()) { // as from an unset variable, and all would be read
+                throw new UsageException("--incremental needs the path at which the position is kept.", null);
+            }
+            engine.put(SettingKey.INCREMENTAL.key(), line.getOptionValue("incremental"));
+        }
+        if (line.hasOption("changed-files")) {
+            engine.put(SettingKey.CHANGED_FILES.key(), line.getOptionValue("changed-files"));
+        }
+        if (line.hasOption("min-age")) {
+            engine.put(SettingKey.MIN_AGE.key(), line.getOptionValue("min-age"));
+        }
+        if (line.hasOption("fail-on-warning")) {
+            engine.put(SettingKey.FAIL_ON_WARNING.key(), "true");
+        }
+        if (Stream.of("reject-files", "fail-on-nothing-new", "fail-on-nothing-good")
+                .anyMatch(line::hasOption)) {
+            engine.put(
+                    SettingKey.FAIL_ON.key(),
+                    failures(line, SettingOptions.with(engine).jobSettings()));
+        }
+        return engine;
+    }
+
+    static Engine startSpark(Settings settings) {
+        return EngineProvider.named(SPARK, "rondo-spark").start(settings);
+    }
+
     private static Printout markRead(JobRequest request, Supplier<Engine> opening, CommandLine line) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
@@ -365,7 +373,7 @@ public final class SubmitCommand extends Command {
      * Checks the options that choose the engine. The script has passed the master to Spark, which has started this
      * command.
      */
-    private static boolean onSpark(CommandLine line) {
+    static boolean onSpark(CommandLine line) {
         String engine = line.getOptionValue("engine", "rondo");
         boolean spark = engine.equals(SPARK);
         if (!spark && !engine.equals("rondo")) {

@@ -46,6 +46,7 @@ final class CommandWalk {
     static Map<Step, JsonNode> run(List<Step> steps, String cluster, Path directory) throws Exception {
         Map<Step, JsonNode> documents = new HashMap<>();
         Files.writeString(directory.resolve("text"), "\"süß\"");
+        Files.writeString(directory.resolve("towns.csv"), "id,name\n1,Oslo\n");
         Map<String, String> variables = new HashMap<>(Map.of("DIR", directory.toString()));
         FileSystem.closeAll(); // Hadoop keeps file systems for the whole process
         try {

@@ -144,7 +144,7 @@ class EveryCommandTest {
         String form =
                 switch (step.command()) {
                     case "fs" -> document.path("entries").isEmpty() ? "" : " " + action;
-                    case "show" -> "";
+                    case "show", "copy" -> "";
                     case "submit" -> document.has("jobs") ? " of a workflow" : "";
                     default -> " " + action;
                 };

@@ -9,6 +9,8 @@ import io.rondo.client.Jobs;
 import io.rondo.client.Rondo;
 import io.rondo.client.Stored;
 import io.rondo.client.Submission;
+import io.rondo.formats.table.Row;
+import io.rondo.formats.table.Tables;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -20,6 +22,7 @@ class ReleasedApiTest {
     /** What users import. The types that these expose are listed too. */
     private static final Pattern PUBLIC = Pattern.compile("io\\.rondo\\.(api\\..*"
             + "|(client|formats|formats\\.row|iceberg|jdbc|mapreduce|minicluster|minicluster\\.junit|testing\\.driver)\\.[A-Z].*"
+            + "|formats\\.table\\.(Row|Rows|Schema|Table|Tables)"
             + "|dfs\\.hadoop\\.(RondoFileSystem|RondoFileSystemWithLeases|RondoFs))");
 
     /** Seams between Rondo's own modules. */
@@ -30,6 +33,8 @@ class ReleasedApiTest {
     /** Public interfaces that users only call. */
     @SuppressWarnings("deprecation")
     private static final Set<Class<?>> IMPLEMENTED_BY_RONDO = Set.of(
+            Row.class,
+            Tables.class,
             Mapped.class,
             Shuffled.class,
             Reduced.class,

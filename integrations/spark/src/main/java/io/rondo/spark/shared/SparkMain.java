@@ -12,6 +12,9 @@ public final class SparkMain {
     /** Set by {@code bin/submit}, which ends as with every engine, whatever threads a program has left. */
     private static final String OWN_PROCESS = "io.rondo.spark.own-process";
 
+    /** Set by {@code bin/copy}: the class of the command. */
+    private static final String COMMAND = "io.rondo.spark.command";
+
     private SparkMain() {}
 
     public static void main(String[] args) throws Exception {
@@ -19,7 +22,7 @@ public final class SparkMain {
         String[] all =
                 Stream.concat(Stream.of("--engine", "spark"), Stream.of(args)).toArray(String[]::new);
         if (Boolean.getBoolean(OWN_PROCESS)) {
-            call("io.rondo.cli.SubmitCommand", "main", all);
+            call(System.getProperty(COMMAND, "io.rondo.cli.SubmitCommand"), "main", all);
         } else {
             int exitCode = (Integer) call("io.rondo.spark.DriverCommand", "run", all);
             if (exitCode != 0) {

@@ -1,0 +1,153 @@
+package io.rondo.cli;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.error.RondoException;
+import io.rondo.cli.copy.Copy;
+import io.rondo.cli.copy.CopyArguments;
+import io.rondo.cli.copy.Survey;
+import io.rondo.cli.copy.Transfer;
+import io.rondo.client.JobFailed;
+import io.rondo.client.Rondo;
+import io.rondo.client.Submission;
+import io.rondo.client.engine.ClusterEngine;
+import io.rondo.client.engine.Engine;
+import io.rondo.client.engine.IdleRuns;
+import io.rondo.command.Command;
+import io.rondo.command.ExitCode;
+import io.rondo.command.SettingOptions;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.minicluster.EmbeddedEngine;
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Options;
+
+/** {@code bin/copy}: surveys a source and a target, and runs the job that copies the tables. */
+public final class CopyCommand extends Command {
+    private static final List<String> AS_IN_SUBMIT = List.of(
+            "cluster",
+            "engine",
+            "master",
+            "D",
+            "libjars",
+            "queue",
+            "rejects",
+            "max-rejects",
+            "fail-on-warning",
+            "quiet");
+
+    CopyCommand() {
+        super("copy", "FROM TO", """
+                Copies files, a table or all tables of a schema, under one decision. FROM and TO are each a path, a JDBC URL, \
+                or iceberg: followed by a catalog's URI. A path with a suffix such as .csv becomes one file.""");
+    }
+
+    public static void main(String[] args) {
+        HeadStart.begin(args);
+        new CopyCommand().start(args);
+    }
+
+    @Override
+    protected Options options() {
+        Options options = CopyOptions.all()
+                .addOption(option(
+                        "dry-run", null, "print the tables, their columns and what would be done, and change nothing"));
+        AS_IN_SUBMIT.stream().map(new SubmitCommand().options()::getOption).forEach(options::addOption);
+        return options;
+    }
+
+    @Override
+    protected String more() {
+        return "\nFor example:\n  bin/copy jdbc:sqlite:shop.db shop\n  bin/copy sales.xlsx sales.csv"
+                + "\n\nExit codes: 0 succeeded, 1 the job failed, 2 bad arguments or input, 3 no cluster, 130 interrupted.";
+    }
+
+    @Override
+    protected ExitCode run(CommandLine line) throws IOException, InterruptedException {
+        CopyArguments given = CopyOptions.parse(line);
+        boolean spark = SubmitCommand.onSpark(line);
+        Map<String, String> ofJob = new HashMap<>();
+        Map<String, String> ofEngine = SubmitCommand.engineSettings(line, ofJob);
+        ofEngine.remove(SettingKey.INCREMENTAL.key()); // the program says which inputs are
+        Settings settings = SettingOptions.with(ofEngine);
+        boolean onCluster = !spark && settings.has(SettingKey.CLUSTER);
+        if (spark || onCluster) {
+            CopyOptions.requireNoSecret(line);
+        }
+        boolean json = line.hasOption("json");
+        Queue<Runnable> lastSteps = new ConcurrentLinkedQueue<>();
+        Thread thread = Thread.currentThread();
+        ClassLoader usual = thread.getContextClassLoader();
+        try (JobShutdownHook interruption =
+                        JobShutdownHook.guard(json ? this::print : document -> {}, "The copy was interrupted.");
+                FetchedFiles fetched = new FetchedFiles()) {
+            interruption.cleansUp(fetched::close);
+            List<Path> jars = fetched.of(line, "libjars");
+            Engine engine = new IdleRuns(
+                    spark
+                            ? SubmitCommand.startSpark(settings)
+                            : onCluster ? ClusterEngine.connect(settings) : EmbeddedEngine.start(settings));
+            engine.removeRecordsBy(lastSteps::add);
+            var reporting = new ReportingEngine(engine, interruption, json || line.hasOption("quiet"), onCluster);
+            reporting.omitEndings();
+            try (Rondo rondo = Rondo.on(reporting);
+                    URLClassLoader drivers = LoadedProgram.classLoader(jars, usual)) {
+                interruption.connected(engine, rondo::close);
+                thread.setContextClassLoader(drivers);
+                List<Transfer> transfers = survey(given, engine);
+                if (line.hasOption("dry-run")) {
+                    return print(new CopyReport(transfers).ofDryRun());
+                }
+                Submission job = rondo.job(
+                                Copy.class, Copy.arguments(given, transfers).toArray(String[]::new))
+                        .jars(jars.toArray(Path[]::new));
+                for (Map.Entry<String, String> setting : ofJob.entrySet()) {
+                    job = job.setting(setting.getKey(), setting.getValue());
+                }
+                return await(job, reporting, new CopyReport(transfers), line);
+            }
+        } catch (IllegalPlan e) {
+            throw new IllegalPlan(CopyReport.withAdvice(e.getMessage()), e);
+        } catch (RondoException e) {
+            throw new RondoException(e.kind(), e.code(), CopyReport.withAdvice(e.getMessage()), e);
+        } finally {
+            thread.setContextClassLoader(usual);
+            lastSteps.forEach(Runnable::run); // as late as in bin/submit
+        }
+    }
+
+    private static List<Transfer> survey(CopyArguments given, Engine engine) {
+        JobStorages.Use files = JobStorages.use(engine::storage);
+        try (files) {
+            return Survey.of(given, engine.settings().jobSettings());
+        }
+    }
+
+    private ExitCode await(Submission job, ReportingEngine engine, CopyReport report, CommandLine line)
+            throws InterruptedException {
+        ExitCode exit = ExitCode.SUCCEEDED;
+        try {
+            job.submit().await();
+            engine.warnOfOutputsThatEndHere();
+        } catch (JobFailed e) {
+            exit = JobReport.exitCode(engine.endOf(e));
+            System.err.println(CopyReport.withAdvice(e.getMessage()));
+        }
+        ReportingEngine.Ended end = engine.ended().get(0);
+        if (line.hasOption("json")) {
+            print(report.json(end).with("exitCode", exit.number()).toString());
+        } else if (exit == ExitCode.SUCCEEDED && !line.hasOption("quiet")) {
+            print(report.text(end.status()));
+        }
+        return exit;
+    }
+}

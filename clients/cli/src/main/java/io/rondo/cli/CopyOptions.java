@@ -1,0 +1,172 @@
+package io.rondo.cli;
+
+import static io.rondo.command.Command.option;
+
+import io.rondo.cli.copy.CopyArguments;
+import io.rondo.command.Command;
+import io.rondo.command.Command.UsageException;
+import io.rondo.engine.planned.io.Passwords;
+import io.rondo.formats.table.Location;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+
+/** The options that say what {@code bin/copy} copies, and which of them go together. */
+final class CopyOptions {
+    private static final int MAX_CONNECTIONS = 10_000;
+
+    private CopyOptions() {}
+
+    static Options all() {
+        return ofCatalog()
+                .addOptions(ofSide("from-", "FROM"))
+                .addOptions(ofSide("to-", "TO"))
+                .addOption(option("tables", "NAMES", "only these tables or views, with commas; * stands for any text"))
+                .addOption(option("exclude", "NAMES", "all tables but these"))
+                .addOption(option("as", "NAME", "the name of a single table's copy"))
+                .addOption(option(
+                        "type",
+                        "COLUMN=TYPE",
+                        "read COLUMN or TABLE.COLUMN as this type, such as String; may be repeated"))
+                .addOption(option("overwrite", null, "replace the rows and columns of targets that exist"))
+                .addOption(option("append", null, "add to targets that exist"))
+                .addOption(option("incremental", "PATH", "copy only what is new, and keep the position at this path"))
+                .addOption(
+                        option(
+                                "rising",
+                                "COLUMNS",
+                                "with --incremental: the columns that rise with each change of a row; a table without one, or without a primary key, is replaced"))
+                .addOption(option("deletes", null, "with --rising: delete the rows whose keys the source lacks"))
+                .addOption(option(
+                        "connections",
+                        "N",
+                        "the most connections to each database; " + CopyArguments.USUAL_CONNECTIONS + " by default"))
+                .addOption(option("format", "FORMAT", "write files as csv, tsv, json, avro or parquet, the default"))
+                .addOption(option("from-format", "FORMAT", "the format of FROM, in place of the one that is found"))
+                .addOption(option("sample", "N", "from how many rows of CSV, JSON or a sheet the types are guessed"))
+                .addOption(option("sheet", "NAME", "a workbook's sheet, table or range; the first sheet by default"));
+    }
+
+    static Options ofCatalog() {
+        return new Options()
+                .addOption(option("warehouse", "PATH", "the Iceberg catalog's warehouse"))
+                .addOption(option(
+                        "property",
+                        "KEY=VALUE",
+                        "a property of that catalog, or its name as name=lake; may be repeated"))
+                .addOption(option("secret", "KEY=VARIABLE", "a property whose value is in the environment"));
+    }
+
+    static Options ofSide(String side, String place) {
+        return new Options()
+                .addOption(option(side + "schema", "NAME", "the schema or the Iceberg namespace in " + place))
+                .addOption(option(side + "password-env", "VARIABLE", "has the password or token for " + place))
+                .addOption(option(side + "password-file", "FILE", "has it in its first line"));
+    }
+
+    static List<String> words(CommandLine line, Options among) {
+        return Stream.of(line.getOptions())
+                .filter(one -> one.hasLongOpt() && among.hasLongOption(one.getLongOpt()))
+                .map(one -> "--" + one.getLongOpt() + "=" + one.getValue(""))
+                .toList();
+    }
+
+    static CopyArguments parse(CommandLine line) {
+        require(
+                line.getArgList().size() == 2 && !line.getArgList().contains(""),
+                "Name a source and a target. Put a pattern or a URL in quotes.");
+        String from = line.getArgList().get(0);
+        String to = line.getArgList().get(1);
+        line.getArgList().forEach(CopyOptions::requireJdbcPrefix);
+        for (Option one : line.getOptions()) {
+            require(
+                    !"".equals(one.getValue()),
+                    "The value of " + one.getKey() + " is empty."); // as from an unset variable
+        }
+        Command.number(line, "connections", 0, 1, MAX_CONNECTIONS);
+        Command.number(line, "sample", 0, 1, ShowCommand.MAX_SAMPLE);
+        Optional.ofNullable(line.getOptionValue("from-format")).ifPresent(ShowCommand::format);
+        require(
+                Stream.of("overwrite", "append", "incremental")
+                                .filter(line::hasOption)
+                                .count()
+                        <= 1,
+                "Give only one of --overwrite, --append and --incremental.");
+        onlyIf(
+                line,
+                Location.isAddress(from),
+                "a source with tables",
+                "tables",
+                "exclude",
+                "from-schema",
+                "from-password-env",
+                "from-password-file");
+        onlyIf(line, !Location.isAddress(from), "a source of files", "from-format", "sample", "sheet");
+        onlyIf(
+                line,
+                Location.isAddress(to),
+                "a target with tables",
+                "to-schema",
+                "to-password-env",
+                "to-password-file");
+        onlyIf(line, Location.isAddress(from) || Location.isAddress(to), "tables", "as", "connections");
+        onlyIf(line, !Location.isAddress(to), "a target of files", "format");
+        onlyIf(
+                line,
+                from.startsWith(Location.ICEBERG) || to.startsWith(Location.ICEBERG),
+                "an address that begins with iceberg:",
+                "warehouse",
+                "property",
+                "secret");
+        boolean mirrors = from.startsWith(Location.JDBC) && line.hasOption("incremental");
+        onlyIf(line, mirrors, "--incremental from a database", "rising", "deletes");
+        require(
+                !mirrors || Location.isAddress(to),
+                "Rows in files cannot be updated. Copy into Iceberg or a database, or give --overwrite in place of --incremental.");
+        require(
+                !mirrors || line.hasOption("rising"),
+                "Name the columns that show what has changed, as in --rising updated_at.");
+        require(
+                !to.startsWith(Location.ICEBERG + Location.JDBC) || line.hasOption("warehouse"),
+                "Name the directory for new tables with --warehouse.");
+        require(
+                !from.equals(to)
+                        || line.hasOption("as")
+                        || !Objects.equals(line.getOptionValue("from-schema"), line.getOptionValue("to-schema")),
+                "The source is the target. Choose another, or give --as or --to-schema.");
+        return new CopyArguments(from, to, words(line, all()));
+    }
+
+    /** Such a URL would be taken for a path, and shown with its password. */
+    static void requireJdbcPrefix(String place) {
+        require(
+                !place.matches("(?is)(postgres(ql)?|mysql|mariadb|sqlite)(\\+\\w+)?:.*"),
+                "A database is named by its JDBC URL, such as jdbc:postgresql://host/shop?user=ann or jdbc:sqlite:shop.db.");
+    }
+
+    /** A cluster stores a job's arguments. */
+    static void requireNoSecret(CommandLine line) {
+        Stream<String> properties =
+                Stream.ofNullable(line.getOptionValues("property")).flatMap(Stream::of);
+        require(
+                Stream.concat(line.getArgList().stream().filter(Location::isAddress), properties)
+                        .allMatch(word -> Passwords.hiddenIn(word).equals(word)),
+                "A password among the arguments would be stored with the job. Give it with --from-password-file, --to-password-file or --secret.");
+    }
+
+    static void onlyIf(CommandLine line, boolean applies, String what, String... options) {
+        for (String name : options) {
+            require(applies || !line.hasOption(name), "--" + name + " is for " + what + ".");
+        }
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new UsageException(otherwise, null);
+        }
+    }
+}

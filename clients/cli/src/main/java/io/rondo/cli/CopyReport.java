@@ -1,0 +1,102 @@
+package io.rondo.cli;
+
+import io.rondo.base.text.JsonObject;
+import io.rondo.base.text.Quantities;
+import io.rondo.cli.copy.Copy;
+import io.rondo.cli.copy.Transfer;
+import io.rondo.client.engine.IdleRuns;
+import io.rondo.command.Printout;
+import io.rondo.engine.recorded.CounterNames;
+import io.rondo.formats.table.Table;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** What {@code bin/copy} prints. */
+record CopyReport(List<Transfer> transfers) {
+    /** The words by which readers and writers ask the author of a record for another type. */
+    private static final Pattern ASKS_FOR_TYPE =
+            Pattern.compile("Declare |@Decimal|@Column|larger sample|cannot be read as|flat record");
+
+    static String withAdvice(String failure) {
+        if (failure.contains("Overwrite the table once")) {
+            return failure
+                    + "\nTo do so, run this command with --overwrite in place of --incremental, --rising and --deletes.";
+        }
+        return ASKS_FOR_TYPE.matcher(failure).find()
+                ? failure
+                        + "\nGive a column another type as with --type COLUMN=String. For files, --sample N guesses from more rows."
+                : failure;
+    }
+
+    Printout ofDryRun() {
+        List<String> lines = new ArrayList<>();
+        for (Transfer transfer : transfers) {
+            Table table = transfer.table();
+            lines.add(table.name() + ": " + transfer.action().word() + " " + transfer.target()
+                    + (table.key().isEmpty() ? "" : "; key " + String.join(", ", table.key()))
+                    + transfer.rising().map("; rising "::concat).orElse(""));
+            lines.add("  " + table.schema());
+        }
+        lines.add("Nothing was changed.");
+        return Printout.done(
+                PreviewReport.lines(lines),
+                new JsonObject()
+                        .with("dryRun", true)
+                        .with("tables", transfers.stream().map(CopyReport::json).toList()));
+    }
+
+    private static JsonObject json(Transfer transfer) {
+        JsonObject fields = TableReport.json(transfer.table())
+                .with("target", transfer.target())
+                .with("action", transfer.action().word());
+        transfer.rising().ifPresent(column -> fields.with("rising", column));
+        return fields;
+    }
+
+    JsonObject json(ReportingEngine.Ended end) {
+        return JobJson.document(end.status(), end.outputs())
+                .with(
+                        "tables",
+                        IntStream.range(0, transfers.size())
+                                .mapToObj(i -> json(transfers.get(i))
+                                        .with("rows", count(end.status(), Copy.COPIED, i))
+                                        .with("deleted", count(end.status(), Copy.DELETED, i)))
+                                .toList());
+    }
+
+    String text(JobStatus status) {
+        if (IdleRuns.isIdle(status.job())) {
+            return JobReport.ending(status, List.of());
+        }
+        int width = transfers.stream()
+                .mapToInt(transfer -> transfer.target().length())
+                .max()
+                .orElseThrow();
+        List<String> lines = new ArrayList<>();
+        long total = 0;
+        for (int i = 0; i < transfers.size(); i++) {
+            String name = transfers.get(i).target();
+            long rows = count(status, Copy.COPIED, i);
+            long deleted = count(status, Copy.DELETED, i);
+            lines.add(name
+                    + " ".repeat(width - name.length() + 2)
+                    + Quantities.count(rows, "row")
+                    + (deleted == 0 ? "" : ", " + Quantities.count(deleted) + " deleted"));
+            total += rows;
+        }
+        long rejects = status.counters().getOrDefault(CounterNames.REJECTED_ROWS, 0L);
+        lines.add("Copied " + Quantities.count(total, "row") + " of " + Quantities.count(transfers.size(), "table")
+                + (rejects == 0 ? "." : ", and set " + Quantities.count(rejects, "bad row") + " aside."));
+        return PreviewReport.lines(lines);
+    }
+
+    private static long count(JobStatus status, String group, int transfer) {
+        return status.state() == JobState.SUCCEEDED
+                ? status.counters().getOrDefault(CounterNames.of(group, Integer.toString(transfer)), 0L)
+                : 0;
+    }
+}

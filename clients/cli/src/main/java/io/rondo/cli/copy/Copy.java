@@ -1,0 +1,96 @@
+package io.rondo.cli.copy;
+
+import io.rondo.api.Args;
+import io.rondo.api.Counter;
+import io.rondo.api.Dataset;
+import io.rondo.api.Input;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.io.Origin;
+import io.rondo.formats.table.FileTable;
+import io.rondo.formats.table.Row;
+import io.rondo.formats.table.Rows;
+import io.rondo.formats.table.Table;
+import io.rondo.formats.table.Tables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Copies tables. Its arguments hold all that the {@link Survey} has found, so a recovery defines the same job again. */
+public final class Copy implements Program {
+    /** The groups of counters that are named by the number of a transfer. */
+    public static final String COPIED = "copied";
+
+    public static final String DELETED = "deleted";
+
+    private static final String MARK = "rondo_deleted";
+
+    public static List<String> arguments(CopyArguments given, List<Transfer> transfers) {
+        List<String> words = new ArrayList<>(List.of(given.from(), given.to(), Transfer.pack(transfers)));
+        words.addAll(given.options());
+        return words;
+    }
+
+    @Override
+    public void define(Plan plan, Args args) {
+        var given = new CopyArguments(
+                args.get(0), args.get(1), List.copyOf(args.words().subList(3, args.size())));
+        var steps = new Steps(plan.name("copy"), given, given.source(), given.target());
+        int number = 0;
+        for (Transfer transfer : Transfer.unpack(args.get(2))) {
+            steps.add(transfer, Integer.toString(number++));
+        }
+    }
+
+    private record Steps(Plan plan, CopyArguments given, Optional<Tables> source, Optional<Tables> target) {
+        void add(Transfer transfer, String number) {
+            Rows rows = counted(plan.read(origin(transfer)), plan.counter(COPIED, number));
+            if (target.isEmpty()) {
+                rows.write(FileTarget.of(given).output(transfer));
+                return;
+            }
+            Tables tables = target.get();
+            Table copy = transfer.table().withName(transfer.target());
+            switch (transfer.action()) {
+                case APPEND, APPEND_NEW -> rows.dataset().write(tables.append(copy));
+                case CREATE, REPLACE -> rows.dataset().write(tables.replace(copy));
+                case UPSERT -> rows.dataset().write(tables.upsert(copy, Optional.empty()));
+                case UPSERT_AND_DELETE -> {
+                    Rows gone = counted(deletedKeys(transfer), plan.counter(DELETED, number));
+                    Rows changes = rows.withColumn(MARK, Boolean.class, row -> false)
+                            .union(gone.withColumn(MARK, Boolean.class, row -> true));
+                    changes.dataset().write(tables.upsert(copy.withSchema(changes.schema()), Optional.of(MARK)));
+                }
+            }
+        }
+
+        private Origin<Long, Row> origin(Transfer transfer) {
+            Table table = transfer.table();
+            Optional<String> position =
+                    given.one("incremental").filter(any -> transfer.action().isIncremental());
+            if (source.isEmpty()) {
+                Input<Long, Row> files = FileTable.input(given.from(), table);
+                return position.map(files::incremental).orElse(files);
+            }
+            return position.isPresent()
+                    ? source.get().readNew(table, transfer.rising(), position.get())
+                    : source.get().read(table);
+        }
+
+        private Dataset<?, Row> deletedKeys(Transfer transfer) {
+            Table keys = transfer.table()
+                    .withSchema(
+                            transfer.table().schema().select(transfer.table().key()));
+            Rows copied = Rows.of(plan.read(PresentRows.of(target.orElseThrow(), keys.withName(transfer.target()))));
+            Rows living = Rows.of(plan.read(source.orElseThrow().read(keys)));
+            return copied.keyBy(keys.key()).antiJoin(living.keyBy(keys.key()));
+        }
+
+        private static Rows counted(Dataset<?, Row> rows, Counter counter) {
+            return Rows.of(rows).filter(row -> {
+                counter.add(1);
+                return true;
+            });
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.rondo.cli.copy;
+
+import io.rondo.api.Output;
+import io.rondo.api.SaveMode;
+import io.rondo.command.Command.UsageException;
+import io.rondo.formats.Avro;
+import io.rondo.formats.Csv;
+import io.rondo.formats.Json;
+import io.rondo.formats.Parquet;
+import io.rondo.formats.csv.CsvOptions;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The files that a copy writes. A path with a format's suffix is one file, and any other a directory. */
+record FileTarget(String format, Optional<String> compression, boolean isOneFile) {
+    private static final Pattern SUFFIX =
+            Pattern.compile("\\.(csv|tsv|jsonl?|ndjson|avro|parquet|orc|xlsx?|db|sqlite3?)(?:\\.(gz|bz2|zst))?$");
+    private static final Map<String, String> COMPRESSIONS = Map.of("gz", "gzip", "bz2", "bzip2", "zst", "zstd");
+
+    static FileTarget of(CopyArguments given) {
+        Matcher suffix = SUFFIX.matcher(given.to().toLowerCase(Locale.ROOT));
+        Optional<String> format = given.one("format");
+        return suffix.find()
+                ? new FileTarget(
+                        format.orElse(suffix.group(1)),
+                        Optional.ofNullable(suffix.group(2)).map(COMPRESSIONS::get),
+                        true)
+                : new FileTarget(format.orElse("parquet"), Optional.empty(), false);
+    }
+
+    /**
+     * A table's name as that of a directory. Characters that could hide it, leave its parent, or make it a pattern or a partition
+     * become {@code ~} and their bytes in hexadecimal. A percent sign would be decoded in a URI.
+     */
+    static String escaped(String table) {
+        return Pattern.compile("^[_ ]| $|[^\\p{L}\\p{M}\\p{N}_ -]")
+                .matcher(table)
+                .replaceAll(found -> HexFormat.of()
+                        .withPrefix("~")
+                        .withUpperCase()
+                        .formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    Output<Object, Record> output(Transfer transfer) {
+        Output<Object, Record> files = files(transfer.target())
+                .mode(
+                        switch (transfer.action()) {
+                            case REPLACE -> SaveMode.OVERWRITE;
+                            case APPEND, APPEND_NEW -> SaveMode.APPEND;
+                            default -> SaveMode.ERROR_IF_EXISTS;
+                        });
+        Output<Object, Record> compressed = compression.map(files::compressed).orElse(files);
+        return isOneFile ? compressed.asFile() : compressed;
+    }
+
+    Output<Object, Record> files(String path) {
+        return switch (format) {
+            case "csv" -> Csv.rows(path);
+            case "tsv" -> Csv.rows(path, CsvOptions.DEFAULT.withDelimiter('\t'));
+            case "json", "jsonl", "ndjson" -> Json.rows(path);
+            case "avro" -> Avro.rows(path);
+            case "parquet" -> Parquet.rows(path);
+            default ->
+                throw new UsageException(
+                        "Files are written as csv, tsv, json, avro or parquet, not as " + format
+                                + ". A database is named by its URL, such as jdbc:sqlite:shop.db.",
+                        null);
+        };
+    }
+}

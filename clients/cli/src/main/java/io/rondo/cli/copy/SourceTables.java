@@ -1,0 +1,105 @@
+package io.rondo.cli.copy;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.command.Command.UsageException;
+import io.rondo.formats.preview.FileFormat;
+import io.rondo.formats.table.FileTable;
+import io.rondo.formats.table.Schema;
+import io.rondo.formats.table.Shapes;
+import io.rondo.formats.table.Table;
+import io.rondo.formats.table.Tables;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the tables that the options choose, with the types that they ask for. */
+record SourceTables(CopyArguments given) {
+    private static final Pattern DECIMAL = Pattern.compile("(?i)(?:big)?decimal\\((\\d{1,4}), ?(\\d{1,4})\\)");
+
+    List<Table> find(Map<String, String> settings) throws Exception {
+        Optional<Tables> source = given.source();
+        List<Table> tables = new ArrayList<>(
+                source.isPresent() ? source.get().describe(chosen(source.get().names())) : List.of(ofFiles(settings)));
+        given.pairs("type").forEach((column, type) -> {
+            requireColumn(tables, "type", column);
+            tables.replaceAll(table -> column(table, column)
+                    .map(name -> table.withSchema(retyped(table.schema(), name, type)))
+                    .orElse(table));
+        });
+        given.items("rising").forEach(column -> requireColumn(tables, "rising", column));
+        return tables;
+    }
+
+    private Table ofFiles(Map<String, String> settings) throws IOException {
+        return FileTable.describe(
+                given.from(),
+                given.one("from-format").map(word -> FileFormat.valueOf(word.toUpperCase(Locale.ROOT))),
+                given.one("sample").stream().mapToInt(Integer::parseInt).findFirst(),
+                given.one("sheet").orElse(""),
+                settings);
+    }
+
+    /** A name without a star need not be among the tables, since it may be a view's. */
+    private List<String> chosen(List<String> all) {
+        Set<String> names = new LinkedHashSet<>(given.has("tables") ? List.of() : all);
+        for (String pattern : given.items("tables")) {
+            names.addAll(
+                    pattern.contains("*")
+                            ? all.stream().filter(matcher(pattern)).toList()
+                            : List.of(pattern));
+        }
+        given.items("exclude").forEach(pattern -> names.removeIf(matcher(pattern)));
+        if (names.isEmpty()) {
+            throw new IllegalPlan(
+                    all.isEmpty()
+                            ? "It does not exist, or has no tables. Check its address and its schema."
+                            : "--tables and --exclude leave none of its tables: " + String.join(", ", all) + ".");
+        }
+        return List.copyOf(names);
+    }
+
+    private static Predicate<String> matcher(String pattern) {
+        String regex = Stream.of(pattern.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
+        return Pattern.compile(regex, Pattern.DOTALL).asMatchPredicate();
+    }
+
+    /** The table's column that an option names, as {@code COLUMN} or as {@code TABLE.COLUMN}. */
+    static Optional<String> column(Table table, String named) {
+        return table.schema().names().stream()
+                .filter(name -> named.equals(name) || named.equals(table.name() + "." + name))
+                .findFirst();
+    }
+
+    private static void requireColumn(List<Table> tables, String option, String named) {
+        if (tables.stream().allMatch(table -> column(table, named).isEmpty())) {
+            throw new UsageException(
+                    "--" + option + " names the column " + named + ", which no table has. Those of "
+                            + tables.get(0).name() + " are: " + tables.get(0).schema() + ".",
+                    null);
+        }
+    }
+
+    private static Schema retyped(Schema schema, String column, String type) {
+        Matcher decimal = DECIMAL.matcher(type);
+        if (decimal.matches()) {
+            return schema.withDecimal(column, Integer.parseInt(decimal.group(1)), Integer.parseInt(decimal.group(2)));
+        }
+        return schema.with(
+                column,
+                Shapes.scalar(type)
+                        .orElseThrow(() -> new UsageException(
+                                "--type knows no type " + type + ". Choose among " + Shapes.scalarNames()
+                                        + " and BigDecimal(PRECISION,SCALE).",
+                                null)));
+    }
+}

@@ -1,0 +1,151 @@
+package io.rondo.cli.copy;
+
+import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
+import io.rondo.cli.copy.Transfer.Action;
+import io.rondo.command.Command.UsageException;
+import io.rondo.engine.planned.stage.JobLimits;
+import io.rondo.formats.table.Location;
+import io.rondo.formats.table.Table;
+import io.rondo.formats.table.Tables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+
+/** Looks at a copy's source and target, and decides what to do with each table. It changes nothing. */
+public final class Survey {
+    /** The stages that the search for one table's deleted keys adds, at most. */
+    private static final int STAGES_OF_DELETES = 5;
+
+    /** Iceberg takes no such keys, and they need not come back from a database as they were written. */
+    private static final Set<Class<?>> UNFIT_KEYS = Set.of(Float.class, Double.class, List.class);
+
+    private final CopyArguments given;
+    private final Optional<Tables> target;
+    private List<String> present = List.of();
+    private int spareStages;
+
+    private Survey(CopyArguments given) {
+        this.given = given;
+        this.target = given.target();
+    }
+
+    /** @param settings those of the job, whose storages this thread uses */
+    public static List<Transfer> of(CopyArguments given, Map<String, String> settings) {
+        var survey = new Survey(given);
+        List<Table> tables = asking(
+                "input-unreadable",
+                "Cannot read " + given.source().map(Object::toString).orElse(given.from()),
+                () -> new SourceTables(given).find(settings));
+        return asking(
+                "output-unusable",
+                "Cannot write " + survey.target.map(Object::toString).orElse(given.to()),
+                () -> survey.transfers(tables));
+    }
+
+    /** Makes a user's error of another system's failure. */
+    public static <T> T asking(String code, String problem, Callable<T> question) {
+        try {
+            return question.call();
+        } catch (RondoException | UsageException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new RondoException(
+                    ErrorKind.USER, code, problem + ": " + Objects.requireNonNullElse(e.getMessage(), e.toString()), e);
+        }
+    }
+
+    private List<Transfer> transfers(List<Table> tables) throws Exception {
+        if (tables.size() > 1
+                && (given.has("as") || (target.isEmpty() && FileTarget.of(given).isOneFile()))) {
+            throw new UsageException(
+                    "There are " + tables.size() + " tables, and a target for one. Choose it with --tables.", null);
+        }
+        spareStages = JobLimits.MAX_STAGES - tables.size() - 1; // one for rejects
+        if (spareStages < 0) {
+            throw new UsageException(
+                    "One copy takes fewer than " + JobLimits.MAX_STAGES + " tables, not " + tables.size()
+                            + ". Divide them with --tables.",
+                    null);
+        }
+        present = target.isPresent() ? target.get().names() : List.of();
+        Map<String, String> sources = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        List<Transfer> transfers = new ArrayList<>();
+        for (Table table : tables) {
+            String name = targetOf(table);
+            String other = sources.put(name, table.name());
+            if (other != null) {
+                throw new IllegalPlan(
+                        "The names of " + other + " and " + table.name() + " differ only in case, which not all targets"
+                                + " tell apart. Leave one out with --exclude, and copy it with --tables and --as.");
+            }
+            transfers.add(transfer(table, name));
+        }
+        return transfers;
+    }
+
+    private String targetOf(Table table) {
+        String name = given.one("as").orElse(table.name());
+        if (target.isEmpty()) {
+            boolean itself =
+                    !Location.isAddress(given.from()) || FileTarget.of(given).isOneFile();
+            return FileTarget.of(given)
+                    .files(itself ? given.to() : given.to().replaceFirst("/+$", "") + "/" + FileTarget.escaped(name))
+                    .path();
+        }
+        // A catalog makes a table's directory of its name.
+        String wanted = given.to().startsWith(Location.ICEBERG) ? FileTarget.escaped(name) : name;
+        return present.contains(wanted)
+                ? wanted
+                : present.stream().filter(wanted::equalsIgnoreCase).findFirst().orElse(wanted);
+    }
+
+    private Transfer transfer(Table table, String name) throws Exception {
+        Action action;
+        Optional<String> rising = given.items("rising").stream()
+                .flatMap(column -> SourceTables.column(table, column).stream())
+                .findFirst();
+        if (given.has("incremental")) {
+            action = !given.has("rising")
+                    ? Action.APPEND_NEW
+                    : rising.isPresent() ? change(table, name) : Action.REPLACE;
+        } else if (given.has("overwrite") || given.has("append")) {
+            action = given.has("append") ? Action.APPEND : Action.REPLACE;
+        } else if (present.contains(name)) {
+            throw RondoException.user(
+                    "output-exists",
+                    "The table " + name + " of " + target.orElseThrow()
+                            + " exists already and nothing was touched. Give --append to add to it, or --overwrite to replace it.");
+        } else {
+            action = Action.CREATE;
+        }
+        return new Transfer(table, name, action, rising.filter(any -> action.isIncremental()));
+    }
+
+    /** Replacing a table is always right, so it stands in wherever an upsert cannot work. */
+    private Action change(Table table, String name) throws Exception {
+        if (table.key().isEmpty()
+                || table.key().stream().map(table.schema()::typeOf).anyMatch(UNFIT_KEYS::contains)
+                || (present.contains(name)
+                        && !hasKeyOf(
+                                table,
+                                target.orElseThrow().describe(List.of(name)).get(0)))) {
+            return Action.REPLACE;
+        } else if (!given.has("deletes")) {
+            return Action.UPSERT;
+        }
+        spareStages -= STAGES_OF_DELETES;
+        return spareStages < 0 ? Action.REPLACE : Action.UPSERT_AND_DELETE;
+    }
+
+    private static boolean hasKeyOf(Table table, Table copy) {
+        return table.key().stream()
+                .allMatch(column -> copy.schema().names().stream().anyMatch(column::equalsIgnoreCase));
+    }
+}

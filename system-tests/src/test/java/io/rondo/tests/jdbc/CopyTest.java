@@ -1,0 +1,146 @@
+package io.rondo.tests.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rondo.testing.database.Clients;
+import io.rondo.tests.commands.Commands;
+import io.rondo.tests.jdbc.Databases.Kind;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** {@code bin/copy} and {@code bin/show}, checked with the databases' own clients. */
+@Tag("own-jvm")
+@Tag("process")
+class CopyTest extends ReadDatabases {
+    @TempDir
+    Path directory;
+
+    private JsonNode copy(int exit, String words) throws Exception {
+        return Commands.run(exit, "copy " + words.replace("@", directory + "/"));
+    }
+
+    private void assertRefused(String part, String words) throws Exception {
+        String message = copy(2, words).at("/failure/message").asText();
+        assertTrue(message.contains(part), message);
+    }
+
+    private List<String> sqlite(String file, String statements) throws Exception {
+        return Clients.sqlite(directory.resolve(file), statements + ";");
+    }
+
+    private List<String> lines(String file) throws IOException {
+        return Files.readAllLines(directory.resolve(file)).stream().sorted().toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTableKeepsItsValuesAndKeyInPostgres(Kind kind) throws Exception {
+        sql(kind, """
+                CREATE TABLE typed (a int, b varchar(9), c decimal(8, 2), d date, e double precision, f smallint, PRIMARY KEY (b, a));
+                INSERT INTO typed VALUES (1, 'it''s', -0.05, '2024-02-29', 0.1, -7), (2, '', NULL, NULL, NULL, NULL)""");
+        String name = "of_" + kind.ordinal();
+        String command = databases.url(kind) + " " + databases.url(Kind.POSTGRES) + " --tables typ* --as " + name;
+        assertEquals(
+                "create", copy(0, command + " --dry-run").at("/tables/0/action").asText());
+        assertEquals(2, copy(0, command).at("/tables/0/rows").asInt());
+        assertRefused("--overwrite", command);
+        copy(0, command + " --overwrite");
+        assertEquals(
+                List.of("(1,it's,-0.05,2024-02-29,0.1,-7)", "(2,\"\",,,,)"),
+                databases.client(Kind.POSTGRES, "SELECT t FROM " + name + " t ORDER BY a;"));
+
+        JsonNode shown = Commands.run(0, "show " + databases.url(Kind.POSTGRES) + " " + name);
+        assertEquals("[\"b\",\"a\"]", shown.path("key").toString());
+        assertEquals("BigDecimal(8,2)", shown.at("/columns/2/type").asText());
+        assertEquals("it's", shown.at("/rows/1/1").asText());
+    }
+
+    @Test
+    void aFilePassesEveryFormatUnchanged() throws Exception {
+        Files.writeString(directory.resolve("in.csv"), "id,post code,day,price\n1,01234,2024-01-31,2.5\n2,,,\n");
+        List<String> way =
+                List.of("@in.csv", "@a.parquet", "@b.avro", "@c.jsonl.gz", "@d.tsv", "jdbc:sqlite:@e.db", "@out.csv");
+        for (int i = 1; i < way.size(); i++) {
+            copy(0, way.get(i - 1) + " " + way.get(i));
+        }
+        assertEquals(lines("in.csv").subList(0, 2), lines("out.csv").subList(0, 2));
+    }
+
+    @Test
+    void whatTheSampleHasMissedIsRefused() throws Exception {
+        Files.writeString(directory.resolve("in.csv"), "id,code\n" + "1,12\n".repeat(50) + "2,007\n");
+        assertRefused("007", "@in.csv @out.csv --sample 10");
+        copy(0, "@in.csv @out.csv --sample 10 --type code=String");
+        assertTrue(lines("out.csv").contains("2,007"));
+        Files.writeString(directory.resolve("in.json"), "{\"a\":1}\n".repeat(50) + "{\"a\":1,\"late\":2}\n");
+        assertRefused("late", "@in.json @out --sample 10");
+    }
+
+    @Test
+    void namesStayTextInSqlAndInPaths() throws Exception {
+        String table = "[../x\"; DROP TABLE y; --]";
+        sqlite(
+                "a.db",
+                "CREATE TABLE " + table + " ([k.\"?] int PRIMARY KEY, [select] text); INSERT INTO " + table
+                        + " VALUES (1, 'v')");
+        copy(0, "jdbc:sqlite:@a.db jdbc:sqlite:@b.db");
+        assertEquals(List.of("1v"), sqlite("b.db", "SELECT [k.\"?] || [select] FROM " + table));
+        copy(0, "jdbc:sqlite:@b.db @out");
+        assertEquals(
+                List.of("~2E~2E~2Fx~22~3B DROP TABLE y~3B --"),
+                List.of(directory.resolve("out").toFile().list()));
+    }
+
+    @Test
+    void oneBadTableKeepsAllFromBeingCopied() throws Exception {
+        sqlite("a.db", "CREATE TABLE a AS SELECT 1 AS n; CREATE TABLE b AS SELECT 'word' AS n");
+        copy(1, "jdbc:sqlite:@a.db jdbc:sqlite:@b.db --type n=Long");
+        assertEquals(
+                0,
+                Commands.run(0, "show jdbc:sqlite:" + directory.resolve("b.db"))
+                        .path("tables")
+                        .size());
+    }
+
+    @Test
+    void aMirrorInIcebergFollowsChangesAndDeletes() throws Exception {
+        sqlite("a.db", "CREATE TABLE t (id int PRIMARY KEY, v int); INSERT INTO t VALUES (1, 1), (2, 2), (3, 3)");
+        String command =
+                "jdbc:sqlite:@a.db iceberg:jdbc:sqlite:@lake.db --warehouse @lake --to-schema s --incremental @position --rising v --deletes";
+        copy(0, command);
+        sqlite("a.db", "DELETE FROM t WHERE id = 1; UPDATE t SET v = 4 WHERE id = 2");
+        JsonNode table = copy(0, command).at("/tables/0");
+        assertEquals(
+                List.of(1, 1),
+                List.of(table.path("rows").asInt(), table.path("deleted").asInt()));
+        copy(0, "iceberg:jdbc:sqlite:@lake.db --from-schema s @out.csv");
+        assertEquals(List.of("2,4", "3,3", "id,v"), lines("out.csv"));
+    }
+
+    @Test
+    void noPasswordIsShownOrGoesToACluster() throws Exception {
+        String server = URI.create(databases.url(Kind.POSTGRES).substring("jdbc:".length()))
+                .getAuthority();
+        String url = "jdbc:postgresql://" + server + "/shop?user=ann&password=hunter2";
+        for (String words : List.of(
+                url + " @out",
+                url.substring("jdbc:".length()) + " @out",
+                "postgres://ann:hunter2@" + server + "/shop @out")) {
+            String printed = Commands.run(2, "copy " + words.replace(" @", " " + directory + "/"))
+                    .toString();
+            assertFalse(printed.contains("hunter2"), printed);
+        }
+        assertRefused("--from-password-file", url + " @out --cluster " + server);
+    }
+}
