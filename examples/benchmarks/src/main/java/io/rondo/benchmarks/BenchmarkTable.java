@@ -53,6 +53,8 @@ final class BenchmarkTable {
             "colliding-keys",
             "postgres",
             "postgres-key",
+            "copy-csv",
+            "copy-postgres",
             LakeUpsert.NAME,
             "store",
             "store-sync",
@@ -103,6 +105,7 @@ final class BenchmarkTable {
             case "csv-query" -> tpch.csvQuery(name);
             case "csv-to-parquet" -> tpch.csvToParquet(name);
             case "beans" -> new ShapeTable(directory, systems, scale).beans(name);
+            case "copy-csv" -> copyCsv(name);
             case "small" -> small();
             case "warm" -> warm();
             case "dispatch" -> dispatch();
@@ -135,6 +138,18 @@ final class BenchmarkTable {
             case "store-sync" -> store(name, "seal", "Both sides sync chunks and journals before they acknowledge.");
             default -> throw new IllegalArgumentException("There is no row " + name + ". The rows are " + NAMES + ".");
         };
+    }
+
+    private BenchmarkRow copyCsv(String name) throws IOException, InterruptedException {
+        PeerProgram.DUCKDB.require("checks its result");
+        Path input = PostgresLoad.orders(directory, scaled(40_000_000));
+        return new BenchmarkRow(
+                name,
+                "Conversion of " + megabytes(input) + " of CSV to Parquet, with a record and without one.",
+                new ParquetComparison(directory, List.of()),
+                List.of(
+                        systems.rondoProgram("Rondo, record", ConvertOrders.class, input.toString()),
+                        systems.rondoCopy(input.toString())));
     }
 
     private BenchmarkRow small() throws IOException, InterruptedException {

@@ -18,6 +18,11 @@ record ParquetComparison(Path directory, List<String> rounded) implements Compar
         String source = Files.isDirectory(output)
                 ? SqlEngines.parquetParts(output)
                 : "read_parquet(" + SqlEngines.literal(output) + ")";
+        return summarizeRows(source);
+    }
+
+    /** @param source a table in DuckDB's SQL */
+    List<String> summarizeRows(String source) throws IOException, InterruptedException {
         Path digest = directory.resolve("out-digest");
         String exact = rounded.isEmpty() ? "*" : "* EXCLUDE (" + String.join(", ", rounded) + ")";
         String sums = rounded.stream()

@@ -16,12 +16,13 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The rows that load a CSV file into a PostgreSQL of their own, which has its default settings. */
+/** The rows that load and unload a table in a PostgreSQL of their own, which has its default settings. */
 final class PostgresLoad implements AutoCloseable {
-    static final List<String> NAMES = List.of("postgres", "postgres-key");
+    static final List<String> NAMES = List.of("postgres", "postgres-key", "copy-postgres");
 
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
     private static final long ROWS = 5_000_000;
+    private static final long UNLOADED_ROWS = 10_000_000;
 
     private final Path programs = programs();
     private final Path home = Files.createTempDirectory("rondo-postgres");
@@ -95,7 +96,43 @@ final class PostgresLoad implements AutoCloseable {
         return List.of(programs.resolve("psql").toString(), "-XqAt", "-c", statement, uri());
     }
 
-    BenchmarkRow row(String name, BenchmarkOptions options, SystemCommands systems) throws IOException {
+    BenchmarkRow row(String name, BenchmarkOptions options, SystemCommands systems)
+            throws IOException, InterruptedException {
+        return name.equals("copy-postgres") ? unload(name, options, systems) : load(name, options, systems);
+    }
+
+    private BenchmarkRow unload(String name, BenchmarkOptions options, SystemCommands systems)
+            throws IOException, InterruptedException {
+        PeerProgram.DUCKDB.require("checks its result");
+        Path directory = options.directory();
+        long rows = Math.max(1, (long) (UNLOADED_ROWS * options.scale()));
+        run(psql("CREATE TABLE orders (id bigint, customer int, day date, amount numeric(10, 2), note text)"));
+        run(psql("\\copy orders FROM " + SqlEngines.literal(orders(directory, rows)) + " CSV HEADER"));
+        for (String statement : List.of("ALTER TABLE orders ADD PRIMARY KEY (id)", "VACUUM ANALYZE", "CHECKPOINT")) {
+            run(psql(statement));
+        }
+        Path csv = directory.resolve("out-psql").toAbsolutePath();
+        var digests = new ParquetComparison(directory, List.of());
+        return new BenchmarkRow(
+                name,
+                String.format(
+                        Locale.ROOT,
+                        "%,d rows of a table with a primary key, into Parquet by Rondo and into CSV by psql.",
+                        rows),
+                output -> output.equals(csv)
+                        ? digests.summarizeRows(
+                                "read_csv(" + SqlEngines.literal(csv) + ", types = {amount: 'decimal(10, 2)'})")
+                        : digests.summarize(output.resolve("orders")),
+                List.of(
+                        systems.rondoCopy("jdbc:" + uri()),
+                        new Contender(
+                                "psql \\copy",
+                                false,
+                                psql("\\copy orders TO " + SqlEngines.literal(csv) + " CSV HEADER"),
+                                csv)));
+    }
+
+    private BenchmarkRow load(String name, BenchmarkOptions options, SystemCommands systems) throws IOException {
         boolean keyed = name.equals("postgres-key");
         long rows = Math.max(1, (long) (ROWS * options.scale()));
         Path input = orders(options.directory(), rows);
@@ -126,7 +163,7 @@ final class PostgresLoad implements AutoCloseable {
         return summary;
     }
 
-    private static Path orders(Path directory, long rows) throws IOException {
+    static Path orders(Path directory, long rows) throws IOException {
         Path file = directory.resolve("orders-" + rows + ".csv").toAbsolutePath();
         if (Files.exists(file)) {
             return file;

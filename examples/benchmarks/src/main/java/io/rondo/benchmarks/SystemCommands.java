@@ -109,6 +109,23 @@ final class SystemCommands {
         return new Contender(system, false, words, output);
     }
 
+    /** {@code bin/copy} into Parquet. */
+    Contender rondoCopy(String source) {
+        String system = "Rondo, copy";
+        Path output = output(system);
+        return new Contender(
+                system,
+                false,
+                List.of(
+                        root.resolve("bin/copy").toString(),
+                        "--quiet",
+                        "-D",
+                        "rondo.cluster=",
+                        source,
+                        output.toString()),
+                output);
+    }
+
     /** An example program from its source file, which only the first run compiles. */
     Contender rondoSource(String system, String name, Path input) {
         Path source = root.resolve("examples/jobs/src/main/java/io/rondo/examples/" + name + ".java");
