@@ -91,7 +91,8 @@ final class TypeGuess {
     private boolean anyFraction;
 
     private final NumberDoubts numberDoubts;
-    private final AmountGuess amounts = new AmountGuess();
+    private final SeenForms seen = new SeenForms();
+private final AmountGuess amounts = new AmountGuess();
     private final Set<String> flags = new HashSet<>();
 
     /** @param commaIsUsual whether the file is of a kind that has decimal commas */
@@ -101,8 +102,7 @@ final class TypeGuess {
 
     /** Takes a cell of CSV or the like, which may be null. */
     void add(String text, NumberStyle style) {
-        add(text, style, false);
-        if (text != null) {
+        if (add(text, style, false)) {
             amounts.add(text);
         }
     }
@@ -118,11 +118,15 @@ final class TypeGuess {
         add(text, NumberStyle.POINT, true);
     }
 
-    private void add(String text, NumberStyle style, boolean quoted) {
+    /** Returns whether the text may have shown something new. */
+private boolean add(String text, NumberStyle style, boolean quoted) {
         anyNull |= text == null;
-        if (text == null || left.isEmpty()) {
-            return;
-        }
+        if (text == null || left.isEmpty()) { return text != null; }
+// Times come last, and whether 20240131 is one depends on its digits.
+if (left.get(left.size() - 1).isTime() ? seen.repeatsTime(text) : !quoted && seen.repeatsNumber(text, style)) {
+if (text.indexOf('.') >= 0 && !left.get(0).isTime()) { numberDoubts.add(text); }
+return false;
+}
         List<Object> values = new ArrayList<>();
         boolean inDoubt = style == NumberStyle.SEMICOLONS
                 && GROUPED_BY_POINTS.matcher(text).matches();
@@ -141,6 +145,7 @@ final class TypeGuess {
         } else {
             anyFraction |= text.indexOf('.') >= 0 || text.indexOf(',') >= 0;
         }
+return true;
     }
 
     private static boolean takes(

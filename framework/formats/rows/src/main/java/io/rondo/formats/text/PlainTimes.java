@@ -8,7 +8,7 @@ import java.time.Month;
 import java.time.Year;
 
 /** Reads the usual forms of dates and times. Each method returns null for any other text, valid or not. */
-final class PlainTimes {
+public final class PlainTimes {
     private static final int DATE_LENGTH = "2024-01-31".length();
     private static final int TIME_LENGTH = "12:00:00".length();
     private static final int OFFSET_LENGTH = "+01:00".length();
@@ -63,7 +63,10 @@ final class PlainTimes {
         return (int) (word >>> Byte.SIZE * index) & 0xFF;
     }
 
-    /** Reads 2024-01-31. */
+    /** Whether a text is a date or a timestamp in one of these forms. */
+public static boolean isDateOrTimestamp(byte[] text) { return date(text, 0, text.length) != null || instant(text, 0, text.length) != null; }
+
+/** Reads 2024-01-31. */
     static LocalDate date(byte[] bytes, int start, int end) {
         if (end - start != DATE_LENGTH) {
             return null;
