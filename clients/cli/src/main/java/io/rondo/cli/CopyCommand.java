@@ -1,5 +1,8 @@
 package io.rondo.cli;
 
+import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.formats.table.FileTable;
+import io.rondo.formats.table.Location;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -82,6 +85,7 @@ public final class CopyCommand extends Command {
         boolean onCluster = !spark && settings.has(SettingKey.CLUSTER);
         if (spark || onCluster) {
             CopyOptions.requireNoSecret(line);
+given = given.withAbsoluteFiles();
         }
         boolean json = line.hasOption("json");
         Queue<Runnable> lastSteps = new ConcurrentLinkedQueue<>();
@@ -105,7 +109,8 @@ public final class CopyCommand extends Command {
                 thread.setContextClassLoader(drivers);
                 List<Transfer> transfers = survey(given, engine);
                 if (line.hasOption("dry-run")) {
-                    return print(new CopyReport(transfers).ofDryRun());
+                    requireFreePaths(given, transfers, engine);
+return print(new CopyReport(transfers).ofDryRun());
                 }
                 Submission job = rondo.job(
                                 Copy.class, Copy.arguments(given, transfers).toArray(String[]::new))
@@ -132,7 +137,16 @@ public final class CopyCommand extends Command {
         }
     }
 
-    private ExitCode await(Submission job, ReportingEngine engine, CopyReport report, CommandLine line)
+    /** A real run leaves this to its job, which may find that a dead run of the same command has written them. */
+private static void requireFreePaths(CopyArguments given, List<Transfer> transfers, Engine engine) throws IOException {
+for (Transfer transfer : transfers) {
+if (!Location.isAddress(given.to()) && transfer.action() == Transfer.Action.CREATE) {
+String uri = FileTable.uri(transfer.target());
+if (BucketLayout.isTaken(engine.storage(uri), uri)) {
+throw RondoException.user("output-exists", "The output " + transfer.target() + " exists already. Give --append to add to it, or --overwrite to replace it.");
+}}}}
+
+private ExitCode await(Submission job, ReportingEngine engine, CopyReport report, CommandLine line)
             throws InterruptedException {
         ExitCode exit = ExitCode.SUCCEEDED;
         try {

@@ -19,9 +19,13 @@ import java.util.stream.IntStream;
 record CopyReport(List<Transfer> transfers) {
     /** The words by which readers and writers ask the author of a record for another type. */
     private static final Pattern ASKS_FOR_TYPE =
-            Pattern.compile("Declare |@Decimal|@Column|larger sample|cannot be read as|flat record");
+            Pattern.compile("Declare |@Decimal|@Column|larger sample|\" cannot be read as");
 
-    static String withAdvice(String failure) {
+/** What a failure says of a program that the user has not written. */
+private static final Pattern OF_PROGRAM = Pattern.compile(" The step is at \\w+\\.java:\\d+\\.| \\(Row_\\w+\\)|A record that was emitted cannot be written: .*?Exception: ");
+
+    static String withAdvice(String message) {
+String failure = OF_PROGRAM.matcher(message).replaceAll("");
         if (failure.contains("Overwrite the table once")) {
             return failure
                     + "\nTo do so, run this command with --overwrite in place of --incremental, --rising and --deletes.";

@@ -1,5 +1,6 @@
 package io.rondo.cli;
 
+import java.io.UncheckedIOException;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
@@ -59,8 +60,7 @@ final class ShowCommand extends Command {
 
     @Override
     protected Options options() {
-        return ofTables()
-                .addOption(option(
+        return ofTables().addOption(option("libjars", "JARS", "the jars of a JDBC driver, with commas")).addOption(option(
                         "cluster",
                         "ADDRESS",
                         "host:port of a master, several with commas, or mini for your running minicluster"))
@@ -119,7 +119,12 @@ final class ShowCommand extends Command {
     private ExitCode show(CommandLine line) {
         line.getArgList().stream().limit(1).forEach(CopyOptions::requireJdbcPrefix);
         if (!line.getArgList().isEmpty() && Location.isAddress(line.getArgList().get(0))) {
-            return print(showTables(line));
+            Thread thread = Thread.currentThread();
+ClassLoader usual = thread.getContextClassLoader();
+try (FetchedFiles fetched = new FetchedFiles(); URLClassLoader drivers = LoadedProgram.classLoader(fetched.of(line, "libjars"), usual)) {
+thread.setContextClassLoader(drivers);
+return print(showTables(line));
+} catch (IOException e) { throw new UncheckedIOException(e); } finally { thread.setContextClassLoader(usual); }
         }
         Settings settings = SettingOptions.with(SettingOptions.given(line));
         if (line.getArgList().size() != 1) {

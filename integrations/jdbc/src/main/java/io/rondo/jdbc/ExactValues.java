@@ -1,5 +1,6 @@
 package io.rondo.jdbc;
 
+import io.rondo.formats.json.NestedJson;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.StoredValues;
@@ -14,7 +15,9 @@ final class ExactValues {
     private static final int SHOWN_CHARS = 80;
     private static final int MAX_WHOLE_DIGITS = 1000;
 
-    private ExactValues() {}
+    static final NestedJson JSON = new NestedJson(ExactValues::text);
+
+private ExactValues() {}
 
     static String shown(Object value) {
         String text = ScalarType.format(value);

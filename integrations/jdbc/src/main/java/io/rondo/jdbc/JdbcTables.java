@@ -1,5 +1,6 @@
 package io.rondo.jdbc;
 
+import java.util.TreeSet;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
@@ -97,13 +98,24 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
             List<Table> tables = new ArrayList<>();
             for (String name : names) {
                 Relation table = new Relation(session, sql(name));
-                tables.add(new Table(name, ColumnShapes.of(table), table.primaryKeyNames()));
+                try {
+tables.add(new Table(name, ColumnShapes.of(table), hasHeirs(table) ? List.of() : table.primaryKeyNames()));
+} catch (SQLException e) {
+List<String> all = Outage.passes(e) ? names : names(session);
+if (all.contains(name)) { throw e; }
+throw new IllegalPlan(String.valueOf(e.getMessage()).split("\n", 2)[0] + ". The tables are: " + String.join(", ", new TreeSet<>(all)) + ".", e);
+}
             }
             return tables;
         }
     }
 
-    private String sql(String name) {
+    /** The rows of tables that inherit from it are read with its own, and its key does not bind them. */
+private static boolean hasHeirs(Relation table) throws SQLException {
+return table.session().dialect() == Dialect.POSTGRES && !table.session().texts("SELECT 1 FROM pg_class WHERE oid = to_regclass(?) AND relkind = 'r' AND relhassubclass", table.sql()).isEmpty();
+}
+
+private String sql(String name) {
         return schema.isPresent() ? jdbc.quoted(schema.get(), name) : jdbc.quoted(name);
     }
 

@@ -106,7 +106,7 @@ final class PostgresValues {
     private static UnaryOperator<Object> element(SqlType column, ColumnType component, Server server)
             throws SQLException {
         UnaryOperator<Object> scalar = scalar(column, server);
-        return component instanceof ScalarType ? scalar : value -> scalar.apply(NestedJson.of(component, value));
+        return component instanceof ScalarType ? scalar : value -> scalar.apply(ExactValues.JSON.of(component, value));
     }
 
     private static UnaryOperator<Object> scalar(SqlType column, Server server) throws SQLException {

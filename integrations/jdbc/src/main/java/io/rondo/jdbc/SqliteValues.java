@@ -45,7 +45,7 @@ final class SqliteValues {
 
     static UnaryOperator<Object> encoder(SqlType column, ColumnType component) {
         UnaryOperator<Object> scalar = scalar(column);
-        return component instanceof ScalarType ? scalar : value -> scalar.apply(NestedJson.of(component, value));
+        return component instanceof ScalarType ? scalar : value -> scalar.apply(ExactValues.JSON.of(component, value));
     }
 
     private static UnaryOperator<Object> scalar(SqlType column) {

@@ -46,7 +46,7 @@ public final class Copy implements Program {
         void add(Transfer transfer, String number) {
             Rows rows = counted(plan.read(origin(transfer)), plan.counter(COPIED, number));
             if (target.isEmpty()) {
-                rows.write(FileTarget.of(given).output(transfer));
+                FileTarget.of(given).write(rows, transfer);
                 return;
             }
             Tables tables = target.get();

@@ -1,5 +1,6 @@
 package io.rondo.cli.copy;
 
+import java.util.regex.Matcher;
 import io.rondo.api.IllegalPlan;
 import io.rondo.command.Command.UsageException;
 import io.rondo.engine.planned.io.Passwords;
@@ -24,7 +25,14 @@ import java.util.stream.Stream;
 public record CopyArguments(String from, String to, List<String> options) {
     public static final int USUAL_CONNECTIONS = 8;
 
-    List<String> all(String option) {
+    /** For tasks in other processes, which have other working directories. */
+public CopyArguments withAbsoluteFiles() { return new CopyArguments(absolute(from), absolute(to), options); }
+
+private static String absolute(String place) {
+return place.replaceFirst("^jdbc:sqlite:(file:)?+(?![/:])", "$0" + Matcher.quoteReplacement(Path.of("").toAbsolutePath() + "/"));
+}
+
+List<String> all(String option) {
         String prefix = "--" + option + "=";
         return options.stream()
                 .filter(word -> word.startsWith(prefix))

@@ -1,5 +1,10 @@
 package io.rondo.cli.copy;
 
+import io.rondo.formats.table.Row;
+import io.rondo.formats.table.Rows;
+import io.rondo.formats.table.Schema;
+import java.util.List;
+import java.util.Set;
 import io.rondo.api.Output;
 import io.rondo.api.SaveMode;
 import io.rondo.command.Command.UsageException;
@@ -22,7 +27,10 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
             Pattern.compile("\\.(csv|tsv|jsonl?|ndjson|avro|parquet|orc|xlsx?|db|sqlite3?)(?:\\.(gz|bz2|zst))?$");
     private static final Map<String, String> COMPRESSIONS = Map.of("gz", "gzip", "bz2", "bzip2", "zst", "zstd");
 
-    static FileTarget of(CopyArguments given) {
+    private static final Set<String> FLAT_FORMATS = Set.of("csv", "tsv");
+private static final Set<Class<?>> NESTED = Set.of(List.class, Map.class, Row.class);
+
+static FileTarget of(CopyArguments given) {
         Matcher suffix = SUFFIX.matcher(given.to().toLowerCase(Locale.ROOT));
         Optional<String> format = given.one("format");
         return suffix.find()
@@ -46,7 +54,17 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
                         .formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
     }
 
-    Output<Object, Record> output(Transfer transfer) {
+    void write(Rows rows, Transfer transfer) {
+Schema schema = rows.schema();
+for (String column : schema.names()) {
+if (FLAT_FORMATS.contains(format) && NESTED.contains(schema.typeOf(column))) {
+schema = schema.with(column, String.class); // as JSON
+}
+}
+rows.conform(schema).write(output(transfer));
+}
+
+private Output<Object, Record> output(Transfer transfer) {
         Output<Object, Record> files = files(transfer.target())
                 .mode(
                         switch (transfer.action()) {

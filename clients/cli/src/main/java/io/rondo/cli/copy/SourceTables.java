@@ -58,7 +58,11 @@ record SourceTables(CopyArguments given) {
                             ? all.stream().filter(matcher(pattern)).toList()
                             : List.of(pattern));
         }
-        given.items("exclude").forEach(pattern -> names.removeIf(matcher(pattern)));
+        for (String pattern : given.items("exclude")) {
+if (!names.removeIf(matcher(pattern)) && !pattern.contains("*") && !all.isEmpty() && !all.contains(pattern)) {
+throw new IllegalPlan("--exclude names " + pattern + ", which is none of its tables: " + String.join(", ", all) + ".");
+}
+}
         if (names.isEmpty()) {
             throw new IllegalPlan(
                     all.isEmpty()

@@ -71,20 +71,31 @@ final class SparkProcess implements AutoCloseable {
                 switch (launcher) {
                     case SPARK_SUBMIT -> sparkSubmit(HOME, "2.13", master, flags);
                     case SPARK_SUBMIT_3_5 -> sparkSubmit(HOME_3_5, "2.12", master, flags);
-                    case BIN_SUBMIT -> binSubmit(master, flags);
+                    case BIN_SUBMIT -> script("submit", master, flags);
                 };
         List<String> command = builder.command();
         command.addAll(options);
         command.addAll(
                 List.of("--json", "--libjars", jarOf(RandomGraph.class, "simulation.jar"), jar, program.getName()));
         command.addAll(List.of(arguments));
-        this.process = builder.directory(directory.toFile())
-                .redirectOutput(directory.resolve("json").toFile())
-                .redirectError(directory.resolve("log").toFile())
-                .start();
+        this.process = start(builder);
     }
 
-    private static ProcessBuilder sparkSubmit(Path home, String scala, String master, List<String> flags) {
+    /** A run of {@code bin/copy}. */
+SparkProcess(Path directory, String from, String to) throws IOException, InterruptedException {
+this.directory = directory;
+List<String> flags = new ArrayList<>(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"));
+flags.addAll(SparkClasses.flags());
+ProcessBuilder builder = script("copy", "local[2]", flags);
+builder.command().addAll(List.of("--json", from, to));
+this.process = start(builder);
+}
+
+private Process start(ProcessBuilder builder) throws IOException {
+return builder.directory(directory.toFile()).redirectOutput(directory.resolve("json").toFile()).redirectError(directory.resolve("log").toFile()).start();
+}
+
+private static ProcessBuilder sparkSubmit(Path home, String scala, String master, List<String> flags) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + HOME.resolveSibling("java-options"));
@@ -100,9 +111,9 @@ final class SparkProcess implements AutoCloseable {
         return builder;
     }
 
-    private ProcessBuilder binSubmit(String master, List<String> flags) throws IOException {
+    private ProcessBuilder script(String name, String master, List<String> flags) throws IOException {
         ProcessBuilder builder =
-                new ProcessBuilder("bash", builtClone() + "/bin/submit", "--engine", "spark", "--master", master);
+                new ProcessBuilder("bash", builtClone() + "/bin/" + name, "--engine", "spark", "--master", master);
         builder.environment().remove("SPARK_HOME");
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("RONDO_JAVA_OPTS", String.join(" ", flags));
@@ -113,7 +124,7 @@ final class SparkProcess implements AutoCloseable {
     private Path builtClone() throws IOException {
         Path clone = Files.createTempDirectory(directory, "clone");
         for (String file : List.of(
-                "bin/submit",
+                "bin/submit", "bin/copy",
                 "bin/lib/launch.sh",
                 "bin/lib/build.sh",
                 "bin/lib/class-archive.sh",

@@ -1,5 +1,6 @@
-package io.rondo.jdbc;
+package io.rondo.formats.json;
 
+import java.util.function.UnaryOperator;
 import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
@@ -9,11 +10,12 @@ import io.rondo.formats.row.ScalarType;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** The JSON of a list, a map or a record, as a file of JSON would have it. */
-final class NestedJson {
-    private NestedJson() {}
-
-    static String of(ColumnType type, Object value) {
+/** The JSON of a list, a map or a record, as a file of JSON would have it.
+ *
+ * @param texts is given each text before it is quoted, and may refuse it
+ */
+public record NestedJson(UnaryOperator<String> texts) {
+public String of(ColumnType type, Object value) {
         if (value == null) {
             return "null";
         } else if (type instanceof ListType list) {
@@ -22,7 +24,7 @@ final class NestedJson {
             return array.toString();
         } else if (type instanceof ScalarType) {
             boolean literal =
-                    value instanceof Boolean || (value instanceof Number && !ExactValues.isInfiniteOrNaN(value));
+                    value instanceof Boolean || (value instanceof Double || value instanceof Float ? Double.isFinite(((Number) value).doubleValue()) : value instanceof Number);
             return literal ? ScalarType.format(value) : quoted(value);
         }
         StringJoiner object = new StringJoiner(",", "{", "}");
@@ -39,7 +41,7 @@ final class NestedJson {
         return object.toString();
     }
 
-    private static String quoted(Object value) {
-        return Connectors.jsonString(ExactValues.text(ScalarType.format(value)));
+    private String quoted(Object value) {
+        return Connectors.jsonString(texts.apply(ScalarType.format(value)));
     }
 }

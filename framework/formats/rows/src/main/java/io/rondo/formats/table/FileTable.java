@@ -38,12 +38,12 @@ public final class FileTable {
             String path, Optional<FileFormat> format, OptionalInt sample, String sheet, Map<String, String> settings)
             throws IOException {
         Function<String, Storage> storages = JobStorages.find().orElse(uri -> new LocalStorage());
-        // The planner checks a cluster's address in the path later.
+        
         List<FileSlice> files = WholeFiles.of(
                         Text.lines(path),
                         settings,
                         storages,
-                        part -> new PathResolution(true).uri(part.replaceFirst("^rondo://[^/]*:\\d+", "rondo:")))
+                        FileTable::uri)
                 .stream()
                 .filter(file -> file.fileLength() > 0)
                 .toList();
@@ -80,7 +80,10 @@ public final class FileTable {
         return table;
     }
 
-    /** The last name in the path that is no pattern, without its suffixes. */
+    /** Leaves out a cluster's address, which the planner checks. */
+public static String uri(String path) { return new PathResolution(true).uri(path.replaceFirst("^rondo://[^/]*:\\d+", "rondo:")); }
+
+/** The last name in the path that is no pattern, without its suffixes. */
     private static String nameOf(String path) {
         return Stream.of(path.split("/", -1))
                 .map(part -> part.replaceFirst("(?s)\\..*", ""))

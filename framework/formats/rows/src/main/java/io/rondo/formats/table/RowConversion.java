@@ -1,5 +1,6 @@
 package io.rondo.formats.table;
 
+import io.rondo.formats.json.NestedJson;
 import io.rondo.api.Function1;
 import io.rondo.engine.data.bytecode.Stateless;
 import io.rondo.engine.data.codec.ColumnFunction;
@@ -79,7 +80,9 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
         } else if (from instanceof RowType<?> given && to instanceof RowType<?> record) {
             RowConversion inner = byName(given, record);
             ofValue = value -> inner.convert(value, null);
-        } else {
+        } else if (to instanceof ScalarType text && text.javaClass() == String.class) {
+ofValue = value -> new NestedJson(UnaryOperator.identity()).of(from, value);
+} else {
             throw BadValue.mismatch(from.toString(), to);
         }
         return value -> value == null ? null : ofValue.apply(value);
