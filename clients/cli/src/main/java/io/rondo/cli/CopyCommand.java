@@ -1,8 +1,5 @@
 package io.rondo.cli;
 
-import io.rondo.engine.data.storage.BucketLayout;
-import io.rondo.formats.table.FileTable;
-import io.rondo.formats.table.Location;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -20,8 +17,11 @@ import io.rondo.client.engine.IdleRuns;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
 import io.rondo.command.SettingOptions;
+import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.formats.table.FileTable;
+import io.rondo.formats.table.Location;
 import io.rondo.minicluster.EmbeddedEngine;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -85,7 +85,7 @@ public final class CopyCommand extends Command {
         boolean onCluster = !spark && settings.has(SettingKey.CLUSTER);
         if (spark || onCluster) {
             CopyOptions.requireNoSecret(line);
-given = given.withAbsoluteFiles();
+            given = given.withAbsoluteFiles();
         }
         boolean json = line.hasOption("json");
         Queue<Runnable> lastSteps = new ConcurrentLinkedQueue<>();
@@ -110,7 +110,7 @@ given = given.withAbsoluteFiles();
                 List<Transfer> transfers = survey(given, engine);
                 if (line.hasOption("dry-run")) {
                     requireFreePaths(given, transfers, engine);
-return print(new CopyReport(transfers).ofDryRun());
+                    return print(new CopyReport(transfers).ofDryRun());
                 }
                 Submission job = rondo.job(
                                 Copy.class, Copy.arguments(given, transfers).toArray(String[]::new))
@@ -138,15 +138,22 @@ return print(new CopyReport(transfers).ofDryRun());
     }
 
     /** A real run leaves this to its job, which may find that a dead run of the same command has written them. */
-private static void requireFreePaths(CopyArguments given, List<Transfer> transfers, Engine engine) throws IOException {
-for (Transfer transfer : transfers) {
-if (!Location.isAddress(given.to()) && transfer.action() == Transfer.Action.CREATE) {
-String uri = FileTable.uri(transfer.target());
-if (BucketLayout.isTaken(engine.storage(uri), uri)) {
-throw RondoException.user("output-exists", "The output " + transfer.target() + " exists already. Give --append to add to it, or --overwrite to replace it.");
-}}}}
+    private static void requireFreePaths(CopyArguments given, List<Transfer> transfers, Engine engine)
+            throws IOException {
+        for (Transfer transfer : transfers) {
+            if (!Location.isAddress(given.to()) && transfer.action() == Transfer.Action.CREATE) {
+                String uri = FileTable.uri(transfer.target());
+                if (BucketLayout.isTaken(engine.storage(uri), uri)) {
+                    throw RondoException.user(
+                            "output-exists",
+                            "The output " + transfer.target()
+                                    + " exists already. Give --append to add to it, or --overwrite to replace it.");
+                }
+            }
+        }
+    }
 
-private ExitCode await(Submission job, ReportingEngine engine, CopyReport report, CommandLine line)
+    private ExitCode await(Submission job, ReportingEngine engine, CopyReport report, CommandLine line)
             throws InterruptedException {
         ExitCode exit = ExitCode.SUCCEEDED;
         try {

@@ -1,14 +1,14 @@
 package io.rondo.cli;
 
-import io.rondo.base.text.ShellWords;
-import java.io.File;
 import static io.rondo.command.Command.option;
 
+import io.rondo.base.text.ShellWords;
 import io.rondo.cli.copy.CopyArguments;
 import io.rondo.command.Command;
 import io.rondo.command.Command.UsageException;
 import io.rondo.engine.planned.io.Passwords;
 import io.rondo.formats.table.Location;
+import java.io.File;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -73,13 +73,16 @@ final class CopyOptions {
     static List<String> words(CommandLine line, Options among) {
         return Stream.of(line.getOptions())
                 .filter(one -> one.hasLongOpt() && among.hasLongOption(one.getLongOpt()))
-                .map(one -> "--" + one.getLongOpt() + "=" + valueForTasks(one)).toList();
-}
+                .map(one -> "--" + one.getLongOpt() + "=" + valueForTasks(one))
+                .toList();
+    }
 
-/** Tasks have other working directories. */
-private static String valueForTasks(Option option) {
-return option.getLongOpt().endsWith("password-file") ? new File(option.getValue()).getAbsolutePath() : option.getValue("");
-}
+    /** Tasks have other working directories. */
+    private static String valueForTasks(Option option) {
+        return option.getLongOpt().endsWith("password-file")
+                ? new File(option.getValue()).getAbsolutePath()
+                : option.getValue("");
+    }
 
     static CopyArguments parse(CommandLine line) {
         require(
@@ -152,7 +155,9 @@ return option.getLongOpt().endsWith("password-file") ? new File(option.getValue(
         require(
                 !place.matches("(?is)(postgres(ql)?|mysql|mariadb|sqlite)(\\+\\w+)?:.*"),
                 "A database is named by its JDBC URL, such as jdbc:postgresql://host/shop?user=ann or jdbc:sqlite:shop.db.");
-require(Location.isAddress(place) || !place.matches("(?is).*\\.(db|sqlite3?)") || !new File(place).isFile(), "A database of SQLite is named by its URL: " + ShellWords.quoted("jdbc:sqlite:" + place));
+        require(
+                Location.isAddress(place) || !place.matches("(?is).*\\.(db|sqlite3?)") || !new File(place).isFile(),
+                "A database of SQLite is named by its URL: " + ShellWords.quoted("jdbc:sqlite:" + place));
     }
 
     /** A cluster stores a job's arguments. */

@@ -21,11 +21,12 @@ record CopyReport(List<Transfer> transfers) {
     private static final Pattern ASKS_FOR_TYPE =
             Pattern.compile("Declare |@Decimal|@Column|larger sample|\" cannot be read as");
 
-/** What a failure says of a program that the user has not written. */
-private static final Pattern OF_PROGRAM = Pattern.compile(" The step is at \\w+\\.java:\\d+\\.| \\(Row_\\w+\\)|A record that was emitted cannot be written: .*?Exception: ");
+    /** What a failure says of a program that the user has not written. */
+    private static final Pattern OF_PROGRAM = Pattern.compile(
+            " The step is at \\w+\\.java:\\d+\\.| \\(Row_\\w+\\)|A record that was emitted cannot be written: .*?Exception: ");
 
     static String withAdvice(String message) {
-String failure = OF_PROGRAM.matcher(message).replaceAll("");
+        String failure = OF_PROGRAM.matcher(message).replaceAll("");
         if (failure.contains("Overwrite the table once")) {
             return failure
                     + "\nTo do so, run this command with --overwrite in place of --incremental, --rising and --deletes.";

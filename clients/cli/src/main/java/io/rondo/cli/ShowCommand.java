@@ -1,6 +1,5 @@
 package io.rondo.cli;
 
-import java.io.UncheckedIOException;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
@@ -27,6 +26,7 @@ import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Tables;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,9 @@ final class ShowCommand extends Command {
 
     @Override
     protected Options options() {
-        return ofTables().addOption(option("libjars", "JARS", "the jars of a JDBC driver, with commas")).addOption(option(
+        return ofTables()
+                .addOption(option("libjars", "JARS", "the jars of a JDBC driver, with commas"))
+                .addOption(option(
                         "cluster",
                         "ADDRESS",
                         "host:port of a master, several with commas, or mini for your running minicluster"))
@@ -120,11 +122,16 @@ final class ShowCommand extends Command {
         line.getArgList().stream().limit(1).forEach(CopyOptions::requireJdbcPrefix);
         if (!line.getArgList().isEmpty() && Location.isAddress(line.getArgList().get(0))) {
             Thread thread = Thread.currentThread();
-ClassLoader usual = thread.getContextClassLoader();
-try (FetchedFiles fetched = new FetchedFiles(); URLClassLoader drivers = LoadedProgram.classLoader(fetched.of(line, "libjars"), usual)) {
-thread.setContextClassLoader(drivers);
-return print(showTables(line));
-} catch (IOException e) { throw new UncheckedIOException(e); } finally { thread.setContextClassLoader(usual); }
+            ClassLoader usual = thread.getContextClassLoader();
+            try (FetchedFiles fetched = new FetchedFiles();
+                    URLClassLoader drivers = LoadedProgram.classLoader(fetched.of(line, "libjars"), usual)) {
+                thread.setContextClassLoader(drivers);
+                return print(showTables(line));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } finally {
+                thread.setContextClassLoader(usual);
+            }
         }
         Settings settings = SettingOptions.with(SettingOptions.given(line));
         if (line.getArgList().size() != 1) {

@@ -41,7 +41,9 @@ final class TrainingRun {
                 submit("-D", "rondo.cluster=", "examples", "wordcount", input.toString(), directory + "/out");
         TrainingSource.run(directory, input);
         TrainingTables.run(directory);
-succeeded &= new CopyCommand().execute(new String[] {"-D", "rondo.cluster=", directory + "/items.csv", directory + "/copied"}) == ExitCode.SUCCEEDED;
+        succeeded &= new CopyCommand()
+                        .execute(new String[] {"-D", "rondo.cluster=", directory + "/items.csv", directory + "/copied"})
+                == ExitCode.SUCCEEDED;
         TrainingEvents.run(directory);
         try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small())) {
             String addresses = cluster.addresses();

@@ -17,7 +17,7 @@ final class ExactValues {
 
     static final NestedJson JSON = new NestedJson(ExactValues::text);
 
-private ExactValues() {}
+    private ExactValues() {}
 
     static String shown(Object value) {
         String text = ScalarType.format(value);

@@ -1,6 +1,5 @@
 package io.rondo.jdbc;
 
-import java.util.TreeSet;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
@@ -14,6 +13,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** @param schema empty for that of the connection */
@@ -99,23 +99,34 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
             for (String name : names) {
                 Relation table = new Relation(session, sql(name));
                 try {
-tables.add(new Table(name, ColumnShapes.of(table), hasHeirs(table) ? List.of() : table.primaryKeyNames()));
-} catch (SQLException e) {
-List<String> all = Outage.passes(e) ? names : names(session);
-if (all.contains(name)) { throw e; }
-throw new IllegalPlan(String.valueOf(e.getMessage()).split("\n", 2)[0] + ". The tables are: " + String.join(", ", new TreeSet<>(all)) + ".", e);
-}
+                    tables.add(new Table(
+                            name, ColumnShapes.of(table), hasHeirs(table) ? List.of() : table.primaryKeyNames()));
+                } catch (SQLException e) {
+                    List<String> all = Outage.passes(e) ? names : names(session);
+                    if (all.contains(name)) {
+                        throw e;
+                    }
+                    throw new IllegalPlan(
+                            String.valueOf(e.getMessage()).split("\n", 2)[0] + ". The tables are: "
+                                    + String.join(", ", new TreeSet<>(all)) + ".",
+                            e);
+                }
             }
             return tables;
         }
     }
 
     /** The rows of tables that inherit from it are read with its own, and its key does not bind them. */
-private static boolean hasHeirs(Relation table) throws SQLException {
-return table.session().dialect() == Dialect.POSTGRES && !table.session().texts("SELECT 1 FROM pg_class WHERE oid = to_regclass(?) AND relkind = 'r' AND relhassubclass", table.sql()).isEmpty();
-}
+    private static boolean hasHeirs(Relation table) throws SQLException {
+        return table.session().dialect() == Dialect.POSTGRES
+                && !table.session()
+                        .texts(
+                                "SELECT 1 FROM pg_class WHERE oid = to_regclass(?) AND relkind = 'r' AND relhassubclass",
+                                table.sql())
+                        .isEmpty();
+    }
 
-private String sql(String name) {
+    private String sql(String name) {
         return schema.isPresent() ? jdbc.quoted(schema.get(), name) : jdbc.quoted(name);
     }
 

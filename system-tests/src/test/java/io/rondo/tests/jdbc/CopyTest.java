@@ -78,41 +78,55 @@ class CopyTest extends ReadDatabases {
     }
 
     @Test
-void nestedValuesAreJsonInCsv() throws Exception {
-Files.writeString(directory.resolve("in.jsonl"), "{\"id\":1,\"a\":{\"b\":[1,2]}}\n{\"id\":2}\n");
-copy(0, "@in.jsonl @out.csv");
-assertEquals(List.of("1,\"{\"\"b\"\":[1,2]}\"", "2,", "id,a"), lines("out.csv"));
-assertRefused("--overwrite", "@in.jsonl @out.csv --dry-run");
-}
+    void nestedValuesAreJsonInCsv() throws Exception {
+        Files.writeString(directory.resolve("in.jsonl"), "{\"id\":1,\"a\":{\"b\":[1,2]}}\n{\"id\":2}\n");
+        copy(0, "@in.jsonl @out.csv");
+        assertEquals(List.of("1,\"{\"\"b\"\":[1,2]}\"", "2,", "id,a"), lines("out.csv"));
+        assertRefused("--overwrite", "@in.jsonl @out.csv --dry-run");
+    }
 
-@Test
-void aWrongNameIsRefusedWithTheRightOnes() throws Exception {
-sqlite("a.db", "CREATE TABLE staff (n); CREATE TABLE wages (n)");
-assertRefused("staff, wages", "jdbc:sqlite:@a.db @out --tables wage");
-assertRefused("staff, wages", "jdbc:sqlite:@a.db @out --exclude wage");
-assertRefused("jdbc:sqlite:", "@a.db @out");
-}
+    @Test
+    void aWrongNameIsRefusedWithTheRightOnes() throws Exception {
+        sqlite("a.db", "CREATE TABLE staff (n); CREATE TABLE wages (n)");
+        assertRefused("staff, wages", "jdbc:sqlite:@a.db @out --tables wage");
+        assertRefused("staff, wages", "jdbc:sqlite:@a.db @out --exclude wage");
+        assertRefused("jdbc:sqlite:", "@a.db @out");
+    }
 
-@Test
-void theKeyOfAParentDoesNotCount() throws Exception {
-sql(Kind.POSTGRES, "CREATE TABLE parent (n int PRIMARY KEY); CREATE TABLE heir () INHERITS (parent)");
-assertEquals("[]", Commands.run(0, "show " + databases.url(Kind.POSTGRES) + " parent").path("key").toString());
-}
+    @Test
+    void theKeyOfAParentDoesNotCount() throws Exception {
+        sql(Kind.POSTGRES, "CREATE TABLE parent (n int PRIMARY KEY); CREATE TABLE heir () INHERITS (parent)");
+        assertEquals(
+                "[]",
+                Commands.run(0, "show " + databases.url(Kind.POSTGRES) + " parent")
+                        .path("key")
+                        .toString());
+    }
 
-@Test
-void aLateValueOfAKnownFormStillCounts() throws Exception {
-Files.writeString(directory.resolve("in.csv"), "code,version,day,mixed,digits\n" + "123,1.1,2024-01-30,20240130,1234567890.12345\n123,1.25,2024-01-30,20240131,0.5\n".repeat(3)
-+ "012,1.10,2024-02-30,20240230,1\n1,2,2024-01-01,2024-01-01,12345678901234567.891\n");
-assertEquals(List.of("String", "String", "String", "String", "BigDecimal"), copy(0, "@in.csv @out --dry-run").findValuesAsText("type"));
-}
+    @Test
+    void aLateValueOfAKnownFormStillCounts() throws Exception {
+        Files.writeString(
+                directory.resolve("in.csv"),
+                "code,version,day,mixed,digits\n"
+                        + "123,1.1,2024-01-30,20240130,1234567890.12345\n123,1.25,2024-01-30,20240131,0.5\n".repeat(3)
+                        + "012,1.10,2024-02-30,20240230,1\n1,2,2024-01-01,2024-01-01,12345678901234567.891\n");
+        assertEquals(
+                List.of("String", "String", "String", "String", "BigDecimal"),
+                copy(0, "@in.csv @out --dry-run").findValuesAsText("type"));
+    }
 
-@Test
-void aLargerSampleReadsFurther() throws Exception {
-Files.writeString(directory.resolve("in.csv"), "code,note\n" + ("12," + "x".repeat(1000) + "\n").repeat(2500) + "007,\n");
-assertEquals("String", copy(0, "@in.csv @out --dry-run --sample 100000").at("/tables/0/columns/0/type").asText());
-}
+    @Test
+    void aLargerSampleReadsFurther() throws Exception {
+        Files.writeString(
+                directory.resolve("in.csv"), "code,note\n" + ("12," + "x".repeat(1000) + "\n").repeat(2500) + "007,\n");
+        assertEquals(
+                "String",
+                copy(0, "@in.csv @out --dry-run --sample 100000")
+                        .at("/tables/0/columns/0/type")
+                        .asText());
+    }
 
-@Test
+    @Test
     void whatTheSampleHasMissedIsRefused() throws Exception {
         Files.writeString(directory.resolve("in.csv"), "id,code\n" + "1,12\n".repeat(50) + "2,007\n");
         assertRefused("007", "@in.csv @out.csv --sample 10");

@@ -1,6 +1,5 @@
 package io.rondo.cli.copy;
 
-import java.util.regex.Matcher;
 import io.rondo.api.IllegalPlan;
 import io.rondo.command.Command.UsageException;
 import io.rondo.engine.planned.io.Passwords;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /**
@@ -26,13 +26,17 @@ public record CopyArguments(String from, String to, List<String> options) {
     public static final int USUAL_CONNECTIONS = 8;
 
     /** For tasks in other processes, which have other working directories. */
-public CopyArguments withAbsoluteFiles() { return new CopyArguments(absolute(from), absolute(to), options); }
+    public CopyArguments withAbsoluteFiles() {
+        return new CopyArguments(absolute(from), absolute(to), options);
+    }
 
-private static String absolute(String place) {
-return place.replaceFirst("^jdbc:sqlite:(file:)?+(?![/:])", "$0" + Matcher.quoteReplacement(Path.of("").toAbsolutePath() + "/"));
-}
+    private static String absolute(String place) {
+        return place.replaceFirst(
+                "^jdbc:sqlite:(file:)?+(?![/:])",
+                "$0" + Matcher.quoteReplacement(Path.of("").toAbsolutePath() + "/"));
+    }
 
-List<String> all(String option) {
+    List<String> all(String option) {
         String prefix = "--" + option + "=";
         return options.stream()
                 .filter(word -> word.startsWith(prefix))

@@ -1,10 +1,5 @@
 package io.rondo.cli.copy;
 
-import io.rondo.formats.table.Row;
-import io.rondo.formats.table.Rows;
-import io.rondo.formats.table.Schema;
-import java.util.List;
-import java.util.Set;
 import io.rondo.api.Output;
 import io.rondo.api.SaveMode;
 import io.rondo.command.Command.UsageException;
@@ -13,11 +8,16 @@ import io.rondo.formats.Csv;
 import io.rondo.formats.Json;
 import io.rondo.formats.Parquet;
 import io.rondo.formats.csv.CsvOptions;
+import io.rondo.formats.table.Row;
+import io.rondo.formats.table.Rows;
+import io.rondo.formats.table.Schema;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -28,9 +28,9 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
     private static final Map<String, String> COMPRESSIONS = Map.of("gz", "gzip", "bz2", "bzip2", "zst", "zstd");
 
     private static final Set<String> FLAT_FORMATS = Set.of("csv", "tsv");
-private static final Set<Class<?>> NESTED = Set.of(List.class, Map.class, Row.class);
+    private static final Set<Class<?>> NESTED = Set.of(List.class, Map.class, Row.class);
 
-static FileTarget of(CopyArguments given) {
+    static FileTarget of(CopyArguments given) {
         Matcher suffix = SUFFIX.matcher(given.to().toLowerCase(Locale.ROOT));
         Optional<String> format = given.one("format");
         return suffix.find()
@@ -55,16 +55,16 @@ static FileTarget of(CopyArguments given) {
     }
 
     void write(Rows rows, Transfer transfer) {
-Schema schema = rows.schema();
-for (String column : schema.names()) {
-if (FLAT_FORMATS.contains(format) && NESTED.contains(schema.typeOf(column))) {
-schema = schema.with(column, String.class); // as JSON
-}
-}
-rows.conform(schema).write(output(transfer));
-}
+        Schema schema = rows.schema();
+        for (String column : schema.names()) {
+            if (FLAT_FORMATS.contains(format) && NESTED.contains(schema.typeOf(column))) {
+                schema = schema.with(column, String.class); // as JSON
+            }
+        }
+        rows.conform(schema).write(output(transfer));
+    }
 
-private Output<Object, Record> output(Transfer transfer) {
+    private Output<Object, Record> output(Transfer transfer) {
         Output<Object, Record> files = files(transfer.target())
                 .mode(
                         switch (transfer.action()) {

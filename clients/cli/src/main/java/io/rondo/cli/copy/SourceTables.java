@@ -59,10 +59,14 @@ record SourceTables(CopyArguments given) {
                             : List.of(pattern));
         }
         for (String pattern : given.items("exclude")) {
-if (!names.removeIf(matcher(pattern)) && !pattern.contains("*") && !all.isEmpty() && !all.contains(pattern)) {
-throw new IllegalPlan("--exclude names " + pattern + ", which is none of its tables: " + String.join(", ", all) + ".");
-}
-}
+            if (!names.removeIf(matcher(pattern))
+                    && !pattern.contains("*")
+                    && !all.isEmpty()
+                    && !all.contains(pattern)) {
+                throw new IllegalPlan("--exclude names " + pattern + ", which is none of its tables: "
+                        + String.join(", ", all) + ".");
+            }
+        }
         if (names.isEmpty()) {
             throw new IllegalPlan(
                     all.isEmpty()

@@ -78,15 +78,15 @@ class OnSparkTest {
     }
 
     @Test
-void copyRunsThere() throws Exception {
-Files.writeString(directory.resolve("in.csv"), "id,name\n1,Oslo\n");
-try (SparkProcess spark = new SparkProcess(directory, "in.csv", "out.jsonl")) {
-spark.ends(0, "\"rows\":1");
-}
-assertEquals("{\"id\":1,\"name\":\"Oslo\"}\n", Files.readString(directory.resolve("out.jsonl")));
-}
+    void copyRunsThere() throws Exception {
+        Files.writeString(directory.resolve("in.csv"), "id,name\n1,Oslo\n");
+        try (SparkProcess spark = new SparkProcess(directory, "in.csv", "out.jsonl")) {
+            spark.ends(0, "\"rows\":1");
+        }
+        assertEquals("{\"id\":1,\"name\":\"Oslo\"}\n", Files.readString(directory.resolve("out.jsonl")));
+    }
 
-@Test
+    @Test
     void aFailureNamesTheUsersCodeAndLeavesNothing() throws Exception {
         try (SparkProcess spark = troubled("local[2]", "throw")) {
             spark.ends(1, "user-code-failed", "as told", "Troubled$Sum.reduce");

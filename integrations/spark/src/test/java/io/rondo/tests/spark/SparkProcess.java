@@ -82,20 +82,23 @@ final class SparkProcess implements AutoCloseable {
     }
 
     /** A run of {@code bin/copy}. */
-SparkProcess(Path directory, String from, String to) throws IOException, InterruptedException {
-this.directory = directory;
-List<String> flags = new ArrayList<>(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"));
-flags.addAll(SparkClasses.flags());
-ProcessBuilder builder = script("copy", "local[2]", flags);
-builder.command().addAll(List.of("--json", from, to));
-this.process = start(builder);
-}
+    SparkProcess(Path directory, String from, String to) throws IOException, URISyntaxException, InterruptedException {
+        this.directory = directory;
+        List<String> flags = new ArrayList<>(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"));
+        flags.addAll(SparkClasses.flags());
+        ProcessBuilder builder = script("copy", "local[2]", flags);
+        builder.command().addAll(List.of("--json", from, to));
+        this.process = start(builder);
+    }
 
-private Process start(ProcessBuilder builder) throws IOException {
-return builder.directory(directory.toFile()).redirectOutput(directory.resolve("json").toFile()).redirectError(directory.resolve("log").toFile()).start();
-}
+    private Process start(ProcessBuilder builder) throws IOException {
+        return builder.directory(directory.toFile())
+                .redirectOutput(directory.resolve("json").toFile())
+                .redirectError(directory.resolve("log").toFile())
+                .start();
+    }
 
-private static ProcessBuilder sparkSubmit(Path home, String scala, String master, List<String> flags) {
+    private static ProcessBuilder sparkSubmit(Path home, String scala, String master, List<String> flags) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + HOME.resolveSibling("java-options"));
@@ -124,7 +127,8 @@ private static ProcessBuilder sparkSubmit(Path home, String scala, String master
     private Path builtClone() throws IOException {
         Path clone = Files.createTempDirectory(directory, "clone");
         for (String file : List.of(
-                "bin/submit", "bin/copy",
+                "bin/submit",
+                "bin/copy",
                 "bin/lib/launch.sh",
                 "bin/lib/build.sh",
                 "bin/lib/class-archive.sh",

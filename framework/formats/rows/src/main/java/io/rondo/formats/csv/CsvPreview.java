@@ -1,10 +1,10 @@
 package io.rondo.formats.csv;
 
-import io.rondo.plan.format.RecordLimit;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.csv.CsvHead.Row;
 import io.rondo.formats.row.NumberStyle;
+import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,12 +33,11 @@ public record CsvPreview(
         List<String> warnings,
         NumberStyle numbers,
         boolean complete) {
-/** More than the usual sample: these are read as far as memory allows. */
-private static final int MANY_ROWS = 25_000;
+    /** More than the usual sample: these are read as far as memory allows. */
+    private static final int MANY_ROWS = 25_000;
 
-/** That limit follows the heap, and rows of strings take many times their bytes. */
-private static final int SHARE_OF_RECORD_LIMIT = 32;
-
+    /** That limit follows the heap, and rows of strings take many times their bytes. */
+    private static final int SHARE_OF_RECORD_LIMIT = 32;
 
     /**
      * Reads the head of a file, which may be compressed.
@@ -65,11 +64,12 @@ private static final int SHARE_OF_RECORD_LIMIT = 32;
             List<String> notes = new ArrayList<>(earlier);
             CsvTable table = TableGuess.of(head, given, DialectSearch.begin(head, given), hasHeader, notes::add);
             CsvDialect dialect = DialectSearch.complete(head, given, table);
-            int bytes = Math.max(CsvHead.SURVEY_BYTES, maxRows > MANY_ROWS ? RecordLimit.current().bytes() / SHARE_OF_RECORD_LIMIT : 0);
-List<Row> found = head.rows(dialect.syntax(), table.firstRow(), maxRows, bytes);
+            int bytes = Math.max(
+                    CsvHead.SURVEY_BYTES,
+                    maxRows > MANY_ROWS ? RecordLimit.current().bytes() / SHARE_OF_RECORD_LIMIT : 0);
+            List<Row> found = head.rows(dialect.syntax(), table.firstRow(), maxRows, bytes);
             boolean complete = found.size() < maxRows
-                    && (found.isEmpty()
-                            || found.get(found.size() - 1).next() - table.firstRow() < bytes);
+                    && (found.isEmpty() || found.get(found.size() - 1).next() - table.firstRow() < bytes);
             var sorted = new SampledRows(head, table, dialect, found);
             Optional<SampledRows.Remedy> remedy = sorted.remedy(complete);
             if (remedy.isPresent()) {

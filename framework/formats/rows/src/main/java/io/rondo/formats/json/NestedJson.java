@@ -1,6 +1,5 @@
 package io.rondo.formats.json;
 
-import java.util.function.UnaryOperator;
 import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
@@ -9,13 +8,14 @@ import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
 
 /** The JSON of a list, a map or a record, as a file of JSON would have it.
  *
  * @param texts is given each text before it is quoted, and may refuse it
  */
 public record NestedJson(UnaryOperator<String> texts) {
-public String of(ColumnType type, Object value) {
+    public String of(ColumnType type, Object value) {
         if (value == null) {
             return "null";
         } else if (type instanceof ListType list) {
@@ -23,8 +23,7 @@ public String of(ColumnType type, Object value) {
             list.elements(value).forEach(element -> array.add(of(list.element(), element)));
             return array.toString();
         } else if (type instanceof ScalarType) {
-            boolean literal =
-                    value instanceof Boolean || (value instanceof Double || value instanceof Float ? Double.isFinite(((Number) value).doubleValue()) : value instanceof Number);
+            boolean literal = value instanceof Boolean || (value instanceof Number number && isFinite(number));
             return literal ? ScalarType.format(value) : quoted(value);
         }
         StringJoiner object = new StringJoiner(",", "{", "}");
@@ -39,6 +38,10 @@ public String of(ColumnType type, Object value) {
             }
         }
         return object.toString();
+    }
+
+    private static boolean isFinite(Number number) {
+        return !(number instanceof Double || number instanceof Float) || Double.isFinite(number.doubleValue());
     }
 
     private String quoted(Object value) {

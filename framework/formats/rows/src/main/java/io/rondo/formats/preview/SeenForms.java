@@ -1,11 +1,11 @@
 package io.rondo.formats.preview;
 
+import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.text.PlainTimes;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Set;
-import io.rondo.formats.row.NumberStyle;
 
 /** Tells the plain numbers and times that differ from an earlier one only in digits, and so fit the same types. */
 final class SeenForms {
@@ -19,12 +19,18 @@ final class SeenForms {
     boolean repeatsNumber(String text, NumberStyle style) {
         int length = text.length();
         int first = text.startsWith("-") ? 1 : 0;
-        if (length == first || length > LONGEST_NUMBER) { return false; }
+        if (length == first || length > LONGEST_NUMBER) {
+            return false;
+        }
         int point = length;
         boolean hasFraction = false;
         for (int at = first; at < length; at++) {
             char each = text.charAt(at);
-            if (each == '.' && point == length) { point = at; } else if (each < '0' || each > '9') { return false; }
+            if (each == '.' && point == length) {
+                point = at;
+            } else if (each < '0' || each > '9') {
+                return false;
+            }
             hasFraction |= at > point && each != '0';
         }
         int lengths = (style.ordinal() * (LONGEST_NUMBER + 1) + length) * (LONGEST_NUMBER + 1) + point;
@@ -36,7 +42,9 @@ final class SeenForms {
 
     boolean repeatsTime(String text) {
         byte[] form = text.getBytes(StandardCharsets.ISO_8859_1);
-        if (!PlainTimes.isDateOrTimestamp(form)) { return false; }
+        if (!PlainTimes.isDateOrTimestamp(form)) {
+            return false;
+        }
         for (int at = 0; at < form.length; at++) {
             form[at] = form[at] >= '0' && form[at] <= '9' ? (byte) '0' : form[at];
         }

@@ -92,7 +92,7 @@ final class TypeGuess {
 
     private final NumberDoubts numberDoubts;
     private final SeenForms seen = new SeenForms();
-private final AmountGuess amounts = new AmountGuess();
+    private final AmountGuess amounts = new AmountGuess();
     private final Set<String> flags = new HashSet<>();
 
     /** @param commaIsUsual whether the file is of a kind that has decimal commas */
@@ -119,14 +119,18 @@ private final AmountGuess amounts = new AmountGuess();
     }
 
     /** Returns whether the text may have shown something new. */
-private boolean add(String text, NumberStyle style, boolean quoted) {
+    private boolean add(String text, NumberStyle style, boolean quoted) {
         anyNull |= text == null;
-        if (text == null || left.isEmpty()) { return text != null; }
-// Times come last, and whether 20240131 is one depends on its digits.
-if (left.get(left.size() - 1).isTime() ? seen.repeatsTime(text) : !quoted && seen.repeatsNumber(text, style)) {
-if (text.indexOf('.') >= 0 && !left.get(0).isTime()) { numberDoubts.add(text); }
-return false;
-}
+        if (text == null || left.isEmpty()) {
+            return text != null;
+        }
+        // Times come last, and whether 20240131 is one depends on its digits.
+        if (left.get(left.size() - 1).isTime() ? seen.repeatsTime(text) : !quoted && seen.repeatsNumber(text, style)) {
+            if (text.indexOf('.') >= 0 && !left.get(0).isTime()) {
+                numberDoubts.add(text);
+            }
+            return false;
+        }
         List<Object> values = new ArrayList<>();
         boolean inDoubt = style == NumberStyle.SEMICOLONS
                 && GROUPED_BY_POINTS.matcher(text).matches();
@@ -145,7 +149,7 @@ return false;
         } else {
             anyFraction |= text.indexOf('.') >= 0 || text.indexOf(',') >= 0;
         }
-return true;
+        return true;
     }
 
     private static boolean takes(

@@ -38,13 +38,8 @@ public final class FileTable {
             String path, Optional<FileFormat> format, OptionalInt sample, String sheet, Map<String, String> settings)
             throws IOException {
         Function<String, Storage> storages = JobStorages.find().orElse(uri -> new LocalStorage());
-        
-        List<FileSlice> files = WholeFiles.of(
-                        Text.lines(path),
-                        settings,
-                        storages,
-                        FileTable::uri)
-                .stream()
+
+        List<FileSlice> files = WholeFiles.of(Text.lines(path), settings, storages, FileTable::uri).stream()
                 .filter(file -> file.fileLength() > 0)
                 .toList();
         if (files.isEmpty()) {
@@ -81,9 +76,11 @@ public final class FileTable {
     }
 
     /** Leaves out a cluster's address, which the planner checks. */
-public static String uri(String path) { return new PathResolution(true).uri(path.replaceFirst("^rondo://[^/]*:\\d+", "rondo:")); }
+    public static String uri(String path) {
+        return new PathResolution(true).uri(path.replaceFirst("^rondo://[^/]*:\\d+", "rondo:"));
+    }
 
-/** The last name in the path that is no pattern, without its suffixes. */
+    /** The last name in the path that is no pattern, without its suffixes. */
     private static String nameOf(String path) {
         return Stream.of(path.split("/", -1))
                 .map(part -> part.replaceFirst("(?s)\\..*", ""))

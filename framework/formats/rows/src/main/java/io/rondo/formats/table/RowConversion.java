@@ -1,9 +1,9 @@
 package io.rondo.formats.table;
 
-import io.rondo.formats.json.NestedJson;
 import io.rondo.api.Function1;
 import io.rondo.engine.data.bytecode.Stateless;
 import io.rondo.engine.data.codec.ColumnFunction;
+import io.rondo.formats.json.NestedJson;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
@@ -81,8 +81,8 @@ final class RowConversion implements BinaryOperator<Object>, Stateless {
             RowConversion inner = byName(given, record);
             ofValue = value -> inner.convert(value, null);
         } else if (to instanceof ScalarType text && text.javaClass() == String.class) {
-ofValue = value -> new NestedJson(UnaryOperator.identity()).of(from, value);
-} else {
+            ofValue = value -> new NestedJson(UnaryOperator.identity()).of(from, value);
+        } else {
             throw BadValue.mismatch(from.toString(), to);
         }
         return value -> value == null ? null : ofValue.apply(value);

@@ -64,9 +64,11 @@ public final class PlainTimes {
     }
 
     /** Whether a text is a date or a timestamp in one of these forms. */
-public static boolean isDateOrTimestamp(byte[] text) { return date(text, 0, text.length) != null || instant(text, 0, text.length) != null; }
+    public static boolean isDateOrTimestamp(byte[] text) {
+        return date(text, 0, text.length) != null || instant(text, 0, text.length) != null;
+    }
 
-/** Reads 2024-01-31. */
+    /** Reads 2024-01-31. */
     static LocalDate date(byte[] bytes, int start, int end) {
         if (end - start != DATE_LENGTH) {
             return null;
