@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 record CopyReport(List<Transfer> transfers) {
     /** The words by which readers and writers ask the author of a record for another type. */
     private static final Pattern ASKS_FOR_TYPE =
-            Pattern.compile("Declare |@Decimal|@Column|larger sample|\" cannot be read as");
+            Pattern.compile("Declare |@Decimal|Round it|@Column|larger sample|\" cannot be read as");
 
     /** What a failure says of a program that the user has not written. */
     private static final Pattern OF_PROGRAM = Pattern.compile(

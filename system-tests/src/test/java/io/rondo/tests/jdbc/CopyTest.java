@@ -127,6 +127,23 @@ class CopyTest extends ReadDatabases {
     }
 
     @Test
+    void aLargeTableComesInBatches() throws Exception {
+        sql(
+                Kind.POSTGRES,
+                "CREATE TABLE large AS SELECT n, n * 0.25 part, 'é' || nullif(n, 7) word FROM "
+                        + numbers(Kind.POSTGRES, 12_000));
+        String command =
+                databases.url(Kind.POSTGRES) + " @out.csv --tables large --overwrite -D rondo.batch-threshold=0";
+        copy(0, command);
+        assertEquals(
+                databases.client(Kind.POSTGRES, "COPY large TO STDOUT CSV HEADER;"),
+                Files.readAllLines(directory.resolve("out.csv")));
+        JsonNode failure = copy(1, command + " --type n=Byte").path("failure");
+        assertEquals("connector-refused", failure.path("code").asText());
+        assertTrue(failure.path("message").asText().contains("Row 128 cannot"), failure::toString);
+    }
+
+    @Test
     void whatTheSampleHasMissedIsRefused() throws Exception {
         Files.writeString(directory.resolve("in.csv"), "id,code\n" + "1,12\n".repeat(50) + "2,007\n");
         assertRefused("007", "@in.csv @out.csv --sample 10");

@@ -10,6 +10,11 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.local.LocalJobRunner;
 import io.rondo.api.local.TestJob;
+import io.rondo.engine.planned.usage.CopiedComponents;
+import io.rondo.engine.planned.usage.NeededComponents;
+import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.Json;
 import io.rondo.formats.table.Rows;
 import io.rondo.formats.table.Schema;
@@ -104,6 +109,26 @@ class RowsTest {
                         .select("x"),
                 "{x:Bernnull}",
                 "{x:Oslox}");
+    }
+
+    @Test
+    void columnsThatNoFunctionReadsPassAsColumns() {
+        steps = (plan, rows) -> rows.drop("net")
+                .withColumn(
+                        "length",
+                        Integer.class,
+                        row -> row.get("town", String.class).length());
+        JobPlan plan = Plans.define(new Steps(), List.of(directory.resolve("in").toString(), "out"));
+        assertEquals("{0, 1, 3}", NeededComponents.of(plan).after(0).toString());
+        var step = plan.steps().get(2);
+        var copied = CopiedComponents.of(
+                        ((Form.MapValue) step.form()).function(),
+                        List.of(plan.input(step, 0).types().valueClass()),
+                        step.types().valueClass(),
+                        -1)
+                .orElseThrow();
+        assertEquals("[{1}]", copied.read().toString());
+        assertEquals("{3}", copied.computed().toString());
     }
 
     @Test

@@ -33,6 +33,9 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
     static FileTarget of(CopyArguments given) {
         Matcher suffix = SUFFIX.matcher(given.to().toLowerCase(Locale.ROOT));
         Optional<String> format = given.one("format");
+        if (given.to().matches("(?is).*\\.(avro|parquet)\\.(gz|bz2|zst)")) {
+            throw new UsageException("Avro and Parquet are compressed inside. Leave out the last suffix.", null);
+        }
         return suffix.find()
                 ? new FileTarget(
                         format.orElse(suffix.group(1)),

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 final class CallSites {
     /** The classes that call the API on a program's behalf, as the JDK does in {@code inputs.stream().map(plan::read)}. */
     private static final Pattern NOT_PROGRAM =
-            Pattern.compile("(java|io\\.rondo\\.(api|engine))\\..*|io\\.rondo\\.client\\.[^.]*");
+            Pattern.compile("(java|io\\.rondo\\.(api|engine|formats\\.table))\\..*|io\\.rondo\\.client\\.[^.]*");
 
     /** The other classes that may refuse what a program gives them. */
     private static final String REFUSING = "(jdk|io\\.rondo\\.(formats|plan|kryo|jdbc|iceberg))\\..*";
