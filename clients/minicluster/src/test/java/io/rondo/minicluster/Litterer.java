@@ -6,10 +6,13 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
 import io.rondo.api.Text;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.Authenticator;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +49,7 @@ public final class Litterer implements Program {
         FILE(true, () -> Files.createFile(Path.of(MARK)), () -> Files.exists(Path.of(MARK))),
         TEMPORARY_FILE(true, () -> Files.createFile(temporary()), () -> Files.exists(temporary())),
         PARALLEL_STREAM(true, () -> KEPT.add(IntStream.range(0, 100).parallel().sum()), () -> false),
+        RESOURCE(true, Litterer::openResource, () -> false),
         THREAD(false, () -> new Thread(Litterer::stay, MARK).start(), Litterer::someoneStays),
         COMMON_POOL(false, () -> ForkJoinPool.commonPool().execute(Litterer::stay), Litterer::someoneStays),
         PROPERTY(false, () -> System.setProperty(MARK, ""), () -> System.getProperty(MARK) != null),
@@ -87,6 +91,13 @@ public final class Litterer implements Program {
 
     private static Path temporary() {
         return Path.of(System.getProperty("java.io.tmpdir"), MARK + ".tmp");
+    }
+
+    /** As Log4j and SQLite's driver do. The second URL is that of a multi-release jar. */
+    private static void openResource() throws IOException {
+        URL resource = Litterer.class.getResource("/number");
+        resource.openStream().close();
+        KEPT.add(URI.create(resource + "#runtime").toURL().openStream());
     }
 
     private static void stay() {

@@ -30,6 +30,9 @@ import io.rondo.worker.attempt.RunningAttempt;
 import io.rondo.worker.log.AttemptOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -126,6 +129,7 @@ final class JobProcess {
             attempts.close();
             if (code != null) {
                 code.close();
+                closeCachedJars(code.loader().getURLs());
                 code = null;
             }
             connections.close();
@@ -133,6 +137,25 @@ final class JobProcess {
         } catch (IOException | RuntimeException e) {
             return Optional.of(
                     "something that cannot be closed: " + e.getClass().getName());
+        }
+    }
+
+    /**
+     * The JDK keeps a jar open for the whole process once a resource has been read by its URL, as many libraries do. It
+     * keeps a second copy for the URLs of a multi-release jar. Closing a copy removes it from that cache.
+     */
+    private static void closeCachedJars(URL[] classPath) {
+        for (URL jar : classPath) {
+            for (String root : List.of("!/", "!/#runtime")) {
+                try {
+                    URL url = URI.create("jar:" + jar + root).toURL();
+                    if (url.openConnection() instanceof JarURLConnection connection) {
+                        connection.getJarFile().close();
+                    }
+                } catch (IOException | IllegalArgumentException notAJar) {
+                    // Whatever stays open is found as a trace.
+                }
+            }
         }
     }
 
