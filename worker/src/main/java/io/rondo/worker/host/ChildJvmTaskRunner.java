@@ -6,6 +6,7 @@ import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.Bundle;
+import io.rondo.base.time.Clock;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
@@ -18,7 +19,6 @@ import io.rondo.worker.log.LogSink;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -33,7 +33,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChildJvmTaskRunner implements TaskRunner {
     private static final long CHECK_SECONDS = 2;
-    private static final Duration WARM_TIME = Duration.ofMinutes(15);
     private static final Logger LOG = LoggerFactory.getLogger(ChildJvmTaskRunner.class);
 
     private final TaskProcesses processes;
@@ -63,7 +62,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         this.memory = processes.memory(slots);
         this.slots = slots;
         this.outputs = outputs;
-        this.pool = new ProcessPool(scratch, processes.users(), memory.total(), slots);
+        this.pool = new ProcessPool(scratch, processes.users(), memory.total(), slots, Clock.SYSTEM);
         upkeep.scheduleWithFixedDelay(
                 RepeatedTask.loggingFailures(this::keepUp), CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
     }
@@ -136,9 +135,8 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     }
 
     private void keepUp() {
-        pool.endWarm(
-                WARM_TIME,
-                kind -> certificates.isPresent() && certificates.get().isRevoked(kind.serial()));
+        pool.endWarm(kind -> certificates.isPresent() && certificates.get().isRevoked(kind.serial()));
+
         certificates.ifPresent(all -> pool.jobs().forEach(job -> renew(all, job)));
     }
 

@@ -1,5 +1,6 @@
 package io.rondo.worker.host;
 
+import io.rondo.base.time.Clock;
 import io.rondo.worker.attempt.RunningAttempt;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,10 +34,13 @@ final class ProcessPool {
     /** The longest that a job waits for the process of one that has just ended, rather than start its own. */
     private static final Duration HANDOVER_TIME = Duration.ofSeconds(5);
 
+    private static final Duration WARM_TIME = Duration.ofMinutes(15);
+
     private final Path scratch;
     private final Optional<TaskUsers> users;
     private final long maxHeapBytes;
     private final int maxIdle;
+    private final Clock clock;
 
     /** The processes that are alive or in use, the least recently used first. */
     private final List<Member> members = new ArrayList<>();
@@ -100,11 +104,12 @@ final class ProcessPool {
     }
 
     /** @param maxIdle how many idle processes may stay when another starts */
-    ProcessPool(Path scratch, Optional<TaskUsers> users, long maxHeapBytes, int maxIdle) {
+    ProcessPool(Path scratch, Optional<TaskUsers> users, long maxHeapBytes, int maxIdle, Clock clock) {
         this.scratch = scratch;
         this.users = users;
         this.maxHeapBytes = maxHeapBytes;
         this.maxIdle = maxIdle;
+        this.clock = clock;
     }
 
     /** Returns the job's process, a warm one or a new one. The caller must {@link #release} it. */
@@ -129,7 +134,7 @@ final class ProcessPool {
     private synchronized Optional<Member> tryAcquire(Request request, Consumer<Workspace> toDiscard)
             throws IOException, InterruptedException {
         String job = request.attempt().id().job();
-        long begun = System.nanoTime();
+        long begun = clock.nanos();
         while (true) {
             // The job of a cancelled attempt may be forgotten, and then nothing would end a new process.
             if (closed || request.attempt().cancelled()) {
@@ -148,7 +153,7 @@ final class ProcessPool {
                     : request.single() ? Optional.empty() : sharedIn(own);
             boolean awaitsHandover = own == null
                     && leaving.values().stream().anyMatch(other -> suits(other, request))
-                    && System.nanoTime() - begun < HANDOVER_TIME.toNanos();
+                    && clock.nanos() - begun < HANDOVER_TIME.toNanos();
             if (own == null && found.isEmpty() && !awaitsHandover && lacksUser() && !warm.isEmpty()) {
                 toDiscard.accept(warm.removeLast().workspace);
                 return Optional.empty();
@@ -304,21 +309,21 @@ final class ProcessPool {
             return false;
         }
         synchronized (this) {
-            member.warmSinceNanos = System.nanoTime();
+            member.warmSinceNanos = clock.nanos();
             return !closed && warm.offerFirst(member);
         }
     }
 
-    /** Ends the warm processes that have been idle for so long or are of an unwanted kind, and clears away dead ones. */
-    void endWarm(Duration idle, Predicate<Workspace.Kind> unwanted) {
-        removeWarm(idle, unwanted).forEach(this::discard);
+    /** Ends the warm processes that have been idle for too long or are of an unwanted kind, and clears away dead ones. */
+    void endWarm(Predicate<Workspace.Kind> unwanted) {
+        removeWarm(unwanted).forEach(this::discard);
     }
 
-    private synchronized List<Workspace> removeWarm(Duration idle, Predicate<Workspace.Kind> unwanted) {
+    private synchronized List<Workspace> removeWarm(Predicate<Workspace.Kind> unwanted) {
         List<Workspace> removed = new ArrayList<>();
         for (Member member : List.copyOf(warm)) {
             if (member.process.gone()
-                    || System.nanoTime() - member.warmSinceNanos >= idle.toNanos()
+                    || clock.nanos() - member.warmSinceNanos >= WARM_TIME.toNanos()
                     || !Files.isDirectory(member.workspace.workingDirectory())
                     || unwanted.test(member.workspace.kind().orElseThrow())) {
                 warm.remove(member);
@@ -353,7 +358,7 @@ final class ProcessPool {
     synchronized void close() {
         closed = true;
         members.forEach(member -> member.process.close());
-        endWarm(Duration.ZERO, any -> true);
+        endWarm(any -> true);
         byJob.values().forEach(this::discard);
         byJob.clear();
         notifyAll();
