@@ -49,6 +49,7 @@ final class DaemonProcesses implements AutoCloseable {
             String... arguments) {
         List<String> flags = new ArrayList<>(JvmFlags.ofEveryChild());
         flags.add("-XX:+UseParallelGC");
+        flags.addAll(JvmFlags.LATE_OPTIMISATION);
         flags.addAll(options);
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -40,6 +40,13 @@ public final class JvmFlags {
             "-Xlog:disable",
             "-Xlog:all=error,cds*=off:stderr");
 
+    /** Also for daemons, whose optimising compilers would take the processors from short jobs. */
+    public static final List<String> LATE_OPTIMISATION = List.of(
+            "-XX:Tier4InvocationThreshold=50000",
+            "-XX:Tier4MinInvocationThreshold=200",
+            "-XX:Tier4CompileThreshold=150000",
+            "-XX:Tier4BackEdgeThreshold=2000000");
+
     private static final String LOGGING = "java.util.logging.config.file";
 
     /** Heap size in MiB above which the young generation does not grow. */
@@ -93,12 +100,9 @@ public final class JvmFlags {
                 "-XX:Tier3InvocationThreshold=2000",
                 "-XX:Tier3MinInvocationThreshold=10",
                 "-XX:Tier3CompileThreshold=8000",
-                "-XX:Tier4InvocationThreshold=50000",
-                "-XX:Tier4MinInvocationThreshold=200",
-                "-XX:Tier4CompileThreshold=150000",
-                "-XX:Tier4BackEdgeThreshold=2000000",
                 "-Dsun.reflect.inflationThreshold=1000",
                 "-Xmn" + (megabytes < LARGE_HEAP ? megabytes : LARGE_HEAP) / 4 + "m"));
+        flags.addAll(LATE_OPTIMISATION);
         flags.addAll(ofOperators());
         if (hugePagesOnRequest()) {
             flags.add("-XX:+UseTransparentHugePages");

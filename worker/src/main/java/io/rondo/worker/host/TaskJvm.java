@@ -20,6 +20,9 @@ record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOpti
     /** All tasks stop for each collection, so more tasks must not make collections more frequent. */
     private static final long YOUNG_MEGABYTES_PER_TASK = 96;
 
+    /** Room for tables and sorts, as without a cluster. A heap grows only by full collections, and shrinks between jobs. */
+    private static final long INITIAL_MEGABYTES_PER_TASK = 512;
+
     /**
      * Throws RESOURCE {@code too-much-memory} if this worker is too small for the task, which an older master does not
      * check.
@@ -57,6 +60,7 @@ record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOpti
         long young = Math.min(megabytes / 4, Math.max(2, size.tasks()) * YOUNG_MEGABYTES_PER_TASK);
         List<String> flags = new ArrayList<>(JvmFlags.forHeapOf(megabytes));
         flags.replaceAll(flag -> flag.startsWith("-Xmn") ? "-Xmn" + young + "m" : flag);
+        flags.add("-Xms" + Math.min(megabytes / 2, size.tasks() * INITIAL_MEGABYTES_PER_TASK) + "m");
         flags.addAll(JvmFlags.ofEveryChild());
         flags.addAll(further);
         return user.over(flags, heapBytes());

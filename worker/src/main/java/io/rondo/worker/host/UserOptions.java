@@ -31,6 +31,10 @@ public final class UserOptions {
     /** The beginnings of flags, and of the options that overrule them. */
     private static final Map<String, String> OVERRULED_BY = Map.ofEntries(
             Map.entry(COLLECTOR, COLLECTOR + "|-XX:\\+AggressiveHeap"),
+            Map.entry(
+                    "-Xms",
+                    HeapOptions.SHARE + "|" + HeapOptions.YOUNG
+                            + "|-Xm[sx]|-XX:(Initial|Min|Max)HeapSize|-XX:InitialRAM"),
             Map.entry("-Xmn", HeapOptions.SHARE + "|" + HeapOptions.YOUNG + "|-XX:NewRatio|-XX:G1(Max)?NewSize"),
             Map.entry("-XX:\\+UseTransparentHugePages", "-XX:.UseLargePages"),
             Map.entry("-XX:\\+ErrorFileToStderr", "-XX:.?ErrorFile"),

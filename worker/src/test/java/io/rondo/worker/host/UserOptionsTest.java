@@ -96,6 +96,12 @@ class UserOptionsTest {
     }
 
     @Test
+    void aTaskProcessStartsWithHalfItsHeapUnlessThatIsLimited() throws Exception {
+        assertOfTask("MinHeapSize = 134217728", Map.of(), "");
+        assertOfTask(" MaxHeapSize = 67108864", Map.of("_JAVA_OPTIONS", "-Xmx64m"), "");
+    }
+
+    @Test
     void aModuleOptionOfTwoWordsStaysWhole() throws Exception {
         assertOfScript(
                 "UseSerialGC = true",
