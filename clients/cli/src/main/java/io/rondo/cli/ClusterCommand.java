@@ -73,7 +73,8 @@ abstract class ClusterCommand extends Command {
     private static Settings requireCluster(Settings settings) {
         if (!settings.has(SettingKey.CLUSTER)) {
             throw RondoException.retryable(
-                    ErrorCode.NO_CLUSTER, "Name the cluster with --cluster host:port, or set rondo.cluster.");
+                    ErrorCode.NO_CLUSTER,
+                    "Name the cluster with --cluster host:port, or set rondo.cluster. To try Rondo, start bin/minicluster.");
         }
         return settings;
     }

@@ -133,7 +133,8 @@ final class StoreShell extends FsShell {
             return BAD_USE;
         }
         if (lacksCluster(arguments)) {
-            System.err.println("Name the cluster with --cluster host:port, or set rondo.cluster.");
+            System.err.println(
+                    "Name the cluster with --cluster host:port, or set rondo.cluster. To try Rondo, start bin/minicluster.");
             return NO_CLUSTER;
         }
         getConf().setClass("fs.file.impl", LocalNames.class, FileSystem.class);

@@ -45,6 +45,13 @@ public record PathResolution(boolean local, List<Address> masters, boolean sameM
         if (path.isEmpty()) {
             throw RondoException.user("path-empty", "A path is empty. Check the job's arguments.");
         }
+        if (path.matches("(?s)rondo:[^/].*")) {
+            String name = path.substring("rondo:".length());
+            throw RondoException.user(
+                    ErrorCode.BAD_PATH,
+                    "A job's path in the store begins with rondo:/, and " + path + " does not. Write rondo:/" + name
+                            + ", or rondo:/user/NAME/" + name + " for a home directory.");
+        }
         if (URI.matcher(path).matches()) {
             int colon = path.indexOf(':');
             return stripSlash(withoutHost(path.substring(0, colon).toLowerCase(Locale.ROOT) + path.substring(colon)));

@@ -67,6 +67,13 @@ class PathResolutionTest {
     }
 
     @Test
+    void aRelativePathInTheStoreIsToldWhereHomeIs() {
+        String message = assertThrows(RondoException.class, () -> CLUSTER.uri("rondo:in"))
+                .getMessage();
+        assertTrue(message.contains("rondo:/in, or rondo:/user/NAME/in"), message);
+    }
+
+    @Test
     void aLocalOutputIsToldToBeFetched() {
         String message = assertThrows(RondoException.class, () -> CLUSTER.outputUri("a/out"))
                 .getMessage();
