@@ -18,6 +18,9 @@ final class TpchTable {
     static final List<String> SUITES =
             List.of("tpch", "tpch-decimals", "tpch-growth", "tpch-heap", "tpch-workers", "tpch-bucket", "tpch-spark");
 
+    /** A fold and a join, so that the cluster has warm task processes. */
+    private static final List<String> WARM_UP_QUERIES = List.of("1", "3");
+
     private static final double SMALLEST_SCALE = 0.01;
     private static final String DUCKDB = PeerProgram.DUCKDB.system;
     private static final String LINE_ITEM = """
@@ -110,7 +113,14 @@ final class TpchTable {
             throws IOException, InterruptedException {
         Path tables = inputs.parquet(large);
         String addresses = cluster.addresses();
-        String how = ", embedded and on a running cluster with two worker processes, which read the same files.";
+        for (String number : WARM_UP_QUERIES) {
+            Contender job = systems.rondoClient("warm-up", addresses, "tpch", List.of(number, "file:" + tables));
+            MeasuredProcess.run(job.withOptions("--overwrite").command(), directory, directory.resolve("log-warm-up"));
+            RowRunner.remove(job.output());
+        }
+        String how =
+                ", embedded and on a cluster with two worker processes, which read the same files.\nThe cluster has already run queries "
+                        + String.join(" and ", WARM_UP_QUERIES) + ".";
         return suite(name, work + how, TpchQuery.NUMBERS, number -> {
             Contender client = systems.rondoClient(
                     "Rondo, two workers", addresses, "tpch", List.of(Integer.toString(number), "file:" + tables));
