@@ -500,7 +500,7 @@
           </exclusion>
         </exclusions>
       </dependency>
-      <!-- Tests compare with its reader and writer, but do not use its codecs, which need these two. -->
+      <!-- Only its own codecs need these two. -->
       <dependency>
         <groupId>org.apache.parquet</groupId>
         <artifactId>parquet-hadoop</artifactId>

@@ -48,6 +48,11 @@
       <artifactId>parquet-format-structures</artifactId>
     </dependency>
     <dependency>
+      <!-- Released programs compile and run with it. Rondo uses it only in tests. -->
+      <groupId>org.apache.parquet</groupId>
+      <artifactId>parquet-hadoop</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
     </dependency>
@@ -84,11 +89,6 @@
     <dependency>
       <groupId>de.siegmar</groupId>
       <artifactId>fastcsv</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.parquet</groupId>
-      <artifactId>parquet-hadoop</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
