@@ -93,6 +93,7 @@ public final class ForeignOutput implements DirectoryOutput {
     private final boolean overwrite;
     private final Kept kept;
     private final boolean singleFile;
+    private final boolean successList;
     private final String sibling;
     private final String reserved;
     private final String claim;
@@ -140,6 +141,7 @@ public final class ForeignOutput implements DirectoryOutput {
         this.overwrite = target.overwrite();
         this.kept = target.kept();
         this.singleFile = target.singleFile();
+        this.successList = target.successList();
         this.sibling = HiddenNames.beside(destination);
         this.reserved = sibling + HiddenNames.RESERVED;
         this.claim = sibling + "claim-" + owner.submission();
@@ -621,7 +623,9 @@ public final class ForeignOutput implements DirectoryOutput {
         if (!kept.any()) {
             guard.endSettingAside(replacing, old);
         }
-        emptySuccessOfTable();
+        if (!successList) {
+            emptySuccessOfTable();
+        }
         storage.deleteTree(hidden);
         FaultPoint.OUTPUT_CLEANING.reached();
         guard.release();

@@ -1,6 +1,7 @@
 package io.rondo.minicluster.connectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rondo.api.Args;
@@ -9,6 +10,7 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Range;
 import io.rondo.api.SaveMode;
+import io.rondo.api.local.TestJob;
 import io.rondo.formats.Avro;
 import io.rondo.formats.Csv;
 import io.rondo.formats.Json;
@@ -20,6 +22,7 @@ import io.rondo.minicluster.junit.MiniClusterTest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -116,6 +119,17 @@ print(len(glob.glob('*')), 'outputs')
         } catch (IOException noPython) {
             return false;
         }
+    }
+
+    @Test
+    void aScriptCanAskForTheListInSuccess(MiniCluster cluster) throws Exception {
+        Path success = directory.resolve("added.csv/_SUCCESS");
+        cluster.run(Outputs.class, 1, directory.toString(), "again");
+        assertEquals("", Files.readString(success));
+
+        cluster.run(TestJob.of(Outputs.class, directory.toString(), "again").setting("rondo.success-list", "true"));
+        String list = Files.readString(success);
+        assertTrue(list.contains(".csv\", \"length\"") && list.contains("\"counters\""), list);
     }
 
     @Test

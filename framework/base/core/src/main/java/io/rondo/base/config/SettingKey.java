@@ -156,6 +156,12 @@ public enum SettingKey {
             "none",
             SettingRule.TEXT,
             "Compression of text outputs if the program does not choose one: gzip, bzip2, zstd or none."),
+    SUCCESS_LIST(
+            "rondo.success-list",
+            "false",
+            SettingRule.FLAG,
+            "Whether _SUCCESS of a CSV, JSON, Avro or Parquet output on a disk lists the files and counters, for"
+                    + " scripts that read it. Polars refuses such a directory."),
     REJECTS(
             "rondo.rejects",
             "",

@@ -44,6 +44,7 @@ public final class Settings {
             SettingKey.RUNNING_REDUCERS,
             SettingKey.SPECULATION,
             SettingKey.SPLIT_SIZE,
+            SettingKey.SUCCESS_LIST,
             SettingKey.TASK_JAVA_OPTIONS,
             SettingKey.TASK_MEMORY,
             SettingKey.TASK_TIMEOUT);

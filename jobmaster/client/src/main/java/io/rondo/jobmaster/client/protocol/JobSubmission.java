@@ -270,12 +270,20 @@ public record JobSubmission(
      */
     public record Artifact(String kind, String name, String sha256, long length, String uri) {}
 
-    /** {@code uri} with scheme {@code rondo}, {@code file} or {@code hdfs}; or {@code sink:} and a sink's name. */
-    public record OutputTarget(String name, String uri, boolean overwrite, Kept kept, boolean singleFile) {
+    /**
+     * @param uri with scheme {@code rondo}, {@code file} or {@code hdfs}; or {@code sink:} and a sink's name
+     * @param successList whether {@code _SUCCESS} keeps its content even beside a table's files on a disk
+     */
+    public record OutputTarget(
+            String name, String uri, boolean overwrite, Kept kept, boolean singleFile, boolean successList) {
         private static final String SINK = "sink:";
 
         public OutputTarget {
             kept = Kept.orNone(kept);
+        }
+
+        public OutputTarget(String name, String uri, boolean overwrite, Kept kept, boolean singleFile) {
+            this(name, uri, overwrite, kept, singleFile, false);
         }
 
         /** A directory. */

@@ -1,6 +1,8 @@
 package io.rondo.jobmaster.client.submit;
 
 import io.rondo.api.SaveMode;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -28,6 +30,7 @@ import io.rondo.jobmaster.client.protocol.StageNumbers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -70,7 +73,7 @@ public final class JobPreparation {
 
     private JobSubmission prepared(JobRequest request, PlanningListener listener) {
         PlannedJob job = new JobPlanner(storages, paths, KeySampler::withRanges)
-                .plan(request, output -> requireWritable(target(output)), listener);
+                .plan(request, output -> requireWritable(target(output, request.settings())), listener);
         // Local files are not uploaded, so the store may go on starting until the job file is ready.
         JobSubmission submission =
                 submission(request, job, new Artifacts(paths.local() ? null : store.get(), paths.local()));
@@ -107,18 +110,26 @@ public final class JobPreparation {
                         jobFile,
                         job.splits().size(),
                         Math.toIntExact(job.reducers()),
-                        job.outputs().stream().map(JobPreparation::target).toList(),
+                        job.outputs().stream()
+                                .map(output -> target(output, job.settings()))
+                                .toList(),
                         job.settings(),
                         new StageNumbers(job.graph()).specs(!job.positions().isEmpty()))
                 .using(JobFeatures.of(job))
                 .fitted();
     }
 
-    private static OutputTarget target(PlannedOutput output) {
+    private static OutputTarget target(PlannedOutput output, Map<String, String> settings) {
+        boolean successList = Settings.ofJob(SettingKey.SUCCESS_LIST, settings).flag(SettingKey.SUCCESS_LIST);
         return output.isSink()
                 ? OutputTarget.ofSink(output.name(), output.place())
                 : new OutputTarget(
-                        output.name(), output.place(), output.overwrite(), kept(output.mode()), output.singleFile());
+                        output.name(),
+                        output.place(),
+                        output.overwrite(),
+                        kept(output.mode()),
+                        output.singleFile(),
+                        successList);
     }
 
     private static Kept kept(SaveMode mode) {
