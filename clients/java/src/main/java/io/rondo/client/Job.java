@@ -1,9 +1,11 @@
 package io.rondo.client;
 
+import io.rondo.api.DoNotImplement;
 import java.time.Duration;
 import java.util.function.Consumer;
 
 /** A submitted job. Thread-safe. It holds nothing that must be released. */
+@DoNotImplement
 public interface Job {
     /** The id for {@link Rondo#attach} and {@code bin/jobs}. */
     String id();

@@ -1,5 +1,6 @@
 package io.rondo.client;
 
+import io.rondo.api.DoNotImplement;
 import io.rondo.api.SaveMode;
 import io.rondo.base.config.SettingKey;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
  *
  * @param <T> the type that has the options
  */
+@DoNotImplement
 public interface JobOptions<T> {
     /** Adds jars or class directories that tasks need, like {@code --libjars}. That of the program itself is found. */
     T jars(Path... jars);

@@ -1,5 +1,6 @@
 package io.rondo.client;
 
+import io.rondo.api.DoNotImplement;
 import io.rondo.api.Program;
 import java.util.List;
 
@@ -7,6 +8,7 @@ import java.util.List;
  * Runs jobs to their end. Thread-safe: several threads run several jobs at once. Methods throw {@link JobFailed} unless
  * their job succeeds, and kill it if their thread is interrupted.
  */
+@DoNotImplement
 public interface Jobs extends JobOptions<Jobs> {
     /** Runs a program. */
     JobResult run(Class<? extends Program> program, String... args) throws JobFailed, InterruptedException;

@@ -1,5 +1,6 @@
 package io.rondo.client;
 
+import io.rondo.api.DoNotImplement;
 import io.rondo.api.Program;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -19,6 +20,7 @@ import java.util.Map;
  * }
  * }</pre>
  */
+@DoNotImplement
 public interface Rondo extends Jobs, AutoCloseable {
     /**
      * Starts an engine in this process.

@@ -1,5 +1,6 @@
 package io.rondo.client;
 
+import io.rondo.api.DoNotImplement;
 import io.rondo.api.io.Origin;
 
 /**
@@ -7,6 +8,7 @@ import io.rondo.api.io.Origin;
  * records are removed when the workflow or client that stored them ends, or earlier if this object is no longer
  * reachable. Thread-safe.
  */
+@DoNotImplement
 public interface Stored<K, V> extends Origin<K, V> {
     /** The job that has stored them, with its counters. */
     JobResult job();

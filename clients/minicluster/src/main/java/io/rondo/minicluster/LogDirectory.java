@@ -1,8 +1,10 @@
 package io.rondo.minicluster;
 
+import io.rondo.api.Internal;
 import java.nio.file.Path;
 
 /** The directory for logs among a minicluster's data, for a command that logs before the cluster has started. */
+@Internal
 public final class LogDirectory {
     private LogDirectory() {}
 

@@ -1,5 +1,6 @@
 package io.rondo.minicluster;
 
+import io.rondo.api.Internal;
 import io.rondo.api.Program;
 import io.rondo.api.local.TestJob;
 import io.rondo.base.config.SettingKey;
@@ -298,6 +299,7 @@ public final class MiniCluster implements AutoCloseable {
     }
 
     /** Clients that speak the daemons' wire protocols. */
+    @Internal
     public final class Protocols {
         private Protocols() {}
 

@@ -1,5 +1,6 @@
 package io.rondo.minicluster;
 
+import io.rondo.api.Internal;
 import io.rondo.base.config.Settings;
 import io.rondo.base.disk.DataDirectory;
 import io.rondo.base.disk.DirectoryKind;
@@ -88,6 +89,7 @@ public record MiniClusterSettings(
     }
 
     /** The same cluster, which restores the namespace from its storage nodes' copies before it starts. */
+    @Internal
     public MiniClusterSettings restoring() {
         return new MiniClusterSettings(
                 data, temporary, masters, nodes, workers, settings, zooKeepers, Optional.empty(), true);

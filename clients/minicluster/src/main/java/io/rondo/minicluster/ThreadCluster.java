@@ -1,5 +1,6 @@
 package io.rondo.minicluster;
 
+import io.rondo.api.Internal;
 import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.disk.DataDirectory;
@@ -69,6 +70,7 @@ public final class ThreadCluster implements AutoCloseable {
      *
      * @param isolatesTasks whether tasks run in other processes, so that none can end the cluster
      */
+    @Internal
     public static ThreadCluster startOnKeptPort(MiniClusterSettings shape, boolean isolatesTasks) {
         return new ThreadCluster(shape, true, isolatesTasks);
     }

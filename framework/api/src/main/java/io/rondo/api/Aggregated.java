@@ -1,6 +1,7 @@
 package io.rondo.api;
 
 /** The results of several aggregates, for one group or for all records; see {@link Grouped#aggregate}. */
+@DoNotImplement
 public interface Aggregated {
     /**
      * The result of one of the aggregates.

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * <p>It always has a key: separate types with and without one would double the API.
  */
 @SuppressWarnings("deprecation") // programs may still name the earlier types
+@DoNotImplement
 public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
 
     // One record after the other

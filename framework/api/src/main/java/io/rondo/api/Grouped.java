@@ -9,6 +9,7 @@ import java.util.List;
  * an {@link IllegalPlan}. Immutable, as {@link Dataset}.
  */
 @SuppressWarnings("deprecation") // programs may still name the earlier type
+@DoNotImplement
 public interface Grouped<K, V> extends Shuffled<K, V> {
 
     // How groups are formed

@@ -8,6 +8,7 @@ import io.rondo.api.io.Destination;
  * @deprecated use {@link Dataset}
  */
 @Deprecated
+@DoNotImplement
 public interface Mapped<K, V> extends Reduced<K, V>, Shuffled<K, V> {
     Dataset<K, V> union(Dataset<K, V> other);
 

@@ -10,6 +10,7 @@ import java.util.List;
  * known to be wrong is refused with an {@link IllegalPlan}, by the step itself where possible, else when the program
  * has returned.
  */
+@DoNotImplement
 public interface Plan {
     /**
      * Names the job in listings. Without it, the job has the name of the program's class.

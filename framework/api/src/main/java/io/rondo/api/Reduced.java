@@ -8,6 +8,7 @@ import io.rondo.api.io.Destination;
  * @deprecated use {@link Dataset}
  */
 @Deprecated
+@DoNotImplement
 public interface Reduced<K, V> {
     Dataset<K, V> write(Destination<? super K, ? super V> sink);
 }

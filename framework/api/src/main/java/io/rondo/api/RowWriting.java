@@ -4,6 +4,7 @@ package io.rondo.api;
  * A step of {@link Dataset}. It is declared apart since Scala, where both forms of {@code write} fit, then prefers that of
  * the subtype and reports no ambiguity.
  */
+@DoNotImplement
 public interface RowWriting<K, V> {
     /**
      * Writes rows that are records, beans or Kotlin data classes, in a format such as {@code Csv.rows(path)}.

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
  * @deprecated use {@link Grouped}
  */
 @Deprecated
+@DoNotImplement
 public interface Shuffled<K, V> {
     Grouped<K, V> groupBy(String... components);
 

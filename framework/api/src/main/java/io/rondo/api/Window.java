@@ -13,6 +13,7 @@ package io.rondo.api;
 public record Window<V, A>(
         Kind kind, Function1<? super V, A> of, Aggregate<V, A> aggregate, int preceding, int following) {
     /** The methods of {@link Windows}. */
+    @Internal
     public enum Kind {
         ROW_NUMBER,
         RANK,

@@ -9,6 +9,7 @@ import static java.lang.reflect.Modifier.isStatic;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -38,16 +39,17 @@ final class ApiSurface {
     private static final Set<String> UNQUALIFIED =
             Set.of("java.lang", "java.util", "java.util.function", "java.io", "java.nio.file", "java.time");
 
-    private final Predicate<Class<?>> internal;
+    private final Predicate<AnnotatedElement> internal;
     private final Predicate<Class<?>> closed;
     private final Listing listing = new Listing();
     private final Deque<Class<?>> reached = new ArrayDeque<>();
 
     /**
-     * @param internal types that are public only for Rondo's other modules. A member that names one is internal too.
+     * @param internal types and members that are public only for Rondo's other modules. A member that names such a type
+     *     is internal too.
      * @param closed types that only Rondo implements, so that they may get new abstract methods
      */
-    ApiSurface(Predicate<Class<?>> internal, Predicate<Class<?>> closed) {
+    ApiSurface(Predicate<AnnotatedElement> internal, Predicate<Class<?>> closed) {
         this.internal = internal;
         this.closed = closed;
     }
@@ -337,8 +339,9 @@ final class ApiSurface {
             mentioned.clear();
         }
 
-        private boolean isReachable(Member member) {
+        private <M extends Member & AnnotatedElement> boolean isReachable(M member) {
             return !member.isSynthetic()
+                    && !internal.test(member)
                     && (isPublic(member.getModifiers()) || (extendable && isProtected(member.getModifiers())));
         }
 

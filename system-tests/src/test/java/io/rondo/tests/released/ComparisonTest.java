@@ -40,7 +40,8 @@ class ComparisonTest {
                 "class-changes.txt",
                 Promise.PROGRAMS,
                 type -> new ApiSurface(
-                                other -> other.getSimpleName().equals("Internal"),
+                                other -> other instanceof Class<?> named
+                                        && named.getSimpleName().equals("Internal"),
                                 other -> other.getSimpleName().equals("Closed"))
                         .of(List.of(type)));
     }

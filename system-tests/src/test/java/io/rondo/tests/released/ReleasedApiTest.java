@@ -1,19 +1,17 @@
 package io.rondo.tests.released;
 
-import io.rondo.api.Mapped;
-import io.rondo.api.Reduced;
-import io.rondo.api.Shuffled;
-import io.rondo.client.Job;
-import io.rondo.client.JobOptions;
-import io.rondo.client.Jobs;
-import io.rondo.client.Rondo;
-import io.rondo.client.Stored;
-import io.rondo.client.Submission;
-import io.rondo.formats.table.Row;
-import io.rondo.formats.table.Tables;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.DoNotImplement;
+import io.rondo.api.Internal;
+import io.rondo.api.Mapper;
+import io.rondo.api.Window;
+import io.rondo.api.Windowed;
+import io.rondo.minicluster.ThreadCluster;
 import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -26,46 +24,64 @@ class ReleasedApiTest {
             + "|dfs\\.hadoop\\.(RondoFileSystem|RondoFileSystemWithLeases|RondoFs))");
 
     /** Seams between Rondo's own modules. */
-    private static final Pattern INTERNAL =
-            Pattern.compile("io\\.rondo\\.(plan|engine|client\\.engine|command|cli|minicluster\\.command)\\..*"
-                    + "|io\\.rondo\\.minicluster\\.(LogDirectory|MiniCluster\\$Protocols)");
+    private static final Pattern SEAMS =
+            Pattern.compile("io\\.rondo\\.(plan|engine|client\\.engine|command|cli|minicluster\\.command)\\..*");
 
-    /** Public interfaces that users only call. */
-    @SuppressWarnings("deprecation")
-    private static final Set<Class<?>> IMPLEMENTED_BY_RONDO = Set.of(
-            Row.class,
-            Tables.class,
-            Mapped.class,
-            Shuffled.class,
-            Reduced.class,
-            Rondo.class,
-            Jobs.class,
-            Job.class,
-            JobOptions.class,
-            Stored.class,
-            Submission.class);
+    /** Internals, but for their annotations, that releases have exposed. What is listed of them stays, but nothing is added. */
+    private static final Pattern EXPOSED = Pattern.compile("io\\.rondo\\.(base\\.(?!config|error)\\w+|coordination"
+            + "|dfs\\.(node|placement|protocol|storage)|formats\\.row|jobmaster)\\..*");
 
+    private final ReleasedList list = ReleasedList.named("api.txt", Promise.PROGRAMS);
+    private final Listing released;
+
+    ReleasedApiTest() throws IOException {
+        released = list.read();
+    }
+
+    /** A mark takes back nothing that a release has promised, so the list is compared with the unmarked code. */
     @Test
     void classesAndMembersStay() throws IOException {
         List<Class<?>> roots = MainSource.all().stream()
                 .filter(source -> PUBLIC.matcher(source.name()).matches())
                 .<Class<?>>map(MainSource::type)
                 .toList();
-
-        Listing present = new ApiSurface(ReleasedApiTest::isInternal, ReleasedApiTest::isClosed).of(roots);
-
-        ReleasedList.named("api.txt", Promise.PROGRAMS).check(present);
+        Listing present =
+                new ApiSurface(element -> element instanceof Class<?> type && isSeam(type), this::isClosed).of(roots);
+        list.check(present, offered(roots));
     }
 
-    private static boolean isInternal(Class<?> type) {
+    @Test
+    void whatIsMarkedIsNotPromised() {
+        Listing offered = offered(List.of(Window.class, Windowed.class, Mapper.class, ThreadCluster.class));
+        assertTrue(offered.holds(Mapper.class.getName(), "(extendable)"));
+        assertFalse(offered.holds(Windowed.class.getName(), "(extendable)"));
+        assertTrue(offered.has(Window.class.getName()));
+        assertFalse(offered.has(Window.Kind.class.getCanonicalName()));
+        assertFalse(offered.toString().contains("startOnKeptPort"));
+        assertFalse(offered.toString().contains(".protocol."));
+    }
+
+    private Listing offered(List<Class<?>> roots) {
+        return new ApiSurface(ReleasedApiTest::isInternal, this::isClosed).of(roots);
+    }
+
+    private static boolean isInternal(AnnotatedElement element) {
+        return element.isAnnotationPresent(Internal.class)
+                || (element instanceof Class<?> type
+                        && (isSeam(type) || (EXPOSED.matcher(type.getName()).matches() && !type.isAnnotation())));
+    }
+
+    private static boolean isSeam(Class<?> type) {
         return type != null
-                && (INTERNAL.matcher(type.getName()).matches()
-                        || (isInternal(type.getSuperclass()) && !type.isAnnotationPresent(Deprecated.class))
-                        || isInternal(type.getDeclaringClass()));
+                && (SEAMS.matcher(type.getName()).matches()
+                        || (isSeam(type.getSuperclass()) && !type.isAnnotationPresent(Deprecated.class))
+                        || isSeam(type.getDeclaringClass()));
     }
 
-    private static boolean isClosed(Class<?> type) {
-        return IMPLEMENTED_BY_RONDO.contains(type)
+    private boolean isClosed(Class<?> type) {
+        boolean promised =
+                released.lines(type.getCanonicalName()).stream().anyMatch(line -> line.startsWith("(extendable"));
+        return (type.isAnnotationPresent(DoNotImplement.class) && !promised)
                 || !PUBLIC.matcher(type.getName()).matches();
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.formats.table;
 
+import io.rondo.api.DoNotImplement;
 import io.rondo.engine.data.bytecode.GeneratedClass;
 import io.rondo.engine.data.bytecode.Stateless;
 
@@ -7,6 +8,7 @@ import io.rondo.engine.data.bytecode.Stateless;
  * The values of one row of a {@link Schema}. Any may be null, and a nested record is a row too. Rondo implements it, with
  * a class for each schema.
  */
+@DoNotImplement
 public interface Row extends Stateless {
     default Schema schema() {
         return (Schema) GeneratedClass.of(getClass()).orElseThrow().description();

@@ -1,5 +1,6 @@
 package io.rondo.formats.table;
 
+import io.rondo.api.DoNotImplement;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Optional;
  * The tables of a database's schema or of an Iceberg namespace. All names are text, not SQL. Only {@link #names} and {@link
  * #describe} connect, and {@code toString} has no secrets. The sinks create a table that is missing.
  */
+@DoNotImplement
 public interface Tables {
     /** In their order, without views, partitions and Rondo's own tables. */
     List<String> names() throws Exception;
