@@ -18,7 +18,6 @@ import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.data.storage.TableMaintenance;
 import io.rondo.engine.data.storage.TableMaintenance.Report;
 import io.rondo.engine.data.storage.TableMaintenance.Request;
-import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.PositionDirectory;
 import java.io.IOException;
@@ -80,7 +79,7 @@ final class MaintainCommand extends ClusterCommand {
             Report report = maintenance.run(request);
             report.warnings().forEach(Warnings::give);
             return print(printout(request, report));
-        } catch (IllegalPlan | ConnectorRefusal | IOException e) {
+        } catch (IllegalPlan | IOException e) {
             throw new RondoException(
                     ErrorKind.USER,
                     "output-unusable",

@@ -2,7 +2,6 @@ package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.executed.connector.Connectors;
-import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import java.sql.SQLException;
@@ -131,7 +130,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
                                 .map(column -> "ALTER TABLE " + table + " DROP COLUMN " + server.quoted(column))
                                 .toList()));
             }
-        } catch (ConnectorRefusal | IllegalPlan e) {
+        } catch (IllegalPlan e) {
             Connectors.warn("The table " + table + " keeps columns that the record lacks: " + e.getMessage());
         }
     }

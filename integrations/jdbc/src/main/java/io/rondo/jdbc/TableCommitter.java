@@ -255,7 +255,7 @@ final class TableCommitter implements Committer {
                                     + " job published them more than a week ago.");
                 }
             });
-        } catch (SQLException | IllegalPlan | ConnectorRefusal e) {
+        } catch (SQLException | IllegalPlan e) {
             if (e instanceof SQLException failure && Outage.passes(failure)) {
                 throw failure;
             }
@@ -309,7 +309,7 @@ final class TableCommitter implements Committer {
             }
             try {
                 server.takeOver(marker, call);
-            } catch (IllegalPlan | ConnectorRefusal refused) {
+            } catch (IllegalPlan refused) {
                 if (marker.get(Marker.Field.STATE) == null) {
                     return; // no call can have made anything
                 }

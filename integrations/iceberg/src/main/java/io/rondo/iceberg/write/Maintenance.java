@@ -2,7 +2,6 @@ package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.storage.TableMaintenance;
-import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.iceberg.catalog.CatalogAddress;
 import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.catalog.OpenCatalog;
@@ -63,7 +62,7 @@ public final class Maintenance implements TableMaintenance {
                 files = compaction.files();
                 deletes = compaction.deletes();
             }
-        } catch (IllegalPlan | ConnectorRefusal e) {
+        } catch (IllegalPlan e) {
             warnings.add("Nothing is compacted. " + e.getMessage());
         }
         if (!PropertyUtil.propertyAsBoolean(

@@ -35,7 +35,7 @@ public final class ConnectorFailure extends RuntimeException {
     }
 
     private static boolean isRefusal(Throwable e) {
-        return e instanceof IllegalPlan || e instanceof ConnectorRefusal;
+        return e instanceof IllegalPlan;
     }
 
     /** Whether the other system may have failed for a time. Unchecked exceptions are taken for faults of the code. */

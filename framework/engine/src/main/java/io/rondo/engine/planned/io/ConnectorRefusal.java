@@ -5,13 +5,13 @@ import java.util.concurrent.Callable;
 
 /**
  * A database, catalog or storage refuses a request, or is not as the job has left it. The program may be right, but
- * repeating the request cannot help, so this ends a job as an {@link IllegalPlan} does. The message says what is wrong
+ * repeating the request cannot help, so this ends a job as any {@link IllegalPlan} does. The message says what is wrong
  * and what to do.
  *
- * <p>Released programs catch an IllegalPlan from the calls that submit a job, and from {@code LocalJobRunner}. Those
- * convert it.
+ * <p>The calls that submit a job, and {@code LocalJobRunner}, throw a plain IllegalPlan, since released tests may expect
+ * exactly that class.
  */
-public final class ConnectorRefusal extends RuntimeException {
+public final class ConnectorRefusal extends IllegalPlan {
     private static final long serialVersionUID = 1L;
 
     public ConnectorRefusal(String message) {

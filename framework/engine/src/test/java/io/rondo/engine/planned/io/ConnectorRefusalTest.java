@@ -38,6 +38,11 @@ class ConnectorRefusalTest {
     }
 
     @Test
+    void aWrapperCatchesItAsAnIllegalPlan() {
+        assertThrows(IllegalPlan.class, () -> new Refusing().committer("job", 1));
+    }
+
+    @Test
     void itEndsAJobAtOnceWithItsMessage() {
         ConnectorFailure failure = new ConnectorFailure("orders", refusal);
         assertTrue(failure.isRefusal());
