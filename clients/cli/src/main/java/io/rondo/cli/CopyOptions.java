@@ -9,6 +9,11 @@ import io.rondo.command.Command.UsageException;
 import io.rondo.engine.planned.io.Passwords;
 import io.rondo.formats.table.Location;
 import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,6 +25,10 @@ import org.apache.commons.cli.Options;
 /** The options that say what {@code bin/copy} copies, and which of them go together. */
 final class CopyOptions {
     private static final int MAX_CONNECTIONS = 10_000;
+
+    private static final String JDBC_URL =
+            "A database is named by its JDBC URL, such as jdbc:postgresql://host/shop?user=ann or jdbc:sqlite:shop.db.";
+    private static final byte[] SQLITE_MAGIC = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
 
     private CopyOptions() {}
 
@@ -100,11 +109,22 @@ final class CopyOptions {
         Command.number(line, "sample", 0, 1, ShowCommand.MAX_SAMPLE);
         Optional.ofNullable(line.getOptionValue("from-format")).ifPresent(ShowCommand::format);
         require(
-                Stream.of("overwrite", "append", "incremental")
-                                .filter(line::hasOption)
-                                .count()
-                        <= 1,
-                "Give only one of --overwrite, --append and --incremental.");
+                !line.hasOption("append") || !(line.hasOption("overwrite") || line.hasOption("incremental")),
+                "--append goes with neither --overwrite nor --incremental.");
+        require(
+                !line.hasOption("overwrite") || !line.hasOption("incremental") || line.hasOption("rising"),
+                "--overwrite goes with --incremental only in a mirror, which has --rising.");
+        require(
+                line.getArgList().stream()
+                        .allMatch(place -> Location.isAddress(place)
+                                || Passwords.hiddenIn(place).equals(place)),
+                JDBC_URL);
+        onlyIf(
+                line,
+                from.equals(to) || !from.startsWith(Location.ICEBERG) || !to.startsWith(Location.ICEBERG),
+                "a copy with one catalog, since both would get it",
+                "property",
+                "secret");
         onlyIf(
                 line,
                 Location.isAddress(from),
@@ -152,12 +172,18 @@ final class CopyOptions {
 
     /** Such a URL would be taken for a path, and shown with its password. */
     static void requireJdbcPrefix(String place) {
+        require(!place.matches("(?is)(postgres(ql)?|mysql|mariadb|sqlite)(\\+\\w+)?:.*"), JDBC_URL);
         require(
-                !place.matches("(?is)(postgres(ql)?|mysql|mariadb|sqlite)(\\+\\w+)?:.*"),
-                "A database is named by its JDBC URL, such as jdbc:postgresql://host/shop?user=ann or jdbc:sqlite:shop.db.");
-        require(
-                Location.isAddress(place) || !place.matches("(?is).*\\.(db|sqlite3?)") || !new File(place).isFile(),
+                !isOfSqlite(new File(place)),
                 "A database of SQLite is named by its URL: " + ShellWords.quoted("jdbc:sqlite:" + place));
+    }
+
+    private static boolean isOfSqlite(File file) {
+        try (InputStream in = file.isFile() ? new FileInputStream(file) : InputStream.nullInputStream()) {
+            return Arrays.equals(SQLITE_MAGIC, in.readNBytes(SQLITE_MAGIC.length));
+        } catch (IOException e) {
+            return false; // its reader reports that
+        }
     }
 
     /** A cluster stores a job's arguments. */
@@ -166,7 +192,8 @@ final class CopyOptions {
                 Stream.ofNullable(line.getOptionValues("property")).flatMap(Stream::of);
         require(
                 Stream.concat(line.getArgList().stream().filter(Location::isAddress), properties)
-                        .allMatch(word -> Passwords.hiddenIn(word).equals(word)),
+                        .allMatch(word ->
+                                Passwords.hiddenIn(word).equals(word) && !word.matches("(?is)header\\.[^=]*auth.*")),
                 "A password among the arguments would be stored with the job. Give it with --from-password-file, --to-password-file or --secret.");
     }
 

@@ -94,7 +94,8 @@ record CopyReport(List<Transfer> transfers) {
             total += rows;
         }
         long rejects = status.counters().getOrDefault(CounterNames.REJECTED_ROWS, 0L);
-        lines.add("Copied " + Quantities.count(total, "row") + " of " + Quantities.count(transfers.size(), "table")
+        lines.add((rejects == 0 ? "Copied " : "Read ") + Quantities.count(total, "row") + " of "
+                + Quantities.count(transfers.size(), "table")
                 + (rejects == 0 ? "." : ", and set " + Quantities.count(rejects, "bad row") + " aside."));
         return PreviewReport.lines(lines);
     }

@@ -26,7 +26,6 @@ import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Tables;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URLClassLoader;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +34,7 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** {@code bin/show}: prints what files hold, and a record that reads them. */
@@ -61,15 +61,16 @@ final class ShowCommand extends Command {
     @Override
     protected Options options() {
         return ofTables()
-                .addOption(option("libjars", "JARS", "the jars of a JDBC driver, with commas"))
                 .addOption(option(
                         "cluster",
                         "ADDRESS",
                         "host:port of a master, several with commas, or mini for your running minicluster"))
                 .addOption(SettingOptions.option())
                 .addOption(option("format", FORMATS, "the format, in place of the one that is found"))
-                .addOption(
-                        option("libjars", "JARS", "the jars of another of Hadoop's file systems, separated by commas"))
+                .addOption(option(
+                        "libjars",
+                        "JARS",
+                        "the jars of a JDBC driver or of another of Hadoop's file systems, separated by commas"))
                 .addOption(option("rows", "N", "how many rows to print; " + USUAL_ROWS + " by default"))
                 .addOption(option(
                         "sample",
@@ -120,18 +121,16 @@ final class ShowCommand extends Command {
 
     private ExitCode show(CommandLine line) {
         line.getArgList().stream().limit(1).forEach(CopyOptions::requireJdbcPrefix);
-        if (!line.getArgList().isEmpty() && Location.isAddress(line.getArgList().get(0))) {
-            Thread thread = Thread.currentThread();
-            ClassLoader usual = thread.getContextClassLoader();
-            try (FetchedFiles fetched = new FetchedFiles();
-                    URLClassLoader drivers = LoadedProgram.classLoader(fetched.of(line, "libjars"), usual)) {
-                thread.setContextClassLoader(drivers);
-                return print(showTables(line));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            } finally {
-                thread.setContextClassLoader(usual);
-            }
+        boolean hasTables = !line.getArgList().isEmpty()
+                && Location.isAddress(line.getArgList().get(0));
+        CopyOptions.onlyIf(line, !hasTables, "files", "format", "sample", "sheet");
+        CopyOptions.onlyIf(
+                line,
+                hasTables,
+                "a URL",
+                ofTables().getOptions().stream().map(Option::getLongOpt).toArray(String[]::new));
+        if (hasTables) {
+            return print(showTables(line));
         }
         Settings settings = SettingOptions.with(SettingOptions.given(line));
         if (line.getArgList().size() != 1) {

@@ -148,7 +148,7 @@ record IcebergTables(CatalogAddress catalog, List<String> namespace) implements 
 
     @Override
     public Sink<Object, Row> append(Table table) {
-        return named(table).append(table.schema().rowClass()).creatingTable();
+        return named(table).append(table.schema().rowClass()).creatingTable().addingColumns();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
+import java.lang.ref.Reference;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -26,6 +27,23 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
             SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
             WHERE nspname = coalesce(CAST(? AS text), current_schema()) AND relkind IN ('r', 'p') AND NOT relispartition
             AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')""";
+
+    private static final String REFERENCES_OF_POSTGRES = """
+            SELECT CASE WHEN c.relnamespace = n.oid THEN '' ELSE c.relnamespace::regnamespace || '.' END || c.relname,
+              p.relname, confdeltype NOT IN ('a', 'r')
+            FROM pg_constraint JOIN pg_class c ON c.oid = coalesce(pg_partition_root(conrelid), conrelid)
+            JOIN pg_class p ON p.oid = confrelid JOIN pg_namespace n ON n.oid = p.relnamespace
+            WHERE nspname = coalesce(CAST(? AS text), current_schema())""";
+
+    private static final String REFERENCES_OF_MARIADB = """
+            SELECT concat_ws('.', nullif(constraint_schema, unique_constraint_schema), table_name), referenced_table_name,
+              delete_rule NOT IN ('NO ACTION', 'RESTRICT')
+            FROM information_schema.referential_constraints WHERE unique_constraint_schema = coalesce(?, database())""";
+
+    private static final String REFERENCES_OF_SQLITE = """
+            SELECT c.name, p.name, k.on_delete NOT IN ('NO ACTION', 'RESTRICT')
+            FROM pragma_foreign_keys, pragma_table_list c, pragma_foreign_key_list(c.name) k, pragma_table_list p
+            WHERE foreign_keys AND p.name = k.[table] COLLATE NOCASE""";
 
     public static final class Opener implements Location.Opener {
         @Override
@@ -126,6 +144,27 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
                         .isEmpty();
     }
 
+    @Override
+    public List<Reference> references() throws Exception {
+        Session.RowReader<Reference> reader =
+                row -> new Reference(row.getString(1), row.getString(2), row.getBoolean(3));
+        try (Session session = TableSource.connectToExisting(database)) {
+            return switch (session.dialect()) {
+                case POSTGRES -> session.query(reader, REFERENCES_OF_POSTGRES, schema.orElse(null));
+                case MARIADB -> session.query(reader, REFERENCES_OF_MARIADB, schema.orElse(null));
+                case SQLITE -> session.query(reader, REFERENCES_OF_SQLITE);
+                case OTHER -> List.of();
+            };
+        }
+    }
+
+    @Override
+    public boolean hasNulls(String table, String rising) throws Exception {
+        try (Session session = TableSource.connectToExisting(database)) {
+            return new Relation(session, sql(table)).has(Clause.of(jdbc.quoted(rising) + " IS NULL"));
+        }
+    }
+
     private String sql(String name) {
         return schema.isPresent() ? jdbc.quoted(schema.get(), name) : jdbc.quoted(name);
     }
@@ -149,7 +188,7 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
 
     @Override
     public Sink<Object, Row> append(Table table) {
-        return sink(table, creating(table, WriteMode.append()));
+        return sink(table, creating(table, WriteMode.append().addingColumns()));
     }
 
     @Override

@@ -74,7 +74,7 @@ class CopyTest extends ReadDatabases {
         for (int i = 1; i < way.size(); i++) {
             copy(0, way.get(i - 1) + " " + way.get(i));
         }
-        assertEquals(lines("in.csv").subList(0, 2), lines("out.csv").subList(0, 2));
+        assertEquals(lines("in.csv"), lines("out.csv"));
     }
 
     @Test
@@ -143,6 +143,48 @@ class CopyTest extends ReadDatabases {
         assertTrue(failure.path("message").asText().contains("Row 128 cannot"), failure::toString);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void foreignKeysOfTheTargetLoseNoRows(Kind kind) throws Exception {
+        String tables =
+                "CREATE TABLE town (id bigint PRIMARY KEY); CREATE TABLE house (id bigint PRIMARY KEY, town bigint, FOREIGN KEY (town) REFERENCES town (id) ON DELETE CASCADE)";
+        sql(kind, tables);
+        sqlite("a.db", tables + "; INSERT INTO town VALUES (1); INSERT INTO house VALUES (2, 1)");
+        String command = "jdbc:sqlite:@a.db " + databases.url(kind) + (kind == Kind.SQLITE ? "?foreign_keys=true" : "");
+        copy(0, command);
+        assertRefused("those of house", command + " --tables town --overwrite");
+        assertEquals(
+                List.of("replace", "replace"),
+                copy(0, command + " --incremental @position --rising house.id --overwrite")
+                        .findValuesAsText("action"));
+        assertEquals(List.of("2"), databases.client(kind, "SELECT id FROM house;"));
+    }
+
+    @Test
+    void aMirrorTakesOverATableOnlyOnRequest() throws Exception {
+        String table = "CREATE TABLE t (id int PRIMARY KEY, v int); INSERT INTO t VALUES ";
+        sqlite("a.db", table + "(1, 1)");
+        sqlite("b.db", table + "(9, 9)");
+        String command = "jdbc:sqlite:@a.db jdbc:sqlite:@b.db --incremental @position --rising v";
+        assertRefused("Add --overwrite", command);
+        copy(0, command + " --overwrite");
+        assertEquals(List.of("1"), sqlite("b.db", "SELECT id FROM t"));
+        sqlite("a.db", "INSERT INTO t VALUES (2, NULL)");
+        copy(0, command);
+        assertEquals(List.of("1", "2"), sqlite("b.db", "SELECT id FROM t"));
+    }
+
+    @Test
+    void filesNameTheirTableAndMayGainAColumn() throws Exception {
+        Files.writeString(
+                directory.resolve("shop.orders-1.csv"), "id,at\n1,2024-01-01 10:00\n2,2024-01-01 10:00+02:00\n");
+        String command = "@shop.orders-*.csv jdbc:sqlite:@a.db --incremental @position";
+        assertEquals(List.of("Long", "String"), copy(0, command).findValuesAsText("type"));
+        Files.writeString(directory.resolve("shop.orders-2.csv"), "id,at,more\n3,,1.50\n");
+        copy(0, command + " --type *=String");
+        assertEquals(List.of("3 1.50"), sqlite("a.db", "SELECT count(*) || ' ' || max(more) FROM [shop.orders]"));
+    }
+
     @Test
     void whatTheSampleHasMissedIsRefused() throws Exception {
         Files.writeString(directory.resolve("in.csv"), "id,code\n" + "1,12\n".repeat(50) + "2,007\n");
@@ -191,6 +233,7 @@ class CopyTest extends ReadDatabases {
                 List.of(1, 1),
                 List.of(table.path("rows").asInt(), table.path("deleted").asInt()));
         copy(0, "iceberg:jdbc:sqlite:@lake.db --from-schema s @out.csv");
+        assertRefused("exists already", command.replaceFirst(" --incremental.*", ""));
         assertEquals(List.of("2,4", "3,3", "id,v"), lines("out.csv"));
     }
 

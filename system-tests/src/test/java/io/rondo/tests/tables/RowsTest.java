@@ -195,6 +195,8 @@ class RowsTest {
         assertRefused("no column city", (plan, rows) -> rows.drop("city"));
         assertRefused("no column city", (plan, rows) -> rows.filter(row -> row.get("city") != null));
         assertRefused("String, not Long", (plan, rows) -> rows.filter(row -> row.get("town", Long.class) > 0));
+        assertRefused(
+                "with conform", (plan, rows) -> rows.union(rows.select("town").rename("town", "id")));
         assertRefused("would be called id", (plan, rows) -> rows.rename("net", "id"));
         assertRefused("no column address", (plan, rows) -> Rows.of(rows.as(Customer.class)));
     }

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 
 /** The files that a copy writes. A path with a format's suffix is one file, and any other a directory. */
 record FileTarget(String format, Optional<String> compression, boolean isOneFile) {
-    private static final Pattern SUFFIX =
-            Pattern.compile("\\.(csv|tsv|jsonl?|ndjson|avro|parquet|orc|xlsx?|db|sqlite3?)(?:\\.(gz|bz2|zst))?$");
+    private static final Pattern SUFFIX = Pattern.compile(
+            "\\.(csv|tsv|jsonl?|ndjson|avro|parquet|orc|xlsx?|db|sqlite3?|duckdb|txt|xml|sql|zip|xz|lz4|gz)(?:\\.(gz|bz2|zst))?$");
     private static final Map<String, String> COMPRESSIONS = Map.of("gz", "gzip", "bz2", "bzip2", "zst", "zstd");
 
     private static final Set<String> FLAT_FORMATS = Set.of("csv", "tsv");
@@ -49,7 +49,16 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
      * become {@code ~} and their bytes in hexadecimal. A percent sign would be decoded in a URI.
      */
     static String escaped(String table) {
-        return Pattern.compile("^[_ ]| $|[^\\p{L}\\p{M}\\p{N}_ -]")
+        return escaped(table, "^[_ ]| $|[^\\p{L}\\p{M}\\p{N}_ -]");
+    }
+
+    /** The same for a directory that nobody lists, and a name that may have been escaped by an earlier copy. */
+    static String escapedInCatalog(String table) {
+        return escaped(table, "^ | $|[^\\p{L}\\p{M}\\p{N}_ ~-]");
+    }
+
+    private static String escaped(String table, String unsafe) {
+        return Pattern.compile(unsafe)
                 .matcher(table)
                 .replaceAll(found -> HexFormat.of()
                         .withPrefix("~")

@@ -31,6 +31,10 @@ record SourceTables(CopyArguments given) {
         List<Table> tables = new ArrayList<>(
                 source.isPresent() ? source.get().describe(chosen(source.get().names())) : List.of(ofFiles(settings)));
         given.pairs("type").forEach((column, type) -> {
+            if (column.equals("*")) {
+                tables.replaceAll(table -> table.withSchema(allRetyped(table.schema(), type)));
+                return;
+            }
             requireColumn(tables, "type", column);
             tables.replaceAll(table -> column(table, column)
                     .map(name -> table.withSchema(retyped(table.schema(), name, type)))
@@ -95,6 +99,14 @@ record SourceTables(CopyArguments given) {
                             + tables.get(0).name() + " are: " + tables.get(0).schema() + ".",
                     null);
         }
+    }
+
+    private static Schema allRetyped(Schema schema, String type) {
+        Schema changed = schema;
+        for (String column : schema.names()) {
+            changed = retyped(changed, column, type);
+        }
+        return changed;
     }
 
     private static Schema retyped(Schema schema, String column, String type) {

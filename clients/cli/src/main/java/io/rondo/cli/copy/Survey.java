@@ -5,10 +5,14 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.cli.copy.Transfer.Action;
 import io.rondo.command.Command.UsageException;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.planned.position.Position;
 import io.rondo.engine.planned.stage.JobLimits;
+import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +30,13 @@ public final class Survey {
     /** Iceberg takes no such keys, and they need not come back from a database as they were written. */
     private static final Set<Class<?>> UNFIT_KEYS = Set.of(Float.class, Double.class, List.class);
 
+    private static final long ONE_SPLIT = 1L << 40;
+
     private final CopyArguments given;
     private final Optional<Tables> target;
     private List<String> present = List.of();
     private int spareStages;
+    private boolean beginsMirror;
 
     private Survey(CopyArguments given) {
         this.given = given;
@@ -75,6 +82,7 @@ public final class Survey {
                     null);
         }
         present = target.isPresent() ? target.get().names() : List.of();
+        beginsMirror = given.has("rising") && !hasPosition();
         Map<String, String> sources = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         List<Transfer> transfers = new ArrayList<>();
         for (Table table : tables) {
@@ -87,7 +95,31 @@ public final class Survey {
             }
             transfers.add(transfer(table, name));
         }
-        return transfers;
+        return present.isEmpty()
+                ? transfers
+                : ForeignKeys.fit(transfers, target.orElseThrow().references());
+    }
+
+    private boolean hasPosition() throws IOException {
+        String uri = FileTable.uri(given.one("incremental").orElseThrow()) + "/" + Position.FILE;
+        return JobStorages.find().orElseThrow().apply(uri).stat(uri).isPresent();
+    }
+
+    /** Whether the target has rows or columns that would be lost. A failed copy into Iceberg leaves empty tables. */
+    private boolean isTaken(Table table, String name) throws Exception {
+        if (!present.contains(name)) {
+            return false;
+        }
+        Table copy = target.orElseThrow().describe(List.of(name)).get(0);
+        return !table.schema().names().containsAll(copy.schema().names())
+                || target.get().read(copy).splits(ONE_SPLIT).stream().anyMatch(split -> split.length() > 0);
+    }
+
+    private RondoException taken(String name, String advice) {
+        return RondoException.user(
+                "output-exists",
+                "The table " + name + " of " + target.orElseThrow() + " exists already and nothing was touched. "
+                        + advice);
     }
 
     private String targetOf(Table table) {
@@ -100,8 +132,9 @@ public final class Survey {
                     .path();
         }
         // A catalog makes a table's directory of its name.
-        String wanted = given.to().startsWith(Location.ICEBERG) ? FileTarget.escaped(name) : name;
-        return present.contains(wanted)
+        String wanted = given.to().startsWith(Location.ICEBERG) ? FileTarget.escapedInCatalog(name) : name;
+        boolean mindsCase = given.to().startsWith("jdbc:postgresql:");
+        return mindsCase || present.contains(wanted)
                 ? wanted
                 : present.stream().filter(wanted::equalsIgnoreCase).findFirst().orElse(wanted);
     }
@@ -111,24 +144,29 @@ public final class Survey {
         Optional<String> rising = given.items("rising").stream()
                 .flatMap(column -> SourceTables.column(table, column).stream())
                 .findFirst();
-        if (given.has("incremental")) {
+        if (beginsMirror && !given.has("overwrite") && isTaken(table, name)) {
+            throw taken(
+                    name,
+                    "No position shows that it is this mirror's. Add --overwrite to make it a copy of the source.");
+        } else if (given.has("incremental")) {
             action = !given.has("rising")
                     ? Action.APPEND_NEW
-                    : rising.isPresent() ? change(table, name) : Action.REPLACE;
+                    : rising.isPresent() && !given.source().orElseThrow().hasNulls(table.name(), rising.get())
+                            ? change(table, name)
+                            : Action.REPLACE;
         } else if (given.has("overwrite") || given.has("append")) {
             action = given.has("append") ? Action.APPEND : Action.REPLACE;
-        } else if (present.contains(name)) {
-            throw RondoException.user(
-                    "output-exists",
-                    "The table " + name + " of " + target.orElseThrow()
-                            + " exists already and nothing was touched. Give --append to add to it, or --overwrite to replace it.");
+        } else if (isTaken(table, name)) {
+            throw taken(
+                    name,
+                    "Give --overwrite to replace it, as after a copy that was killed, or --append to add other rows.");
         } else {
             action = Action.CREATE;
         }
         return new Transfer(table, name, action, rising.filter(any -> action.isIncremental()));
     }
 
-    /** Replacing a table is always right, so it stands in wherever an upsert cannot work. */
+    /** Replacing a table stands in wherever an upsert cannot work. */
     private Action change(Table table, String name) throws Exception {
         if (table.key().isEmpty()
                 || table.key().stream().map(table.schema()::typeOf).anyMatch(UNFIT_KEYS::contains)
@@ -137,7 +175,7 @@ public final class Survey {
                                 table,
                                 target.orElseThrow().describe(List.of(name)).get(0)))) {
             return Action.REPLACE;
-        } else if (!given.has("deletes")) {
+        } else if (!given.has("deletes") && !(beginsMirror && present.contains(name))) {
             return Action.UPSERT;
         }
         spareStages -= STAGES_OF_DELETES;

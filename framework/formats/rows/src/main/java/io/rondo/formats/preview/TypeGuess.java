@@ -50,6 +50,8 @@ final class TypeGuess {
 
     private static final Pattern GROUPED_BY_POINTS = Pattern.compile("-?[1-9]\\d{0,2}(?:\\.\\d{3})++");
 
+    private static final String ZONED = ".*:.*(?:Z|UTC|GMT|]|[+-]\\d\\d(?::?\\d\\d)?)";
+
     /** The usual texts of the candidates whose parsers take more. */
     private static final Map<String, String> USUAL = Map.of(
             "whole",
@@ -65,7 +67,9 @@ final class TypeGuess {
             "date",
             "[^:]*",
             "instant",
-            ".*:.*(?:Z|UTC|GMT|]|[+-]\\d\\d(?::?\\d\\d)?)",
+            ZONED,
+            "timestamp",
+            "(?!" + ZONED + "$).*",
             "time",
             ".*:.*");
 

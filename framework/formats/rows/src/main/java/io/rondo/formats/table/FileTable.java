@@ -23,10 +23,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Files as a table, with what a {@link Preview} finds. It serves Rondo's own modules, and is no part of the API. */
 public final class FileTable {
+    private static final Pattern NOT_OF_NAME = Pattern.compile(
+            "(?i)(\\.(csv|tsv|psv|tbl|txt|dat|jsonl?|ndjson|avro|parquet|orc|xls[xm]|gz|bz2|zst|xz|zip|lz4|snappy))+$"
+                    + "|^(part-|[^=]*=).*|^[*?]+[-_]?|[-_.]?([*?]+|\\[.*?]|\\{.*?})");
+
     private FileTable() {}
 
     /**
@@ -80,11 +85,11 @@ public final class FileTable {
         return new PathResolution(true).uri(path.replaceFirst("^rondo://[^/]*:\\d+", "rondo:"));
     }
 
-    /** The last name in the path that is no pattern, without its suffixes. */
+    /** The last name in the path of which something is left without its suffixes and its pattern. */
     private static String nameOf(String path) {
         return Stream.of(path.split("/", -1))
-                .map(part -> part.replaceFirst("(?s)\\..*", ""))
-                .filter(part -> part.matches("[^*?\\[{]+"))
+                .map(part -> NOT_OF_NAME.matcher(part).replaceAll(""))
+                .filter(part -> !part.matches("\\.*"))
                 .reduce("rows", (earlier, later) -> later);
     }
 

@@ -152,11 +152,18 @@ public final class Rows {
         return other.equals(schema) ? this : project(other, other.names(), -1, Optional.empty());
     }
 
-    /** These rows and others, with the columns of both. Those that a side lacks are null, and a shared one gets the type it has here. */
+    /** These rows and others, with the columns of both. Those that a side lacks are null, and a shared one must have one type. */
     public Rows union(Rows other) {
         Schema both = schema;
         for (Shape.Member member : other.schema.members()) {
-            both = schema.names().contains(member.name()) ? both : both.with(member.name(), member.shape());
+            String type = Shapes.describe(member.shape());
+            if (!schema.names().contains(member.name())) {
+                both = both.with(member.name(), member.shape());
+            } else if (!type.equals(Shapes.describe(
+                    schema.members().get(schema.positionOf(member.name())).shape()))) {
+                throw schema.refusal("The column " + member.name() + " of the other rows has the type " + type
+                        + ". Convert one side with conform");
+            }
         }
         return new Rows(conform(both).withoutKeys().union(other.conform(both).withoutKeys()), both);
     }

@@ -1,14 +1,15 @@
 package io.rondo.formats.table;
 
 import io.rondo.api.DoNotImplement;
+import io.rondo.api.Internal;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The tables of a database's schema or of an Iceberg namespace. All names are text, not SQL. Only {@link #names} and {@link
- * #describe} connect, and {@code toString} has no secrets. The sinks create a table that is missing.
+ * The tables of a database's schema or of an Iceberg namespace. All names are text, not SQL. Only the methods that may throw
+ * an exception connect, and {@code toString} has no secrets. The sinks create a table that is missing.
  */
 @DoNotImplement
 public interface Tables {
@@ -38,4 +39,20 @@ public interface Tables {
      * @param mark a column of booleans that is not written, and is true in rows that delete their key
      */
     Sink<Object, Row> upsert(Table table, Optional<String> mark);
+
+    /** A foreign key. A child in another schema has that before its name. */
+    @Internal
+    record Reference(String child, String parent, boolean cascades) {}
+
+    /** The foreign keys that refer to these tables. */
+    @Internal
+    default List<Reference> references() throws Exception {
+        return List.of();
+    }
+
+    /** Whether {@link #readNew} would refuse this rising column for its nulls. */
+    @Internal
+    default boolean hasNulls(String table, String rising) throws Exception {
+        return false;
+    }
 }
