@@ -1,5 +1,7 @@
 package io.rondo.cli.copy;
 
+import io.rondo.base.integration.Integrations;
+import java.util.ServiceLoader;
 import io.rondo.api.IllegalPlan;
 import io.rondo.command.Command.UsageException;
 import io.rondo.engine.planned.io.Passwords;
@@ -98,9 +100,17 @@ public record CopyArguments(String from, String to, List<String> options) {
         pairs("secret").forEach((key, variable) -> secrets.put(key, () -> variable("secret", variable)));
         int connections = one("connections").map(Integer::parseInt).orElse(USUAL_CONNECTIONS);
         return Optional.of(
-                new Location(address, one(side + "schema"), () -> password(side), connections, properties, secrets)
-                        .open());
-    }
+                open(new Location(address, one(side + "schema"), () -> password(side), connections, properties, secrets)));
+}
+
+private static Tables open(Location location) {
+ClassLoader loader = Integrations.installed().extend(Location.class.getClassLoader());
+for (Location.Opener opener : ServiceLoader.load(Location.Opener.class, loader)) {
+Optional<Tables> tables = opener.open(location);
+if (tables.isPresent()) { return tables.get(); }
+}
+throw new IllegalPlan("This installation lacks rondo-" + location.address().split(":", 2)[0] + ".");
+}
 
     /** Its messages do not repeat the option's value, which may be the password by mistake. */
     private String password(String side) {

@@ -39,4 +39,7 @@ public final class Connectors {
     public static void warn(String message) {
         Warnings.give(message);
     }
+
+/** Tells the user of something that never fails a job. */
+public static void notice(String message) { Warnings.notice(message); }
 }

@@ -1,12 +1,12 @@
 package io.rondo.formats.table;
 
+import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
-import io.rondo.base.log.Warnings;
-import io.rondo.base.text.ShellWords;
+
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
@@ -57,11 +57,11 @@ public final class FileTable {
         Preview.Findings found = preview.findings();
         if (preview.format() == FileFormat.TEXT || preview.columns().isEmpty()) {
             throw new IllegalPlan(
-                    "It holds no table that Rondo can find. See rondo show " + ShellWords.path(path) + ".");
+                    "It holds no table that Rondo can find. Look at it with rondo show.");
         } else if (!found.losses().isEmpty()) {
             throw new IllegalPlan(found.losses().get(0) + " A program with a record can read the rest.");
         }
-        found.notes().forEach(Warnings::notice);
+        found.notes().forEach(Connectors::notice);
         Table table = new Table(
                 nameOf(path),
                 new Schema(found.columns().members(), found.partial()),

@@ -1,11 +1,8 @@
 package io.rondo.formats.table;
 
-import io.rondo.api.IllegalPlan;
-import io.rondo.base.integration.Integrations;
 import io.rondo.engine.planned.io.Passwords;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 
 /**
@@ -34,17 +31,6 @@ public record Location(
 
     public static boolean isAddress(String word) {
         return word.startsWith(JDBC) || word.startsWith(ICEBERG);
-    }
-
-    public Tables open() {
-        for (Opener opener :
-                ServiceLoader.load(Opener.class, Integrations.installed().extend(Opener.class.getClassLoader()))) {
-            Optional<Tables> tables = opener.open(this);
-            if (tables.isPresent()) {
-                return tables.get();
-            }
-        }
-        throw new IllegalPlan("This installation lacks rondo-" + address.substring(0, address.indexOf(':')) + ".");
     }
 
     @Override
