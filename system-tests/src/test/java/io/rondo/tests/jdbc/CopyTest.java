@@ -186,6 +186,23 @@ class CopyTest extends ReadDatabases {
     }
 
     @Test
+    void severalTablesBecomeOneOnlyOnRequest() throws Exception {
+        Files.writeString(Files.createDirectories(directory.resolve("in/a")).resolve("x.csv"), "id,a\n1,2\n");
+        Files.writeString(Files.createDirectories(directory.resolve("in/b")).resolve("x.csv"), "id,b\n3,4\n");
+        assertRefused("several tables", "@in @out");
+        assertEquals(3, copy(0, "@in/* @out --dry-run").at("/tables/0/columns").size());
+    }
+
+    @Test
+    void aTitleThatLooksLikeRowsMustBeConfirmed() throws Exception {
+        Files.writeString(directory.resolve("in.csv"), "ann,oslo,12\n\na,b,c,d,e,f,g\n" + "1,2,3,4,5,6,7\n".repeat(5));
+        assertRefused("skip=2", "@in.csv @out");
+        assertEquals(
+                5,
+                copy(0, "@in.csv @out -D rondo.csv=skip=2").at("/tables/0/rows").asInt());
+    }
+
+    @Test
     void whatTheSampleHasMissedIsRefused() throws Exception {
         Files.writeString(directory.resolve("in.csv"), "id,code\n" + "1,12\n".repeat(50) + "2,007\n");
         assertRefused("007", "@in.csv @out.csv --sample 10");

@@ -33,6 +33,9 @@ public record CsvPreview(
         List<String> warnings,
         NumberStyle numbers,
         boolean complete) {
+    /** Ends a warning on lines that are left out, and that only a person can tell from rows. */
+    public static final String MAY_BE_ROWS = "since some of them look like rows";
+
     /** More than the usual sample: these are read as far as memory allows. */
     private static final int MANY_ROWS = 25_000;
 

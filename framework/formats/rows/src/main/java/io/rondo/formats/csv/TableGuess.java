@@ -58,6 +58,13 @@ final class TableGuess {
         }
     }
 
+    /** A title may have a label and its value. */
+    private static boolean looksLikeData(Row row) {
+        return !isComment(row)
+                && row.filledFields() > 2
+                && row.values().stream().anyMatch(value -> value.strip().matches("-?\\d+([.,]\\d+)?"));
+    }
+
     /** A header may call its first column #. */
     private static boolean isComment(Row row) {
         return row.beginsWith('#')
@@ -80,9 +87,13 @@ final class TableGuess {
         int start = table.names() == null ? table.firstRow() : table.names().start();
         long line = head.linesBefore(start) + 1;
         if (best.rows().get(0).start() < start) {
+            boolean inDoubt = best.rows().stream().anyMatch(row -> row.start() < start && looksLikeData(row));
             notes.accept(
                     "the lines above line " + line + " are left out as a title. If the table begins earlier, give the"
-                            + " number of lines above it, as in -D rondo.csv=skip=0");
+                            + " number of lines above it, as in -D rondo.csv=skip=0"
+                            + (inDoubt
+                                    ? ". Otherwise confirm it with skip=" + (line - 1) + ", " + CsvPreview.MAY_BE_ROWS
+                                    : ""));
         }
         if (options.header() && table.names() == null) {
             notes.accept(

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The columns of CSV files. */
 class CsvColumns extends GuessedSample<List<String>> {
@@ -188,6 +189,9 @@ class CsvColumns extends GuessedSample<List<String>> {
     List<String> losses() {
         return widest > MAX_COLUMNS
                 ? List.of("It has " + widest + " columns, and a row at most " + MAX_COLUMNS + ".")
-                : otherOptions.stream().toList();
+                : Stream.concat(
+                                otherOptions.stream(),
+                                warnings.stream().filter(note -> note.contains(CsvPreview.MAY_BE_ROWS)))
+                        .toList();
     }
 }

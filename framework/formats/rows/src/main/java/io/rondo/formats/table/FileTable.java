@@ -1,15 +1,14 @@
 package io.rondo.formats.table;
 
-import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
-
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.WholeFiles;
 import io.rondo.formats.csv.GridOptions;
@@ -17,6 +16,7 @@ import io.rondo.formats.file.RowInput;
 import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.preview.Preview;
 import io.rondo.formats.preview.TableLayout;
+import io.rondo.formats.shape.Shape;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +56,13 @@ public final class FileTable {
                 new Preview.Request(path, format, settings.getOrDefault(GridOptions.SETTING, ""), 0, sample, sheet));
         Preview.Findings found = preview.findings();
         if (preview.format() == FileFormat.TEXT || preview.columns().isEmpty()) {
-            throw new IllegalPlan(
-                    "It holds no table that Rondo can find. Look at it with rondo show.");
+            throw new IllegalPlan("It holds no table that Rondo can find. Look at it with rondo show.");
         } else if (!found.losses().isEmpty()) {
-            throw new IllegalPlan(found.losses().get(0) + " A program with a record can read the rest.");
+            throw new IllegalPlan(found.losses().get(0));
+        } else if (seemSeveralTables(path, files, preview)) {
+            throw new IllegalPlan(
+                    "Its files have different columns, and seem to be several tables. Name one of them, or write "
+                            + path.replaceFirst("/+$", "") + "/* in quotes to read all as one.");
         }
         found.notes().forEach(Connectors::notice);
         Table table = new Table(
@@ -78,6 +81,22 @@ public final class FileTable {
             }
         }
         return table;
+    }
+
+    /** A directory's files share no column, or they differ and lie in subdirectories that are no partitions. */
+    private static boolean seemSeveralTables(String path, List<FileSlice> files, Preview preview) {
+        if (files.size() == 1 || path.matches("(?s).*[*?\\[{,].*")) {
+            return false;
+        }
+        List<Shape.Member> columns = preview.findings().columns().members();
+        boolean spread = files.stream()
+                        .map(file -> file.uri().replaceAll("/[^/]*=[^/]*|/[^/]*$", ""))
+                        .distinct()
+                        .count()
+                > 1;
+        return spread
+                ? columns.stream().anyMatch(Shape.Member::optional)
+                : preview.format() != FileFormat.JSON && columns.stream().allMatch(Shape.Member::optional);
     }
 
     /** Leaves out a cluster's address, which the planner checks. */
