@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.cli.copy.Copy;
 import io.rondo.cli.copy.CopyArguments;
 import io.rondo.cli.copy.Survey;
@@ -31,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -81,6 +84,7 @@ public final class CopyCommand extends Command {
         Map<String, String> ofJob = new HashMap<>();
         Map<String, String> ofEngine = SubmitCommand.engineSettings(line, ofJob);
         ofEngine.remove(SettingKey.INCREMENTAL.key()); // the program says which inputs are
+        ofEngine.computeIfPresent(SettingKey.CSV.key(), (key, last) -> allValues(line, key));
         Settings settings = SettingOptions.with(ofEngine);
         boolean onCluster = !spark && settings.has(SettingKey.CLUSTER);
         if (spark || onCluster) {
@@ -130,10 +134,21 @@ public final class CopyCommand extends Command {
         }
     }
 
+    /** Each notice advises one option of CSV, and people add one after the other. */
+    private static String allValues(CommandLine line, String key) {
+        return Stream.of(line.getOptionValues("D"))
+                .filter(setting -> setting.startsWith(key + "="))
+                .map(setting -> setting.substring(key.length() + 1))
+                .collect(Collectors.joining(" "));
+    }
+
     private static List<Transfer> survey(CopyArguments given, Engine engine) {
         JobStorages.Use files = JobStorages.use(engine::storage);
-        try (files) {
-            return Survey.of(given, engine.settings().jobSettings());
+        try (files;
+                Warnings.Watch warnings = Warnings.watch(engine.settings().flag(SettingKey.FAIL_ON_WARNING))) {
+            List<Transfer> transfers = Survey.of(given, engine.settings().jobSettings());
+            warnings.check(List.of());
+            return transfers;
         }
     }
 

@@ -14,6 +14,7 @@ import io.rondo.formats.Excel;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.preview.Preview;
 import io.rondo.formats.row.Column;
+import io.rondo.formats.shape.Sampled;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -152,6 +153,14 @@ class ExcelTest {
         assertCell("=A2+1", uncomputed, "<c><f>A2+1</f><v/></c>");
         assertCell("=A2+1", uncomputed, "<c><f>A2+1</f><v>0</v></c>");
         assertTrue(show(directory.resolve("book"), "").notes().toString().contains("B2 have no stored result"));
+    }
+
+    record SampledTown(long id, String name) implements Sampled {}
+
+    @Test
+    void aValueThatTheSampleHasMissedIsABadRow() throws Exception {
+        Path file = workbook("", "name='A'", towns("Oslo") + row(3, number("2", 0), text("Bern"), text("late")));
+        assertRefused(file, Excel.rows("in", SampledTown.class), "C3");
     }
 
     @Test

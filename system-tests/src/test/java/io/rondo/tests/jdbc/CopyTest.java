@@ -199,7 +199,23 @@ class CopyTest extends ReadDatabases {
         assertRefused("skip=2", "@in.csv @out");
         assertEquals(
                 5,
-                copy(0, "@in.csv @out -D rondo.csv=skip=2").at("/tables/0/rows").asInt());
+                copy(0, "@in.csv @out -D rondo.csv=skip=2 -D rondo.csv=header=true")
+                        .at("/tables/0/rows")
+                        .asInt());
+    }
+
+    @Test
+    void aTitleThatIsLeftOutIsAWarning() throws Exception {
+        Files.writeString(directory.resolve("in.csv"), "Sales\n\na,b\n1,2\n3,4\n");
+        assertRefused("title", "@in.csv @out --fail-on-warning");
+        assertEquals(1, copy(0, "@in.csv @out").path("warnings").size());
+    }
+
+    @Test
+    void aLateValueWithoutANameIsNotLost() throws Exception {
+        Files.writeString(directory.resolve("in.csv"), "a,b,\n" + "1,2,\n".repeat(50) + "3,4,late\n");
+        copy(0, "@in.csv @out.csv --sample 30");
+        assertTrue(lines("out.csv").contains("3,4,late"));
     }
 
     @Test

@@ -73,7 +73,7 @@ public record CsvPreview(
             List<Row> found = head.rows(dialect.syntax(), table.firstRow(), maxRows, bytes);
             boolean complete = found.size() < maxRows
                     && (found.isEmpty() || found.get(found.size() - 1).next() - table.firstRow() < bytes);
-            var sorted = new SampledRows(head, table, dialect, found);
+            var sorted = new SampledRows(head, table, dialect, found, complete);
             Optional<SampledRows.Remedy> remedy = sorted.remedy(complete);
             if (remedy.isPresent()) {
                 List<String> all = new ArrayList<>(earlier);

@@ -33,17 +33,20 @@ final class SampledRows {
     /** Options with which the file is worth another look, and a clause on why. */
     record Remedy(CsvOptions options, String note) {}
 
-    SampledRows(CsvHead head, CsvTable table, CsvDialect dialect, List<Row> all) {
+    SampledRows(CsvHead head, CsvTable table, CsvDialect dialect, List<Row> all, boolean complete) {
         this.head = head;
         this.table = table;
         this.dialect = dialect;
         this.all = all;
         CsvHeader header = table.header();
-        // A nameless column at the end counts if it has values.
+        // A nameless column at the end counts if it has values, or if later rows may have some.
+        boolean open = !complete
+                && table.names() != null
+                && all.stream().allMatch(row -> !row.fits(header) || row.width() >= header.width());
         width = all.stream()
                 .filter(row -> row.fits(header))
                 .mapToInt(Row::filledWidth)
-                .reduce(header.namedWidth(), Math::max);
+                .reduce(open ? header.width() : header.namedWidth(), Math::max);
         all.forEach(this::sort);
     }
 

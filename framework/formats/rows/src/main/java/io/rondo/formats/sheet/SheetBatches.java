@@ -8,15 +8,18 @@ import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.shape.Sampled;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Converts the cells of a workbook's tables into the fields of a record. No batch has rows of two sheets. */
 final class SheetBatches implements SliceBatches {
@@ -84,10 +87,18 @@ final class SheetBatches implements SliceBatches {
             batch.addAll(nextRows());
         }
         int width = header().names().size();
+        Optional<BitSet> known = sampledColumns();
         int count = 0;
         for (int row = 0; row < batch.size(); row++) {
             int cells = batch.get(row).cells().size();
-            if (cells <= width || header().hasNames() || options.allowsLongRows()) {
+            int stray = known.isPresent() ? firstValueOutside(known.get(), batch.get(row)) : -1;
+            if (stray >= 0) {
+                badRows.add(
+                        row,
+                        new BadValue(
+                                "the cell " + CellRange.address(batch.get(row).number(), stray)
+                                        + " is in none of the columns that were found. Give its column a name, take a larger sample, or give a range such as \"B:H\" as the sheet"));
+            } else if (cells <= width || header().hasNames() || options.allowsLongRows()) {
                 listed[count++] = row;
             } else {
                 badRows.add(
@@ -97,6 +108,29 @@ final class SheetBatches implements SliceBatches {
             }
         }
         return count;
+    }
+
+    /** The columns that are read, if they stand for all. Cells beside a declared table are no part of it. */
+    private Optional<BitSet> sampledColumns() {
+        if (!Sampled.class.isAssignableFrom(type.javaClass())
+                || tables.get(current).declared().isPresent()) {
+            return Optional.empty();
+        }
+        BitSet read = new BitSet();
+        IntStream.range(0, types.size())
+                .map(header()::position)
+                .filter(column -> column >= 0)
+                .forEach(read::set);
+        return Optional.of(read);
+    }
+
+    private static int firstValueOutside(BitSet read, SheetRow row) {
+        for (int column = read.nextClearBit(0); column < row.cells().size(); column = read.nextClearBit(column + 1)) {
+            if (!row.cell(column).isBlank()) {
+                return column;
+            }
+        }
+        return -1;
     }
 
     private List<SheetRow> nextRows() throws IOException {

@@ -32,6 +32,10 @@ public final class FileTable {
             "(?i)(\\.(csv|tsv|psv|tbl|txt|dat|jsonl?|ndjson|avro|parquet|orc|xls[xm]|gz|bz2|zst|xz|zip|lz4|snappy))+$"
                     + "|^(part-|[^=]*=).*|^[*?]+[-_]?|[-_.]?([*?]+|\\[.*?]|\\{.*?})");
 
+    /** The notes that are warnings, so that a script sees them. */
+    private static final Pattern MAY_LOSE_DATA =
+            Pattern.compile("left out|taken for the header|beyond the last column");
+
     private FileTable() {}
 
     /**
@@ -64,7 +68,13 @@ public final class FileTable {
                     "Its files have different columns, and seem to be several tables. Name one of them, or write "
                             + path.replaceFirst("/+$", "") + "/* in quotes to read all as one.");
         }
-        found.notes().forEach(Connectors::notice);
+        for (String note : found.notes()) {
+            if (MAY_LOSE_DATA.matcher(note).find()) {
+                Connectors.warn(note);
+            } else {
+                Connectors.notice(note);
+            }
+        }
         Table table = new Table(
                 nameOf(path),
                 new Schema(found.columns().members(), found.partial()),
