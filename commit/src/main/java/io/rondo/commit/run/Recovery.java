@@ -5,6 +5,8 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.base.log.Warnings;
+import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.ShellWords;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.connector.OutputLost;
@@ -75,8 +77,7 @@ public final class Recovery {
      * @return those that had committed, and whose success nobody has reported
      */
     List<Recovered> before(List<String> directories, Sinks sinks) {
-        RunSearch search =
-                RunSearch.forJob(sites, directories, List.copyOf(sinks.groups().values()));
+        RunSearch search = RunSearch.forJob(sites, directories, sinks);
         search.refuseForeign();
         recoverAll(search, (run, own) -> sinks);
         return List.copyOf(unreported.values());
@@ -128,7 +129,7 @@ public final class Recovery {
         return all;
     }
 
-    /** Empty if the run has left nothing but its place. */
+    /** Empty if the run has left nothing but its place, or is left to its own program. */
     private Optional<Recovered> recover(RunPlace place, RunSearch search, Programs programs) throws IOException {
         RunLog log = new RunLog(place);
         if (!place.takeOver()) {
@@ -157,9 +158,18 @@ public final class Recovery {
             return Optional.empty();
         }
         boolean own = place.isPrivate();
-        Recovered recovered = conclude(run, log, decision.get(), number, of -> programs.of(of, own));
+        Optional<Recovered> concluded =
+                conclude(run, log, decision.get(), number, of -> programs.of(of, own), search.onlyOverlaps(place));
+        if (concluded.isEmpty()) {
+            return concluded;
+        }
+        Recovered recovered = concluded.get();
         if (recovered.outcome() == Recovered.Outcome.FINISHED && !log.isReported()) {
-            unreported.put(place, recovered);
+            if (!search.onlyOverlaps(place)) {
+                unreported.put(place, recovered);
+            } else if (recovered.leftovers().isEmpty()) {
+                log.markCleaned(); // without the log, its own job would add the rows again
+            }
         } else if (recovered.leftovers().isEmpty()) {
             FaultPoint.RUN_ENDING.reached();
             log.remove();
@@ -167,12 +177,25 @@ public final class Recovery {
         return Optional.of(recovered);
     }
 
-    /** Publishes if the decision says so, and cleans. */
-    private Recovered conclude(
-            RunRecord run, RunLog log, Decision decision, int number, Function<RunRecord, Sinks> programs)
+    /**
+     * Publishes if the decision says so, and cleans.
+     *
+     * @param partly whether it is enough to publish the sinks that the program can reach
+     * @return empty if the run is published only in part
+     */
+    private Optional<Recovered> conclude(
+            RunRecord run,
+            RunLog log,
+            Decision decision,
+            int number,
+            Function<RunRecord, Sinks> programs,
+            boolean partly)
             throws IOException {
         Optional<Sinks> sinks = Optional.empty();
-        String lack = "the program does not write to it";
+        String lack =
+                "the program does not write to it, and a transaction that is prepared there blocks other writers: with the"
+                        + " run's own jar, use bin/rondo recover --program JAR "
+                        + ShellWords.path(readable(run.place())) + " ARGS";
         try {
             sinks = run.sinks().isEmpty() ? sinks : Optional.of(programs.apply(run));
         } catch (RondoException | IllegalPlan e) {
@@ -187,13 +210,21 @@ public final class Recovery {
             Recovered.Outcome outcome = Recovered.Outcome.UNDONE;
             if (decision.commit()) {
                 if (!leftovers.isEmpty() && !log.isPublished()) {
-                    throw new IOException("it has committed, and only its own program can publish " + leftovers.get(0));
+                    if (!partly) {
+                        throw new IOException(
+                                "it has committed, and only its own program can publish " + leftovers.get(0));
+                    }
+                    outputs.publishSinks(decision, log, blocked);
+                    Warnings.give(ControlCharacters.escaped("A run of " + run.name()
+                            + " died after its commit. The tables that this job can reach are published, but not "
+                            + String.join("; ", leftovers) + "."));
+                    return Optional.empty();
                 }
                 outcome = publish(outputs, decision, log);
             }
             leftovers.addAll(outputs.cleanSinks(decision));
             leftovers.addAll(outputs.cleanDirectories());
-            return new Recovered(run, outcome, decision.counters(), leftovers);
+            return Optional.of(new Recovered(run, outcome, decision.counters(), leftovers));
         } finally {
             sinks.ifPresent(Sinks::close);
         }

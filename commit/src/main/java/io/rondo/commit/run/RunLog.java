@@ -16,6 +16,7 @@ import java.util.zip.CRC32C;
  * record      the {@link RunRecord}, before anything is reserved
  * decision    the {@link Decision}: COMMIT by the run, or ABORT by whoever finds it dead; the point of no return
  * published   all outputs are published, and cleaning may have begun
+ * cleaned     by a job that shares only some tables, and leaves the success to be reported by the run's own job
  * reported    the success is made known, and the log stays only for cleaning: the same job is now a new one
  * recovery-N  at any time: somebody has begun the N-th recovery
  * </pre>
@@ -29,6 +30,7 @@ final class RunLog {
     private static final String RECORD = "record";
     private static final String DECISION = "decision";
     private static final String PUBLISHED = "published";
+    private static final String CLEANED = "cleaned";
     private static final String REPORTED = "reported";
     private static final String RECOVERY = "recovery-";
 
@@ -94,6 +96,14 @@ final class RunLog {
         if (!run.writesOneDirectory() || place instanceof BucketPlace) {
             place.mark(PUBLISHED);
         }
+    }
+
+    boolean isCleaned() throws IOException {
+        return place.has(CLEANED);
+    }
+
+    void markCleaned() throws IOException {
+        place.mark(CLEANED);
     }
 
     boolean isReported() throws IOException {

@@ -103,6 +103,13 @@ final class RunOutputs {
         log.markPublished(run);
     }
 
+    /** Publishes only the sinks that it has. */
+    void publishSinks(Decision decision, RunLog log, BlockedPublication blocked) throws IOException {
+        for (int output : sinks.keySet()) {
+            publishUntilItHolds(output, decision, log, blocked);
+        }
+    }
+
     private void publishUntilItHolds(int output, Decision decision, RunLog log, BlockedPublication blocked)
             throws IOException {
         Backoff.Streak pauses = new Backoff.Streak(sites.clock());

@@ -6,16 +6,17 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.text.ShellWords;
 import io.rondo.commit.output.DirectoryOutput;
 import io.rondo.commit.output.ForeignOutput;
-import io.rondo.commit.run.RunRecord.SinkGroup;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,16 +48,20 @@ final class RunSearch {
     private final Map<String, ForeignOutput.Owner> holders = new LinkedHashMap<>();
     private final List<RunPlace> foreign = new ArrayList<>();
 
+    /** The ids of those that were found only because they write one of the job's tables. */
+    private final Set<String> overlapping = new HashSet<>();
+
     private RunSearch(RunSites sites, List<String> named) {
         this.sites = sites;
         this.named = named;
     }
 
     /**
-     * The runs of a job's directories, and those nearby whose sinks it has. The latter may hold locks in a database,
+     * The runs of a job's directories, and those nearby with which it shares sinks. The latter may hold locks in a database,
      * though the job writes to another directory each day.
      */
-    static RunSearch forJob(RunSites sites, List<String> directories, List<SinkGroup> sinks) {
+    static RunSearch forJob(RunSites sites, List<String> directories, Sinks own) {
+        Optional<Sinks> sinks = own.groups().isEmpty() ? Optional.empty() : Optional.of(own);
         RunSearch search = new RunSearch(sites, directories);
         for (String uri : directories) {
             try {
@@ -68,8 +73,8 @@ final class RunSearch {
             }
         }
         try {
-            if (!sinks.isEmpty()) {
-                search.withSinks(sinks);
+            if (sinks.isPresent()) {
+                search.withSinks(own);
             }
         } catch (IOException e) {
             LOG.debug("the directory of runs cannot be searched: {}", e.toString());
@@ -86,7 +91,7 @@ final class RunSearch {
             search.found.put(place.get().id(), place.get());
             return search;
         }
-        search.besideOutput(uri, List.of());
+        search.besideOutput(uri, Optional.empty());
         for (RunPlace inside : sites.in(uri)) {
             search.addInTheWay(inside);
         }
@@ -110,7 +115,7 @@ final class RunSearch {
         return holders;
     }
 
-    private void besideOutput(String uri, List<SinkGroup> sinks) throws IOException {
+    private void besideOutput(String uri, Optional<Sinks> sinks) throws IOException {
         DirectoryOutput output = sites.output(uri);
         Optional<ForeignOutput.Owner> holder = output.holder();
         holder.ifPresent(owner -> holders.put(uri, owner));
@@ -122,8 +127,8 @@ final class RunSearch {
             for (RunPlace place : sites.in(uri.substring(0, uri.lastIndexOf('/') + 1))) {
                 if (place.isOf(output)) {
                     addInTheWay(place);
-                } else if (!sinks.isEmpty() && place.isOwn() && writesOnlyTo(sinks, place)) {
-                    addNearby(place);
+                } else if (sinks.isPresent() && place.isOwn()) {
+                    addIfShared(place, sinks.get());
                 }
             }
         } catch (RondoException e) {
@@ -132,13 +137,13 @@ final class RunSearch {
     }
 
     /** Unless users share the directory of runs, another user's run in it may have the same sinks, and so is in the way. */
-    private void withSinks(List<SinkGroup> sinks) throws IOException {
+    private void withSinks(Sinks sinks) throws IOException {
         boolean shared = sites.sharesRunDirectory();
         for (RunPlace place : sites.in(sites.runDirectory())) {
-            if (shared && place.isOwn() && writesOnlyTo(sinks, place)) {
-                addNearby(place);
-            } else if (!shared && (!place.isOwn() || writesOnlyTo(sinks, place))) {
+            if (!shared && (!place.isOwn() || writesOnlyTo(sinks, place))) {
                 addInTheWay(place);
+            } else if (place.isOwn()) {
+                addIfShared(place, sinks);
             }
         }
     }
@@ -152,14 +157,31 @@ final class RunSearch {
         }
     }
 
+    /** A run that is published later would put its older rows over the job's. */
+    private void addIfShared(RunPlace place, Sinks sinks) throws IOException {
+        if (writesOnlyTo(sinks, place)) {
+            addNearby(place);
+        } else if (!found.containsKey(place.id())) {
+            RunLog log = new RunLog(place);
+            Optional<RunRecord> run = log.recordIfReadable().filter(sinks::overlap);
+            if (run.isPresent() && place.isAt(run.get().place()) && !log.isCleaned()) {
+                overlapping.add(place.id());
+                addNearby(place);
+            }
+        }
+    }
+
+    /** Whether the run may well be that of another job, which shares a table. */
+    boolean onlyOverlaps(RunPlace place) {
+        return overlapping.contains(place.id());
+    }
+
     /** Also true without a record, since such a place has only to be removed. */
-    private static boolean writesOnlyTo(List<SinkGroup> sinks, RunPlace place) {
+    private static boolean writesOnlyTo(Sinks sinks, RunPlace place) {
         try {
             Optional<RunRecord> run = new RunLog(place).record();
             return run.isEmpty()
-                    || (!run.get().sinks().isEmpty()
-                            && sinks.containsAll(run.get().sinks().values())
-                            && place.isAt(run.get().place()));
+                    || (sinks.include(run.get()) && place.isAt(run.get().place()));
         } catch (IOException e) {
             return false; // as far as one can tell, it is not in the way
         }
@@ -172,6 +194,7 @@ final class RunSearch {
                 throw RondoException.user("output-reserved", doubt.get() + ".");
             }
             found.putIfAbsent(place.id(), place);
+            overlapping.remove(place.id());
         } else if (place.exists()) {
             foreign.add(place);
         }

@@ -36,6 +36,7 @@ public final class RunStart implements PlanningListener {
     private List<InputSplit> splits;
 
     private boolean incremental;
+    private boolean mirrors;
 
     private boolean readsOutput;
 
@@ -55,6 +56,7 @@ public final class RunStart implements PlanningListener {
         Sinks own = Sinks.of(plan);
         sinks = own.groups();
         finished = recovery.before(directories, own);
+        mirrors = !finished.isEmpty() && own.areMirrors();
         return !finished.isEmpty();
     }
 
@@ -92,7 +94,7 @@ public final class RunStart implements PlanningListener {
 
     /**
      * The end of the dead run that this one would repeat, if that had committed. Running again would then refuse its
-     * directories, or give its sinks all records twice. A job that only overwrites directories does run again, which
+     * directories, or give its sinks all records twice. A job that only mirrors tables or overwrites directories does run again, which
      * does no harm, since a source may have other records in the same splits; but not if it reads one of them, which it
      * would change twice.
      */
@@ -111,7 +113,9 @@ public final class RunStart implements PlanningListener {
         if (incremental) {
             return Optional.empty(); // it was planned from the position that the recovery has published
         }
-        if (finished.isEmpty() || !readsOutput && submission.outputs().stream().allMatch(RunStart::replaces)) {
+        if (finished.isEmpty()
+                || mirrors
+                || !readsOutput && submission.outputs().stream().allMatch(RunStart::replaces)) {
             return Optional.empty();
         }
         if (sinks.isEmpty() && !sites.allExist(submission.outputs())) {

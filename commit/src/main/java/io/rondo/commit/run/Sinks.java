@@ -1,8 +1,10 @@
 package io.rondo.commit.run;
 
+import io.rondo.api.Reject;
 import io.rondo.commit.run.RunRecord.SinkGroup;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.planned.io.Participant;
+import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.recorded.Plans;
@@ -17,12 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
- * The sinks of a program, whose committers run in this process. They can act for another run that has sinks of the same
- * names, since a committer is told its job; so no password needs to be stored.
+ * The sinks of a program, whose committers run in this process. They can act for another run that has the same
+ * targets, since a committer is told its job; so no password needs to be stored.
  */
 public final class Sinks implements AutoCloseable {
     private final JobPlan plan;
@@ -104,7 +108,10 @@ public final class Sinks implements AutoCloseable {
         return groups;
     }
 
-    /** Those that have the names of the run's, by the run's outputs. A URL's parameters may have been mended since. */
+    /**
+     * By the run's outputs: those that have the names of the run's, or else stand-ins for the same targets. With the same
+     * names, a URL's parameters may have been mended since.
+     */
     Map<Integer, Participant> actingFor(RunRecord run) {
         List<Participant> free = new ArrayList<>(Participant.of(plan, run.uniqueName()));
         Map<Integer, Participant> found = new TreeMap<>();
@@ -112,11 +119,45 @@ public final class Sinks implements AutoCloseable {
                 .forEach((output, group) -> free.stream()
                         .filter(participant -> participant.name().equals(group.name()))
                         .findFirst()
+                        .or(() -> standIn(run, group))
                         .ifPresent(participant -> {
                             free.remove(participant);
                             found.put(output, participant);
                         }));
         return found;
+    }
+
+    private Optional<Participant> standIn(RunRecord run, SinkGroup group) {
+        return Participant.standingIn(plan, run.uniqueName(), group.name())
+                .filter(participant ->
+                        WorkDigest.of(participant.identity(group.name())).equals(group.identity()))
+                .findFirst();
+    }
+
+    /** Whether the run has sinks, and all are among these. */
+    boolean include(RunRecord run) {
+        return !run.sinks().isEmpty()
+                && groups().values().containsAll(run.sinks().values());
+    }
+
+    /** Whether the run writes one of the same tables. */
+    boolean overlap(RunRecord run) {
+        Set<String> own =
+                Participant.of(plan, "").stream().flatMap(Participant::targets).collect(Collectors.toSet());
+        return run.sinks().values().stream()
+                .flatMap(group -> standIn(run, group).stream())
+                .flatMap(Participant::targets)
+                .anyMatch(own::contains);
+    }
+
+    /** Whether all outputs are tables that equal their sources after any number of runs. */
+    boolean areMirrors() {
+        return !groups().isEmpty()
+                && plan.outputs().stream()
+                        .filter(output -> output.types().rawValueClass() != Reject.class)
+                        .allMatch(output -> TrackedSink.of(output.destination())
+                                .filter(table -> table.mirrors() && table.effect() != TrackedSink.Effect.ADDS)
+                                .isPresent());
     }
 
     /** Runs a committer's step with the program's class loader, in which it finds its driver. */

@@ -5,6 +5,7 @@ import io.rondo.api.io.Committer;
 import io.rondo.api.io.JointSink;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.iceberg.read.TableSource;
 import io.rondo.iceberg.write.TableCommitter;
@@ -21,7 +22,7 @@ import java.util.Map;
  * orders.write(lake.table("shop.orders").append(Order.class).creatingTable("day(placed)", "country"));
  * }</pre>
  */
-public final class IcebergSink<R> implements JointSink<Object, R>, TrackedSink.Facade {
+public final class IcebergSink<R> implements JointSink<Object, R>, TrackedSink.Facade, SinkFinder {
     private final TableTarget target;
 
     IcebergSink(TableTarget target) {
@@ -128,5 +129,11 @@ public final class IcebergSink<R> implements JointSink<Object, R>, TrackedSink.F
     @Override
     public TrackedSink tracked() {
         return target;
+    }
+
+    /** For the engine. */
+    @Override
+    public List<IcebergSink<R>> sinksOf(String participant) {
+        return target.standIn(participant).map(IcebergSink<R>::new).stream().toList();
     }
 }

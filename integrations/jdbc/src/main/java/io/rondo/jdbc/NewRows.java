@@ -4,9 +4,11 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Increment;
 import io.rondo.api.io.IncrementalSource;
 import io.rondo.api.io.RecordReader;
+import io.rondo.api.io.Sink;
 import io.rondo.api.io.Split;
 import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSource;
 import io.rondo.engine.planned.position.PositionCommands;
 import java.sql.SQLException;
@@ -27,7 +29,7 @@ import java.util.stream.IntStream;
  * @param zone that of the column's times, if the program names it
  */
 record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneId> zone)
-        implements IncrementalSource<Long, R, Split>, TrackedSource {
+        implements IncrementalSource<Long, R, Split>, TrackedSource, SinkFinder {
     /** A position holds the hashes of at most this many rows. */
     private static final int MAX_TIES = 1_000;
 
@@ -52,6 +54,11 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
      * @param repeatable whether a row may be given again in a later run
      */
     private record End(List<String> greatest, boolean over, boolean settled, boolean repeatable) {}
+
+    @Override
+    public List<Sink<?, ?>> sinksOf(String participant) {
+        return all.sinksOf(participant);
+    }
 
     @Override
     public Class<Long> keyType() {

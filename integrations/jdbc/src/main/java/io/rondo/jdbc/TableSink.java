@@ -4,8 +4,11 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.Committer;
 import io.rondo.api.io.JointSink;
+import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.Participant;
+import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
@@ -16,10 +19,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /** A table as a sink. The tables of one URL, however it is spelt, share a committer. */
 record TableSink<R>(Database database, String table, RowType<R> type, WriteMode mode)
-        implements JointSink<Object, R>, TrackedSink {
+        implements JointSink<Object, R>, TrackedSink, SinkFinder {
     private static final String MISSING = "missing";
     private static final String EMPTY = "empty";
     private static final String FILLED = "filled";
@@ -66,6 +70,26 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
         return database.url().isPostgres()
                 ? database.url().canonical()
                 : database.url().withoutPassword();
+    }
+
+    @Override
+    public List<Sink<?, ?>> sinksOf(String participant) {
+        return standIns(
+                database,
+                participant,
+                mode.allowsSkippedRows() ? WriteMode.append().allowingSkippedRows() : WriteMode.append());
+    }
+
+    /** They need no record, and of the mode only its options, since the database has the rows and their {@link Change}. */
+    static List<Sink<?, ?>> standIns(Database database, String participant, WriteMode mode) {
+        String place = " of " + database.url();
+        if (!participant.endsWith(place) || database.dialect() == Dialect.OTHER) {
+            return List.of();
+        }
+        return Pattern.compile(place + Participant.AND, Pattern.LITERAL)
+                .splitAsStream(participant + Participant.AND)
+                .<Sink<?, ?>>map(table -> new TableSink<>(database, table, RowType.untyped(List.of()), mode))
+                .toList();
     }
 
     @Override

@@ -2,9 +2,11 @@ package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.RecordReader;
+import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.formats.row.RowType;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -18,7 +20,7 @@ import java.util.Optional;
  * @param key its expressions; empty for the primary key
  */
 record TableSource<R>(Database database, String table, RowType<R> type, Optional<List<String>> key)
-        implements Source<Long, R, Split> {
+        implements Source<Long, R, Split>, SinkFinder {
     private static final long MAX_SPLITS = 100_000;
     private static final Map<String, String> SQLITE_READ_WRITE = Map.of("open_mode", "2");
 
@@ -181,5 +183,10 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
                 new RowRange.Order(column, true, true),
                 database.snapshot().orElse(""),
                 Optional.empty());
+    }
+
+    @Override
+    public List<Sink<?, ?>> sinksOf(String participant) {
+        return TableSink.standIns(database, participant, WriteMode.append());
     }
 }

@@ -3,6 +3,8 @@ package io.rondo.tests.jdbc;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.testing.database.Clients;
 import io.rondo.testing.database.MariaDb;
 import io.rondo.testing.postgres.Postgres;
@@ -13,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** One database of each kind, started when it is first asked for. */
-final class Databases implements AutoCloseable {
+public final class Databases implements AutoCloseable {
     enum Kind {
         POSTGRES,
         MARIADB,
@@ -60,6 +62,14 @@ final class Databases implements AutoCloseable {
             case MARIADB -> mariaDb().client("etl", "SET time_zone = '+00:00', sql_mode = '';" + statements);
             case SQLITE -> Clients.sqlite(sqlite(), statements);
         };
+    }
+
+    /** All rows of a table, whose files are local if it has any. */
+    public static <R> List<R> all(Source<Long, R, ?> source) throws Exception {
+        JobStorages.Use storages = JobStorages.use(uri -> new LocalStorage());
+        try (storages) {
+            return bySplit(source, 1_000_000).stream().flatMap(List::stream).toList();
+        }
     }
 
     /** The values of each split, if a split has this many rows. */

@@ -2,12 +2,14 @@ package io.rondo.iceberg.catalog;
 
 import io.rondo.api.IllegalPlan;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.iceberg.catalog.TableIdentifier;
 
 /** A table's name in a catalog. Its {@link #toString} has no secrets, and is equal in all processes. */
 public record TableAddress(CatalogAddress catalog, List<String> parts) {
+    private static final String KIND = "Iceberg table ";
     private static final Pattern PART = Pattern.compile("`([^`\0]+)`|([^.`\0]+)");
     private static final Pattern NAME = Pattern.compile("(?:%1$s)(?:\\.(?:%1$s))+".formatted(PART));
 
@@ -23,6 +25,16 @@ public record TableAddress(CatalogAddress catalog, List<String> parts) {
                         .toList());
     }
 
+    /** The table of the same catalog whose {@link #toString} begins a text, before this delimiter. */
+    public Optional<TableAddress> siblingIn(String text, String delimiter) {
+        int end = text.indexOf(" of " + catalog + delimiter, KIND.length());
+        return text.startsWith(KIND) && end > 0
+                ? Optional.of(text.substring(KIND.length(), end))
+                        .filter(NAME.asMatchPredicate())
+                        .map(name -> of(catalog, name))
+                : Optional.empty();
+    }
+
     public TableIdentifier identifier() {
         return TableIdentifier.of(parts.toArray(String[]::new));
     }
@@ -36,6 +48,6 @@ public record TableAddress(CatalogAddress catalog, List<String> parts) {
 
     @Override
     public String toString() {
-        return "Iceberg table " + name() + " of " + catalog;
+        return KIND + name() + " of " + catalog;
     }
 }

@@ -400,7 +400,9 @@ public final class TableCommitter implements Committer {
 
     private void clean(Table table, Optional<Prepared> published) throws Exception {
         JobFiles files = JobFiles.data(table, job);
-        files.delete(sinks.stream().map(TableTarget::reservation).toList());
+        files.delete(files.names().stream()
+                .filter(name -> name.startsWith(TableTarget.RESERVATION))
+                .toList());
         String winner = table.properties().get(publishedProperty());
         JobManifests manifests = new JobManifests(table, job);
         if (winner != null) {

@@ -241,6 +241,13 @@ public record TableTarget(
         return address + " (" + row.javaClass().getSimpleName() + ")";
     }
 
+    /** For the sinks with these names, if they are of this catalog. Their receipt has all else that publishing needs. */
+    public Optional<TableTarget> standIn(String names) {
+        return address.siblingIn(names, " (")
+                .map(other ->
+                        new TableTarget(other, row, Mode.APPEND, creation, Optional.empty(), branch, Columns.KEPT));
+    }
+
     /** Equal for sinks that name one table alike. It may hold the secrets of a URL. */
     public String group() {
         Map<String, String> properties = new TreeMap<>();

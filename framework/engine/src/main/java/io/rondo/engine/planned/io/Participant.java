@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The sinks of a job that share a committer: one sink, or a group of joint ones. Each step makes a new committer and
@@ -24,6 +25,9 @@ import java.util.stream.Collectors;
 public final class Participant {
     /** Limits what writers and committers return, since manifests and the journal hold it. */
     public static final int MAX_RECEIPT_BYTES = 1024;
+
+    /** Stands between the names of its sinks. */
+    public static final String AND = " and ";
 
     private final String job;
     private final List<Integer> outputs = new ArrayList<>();
@@ -52,6 +56,20 @@ public final class Participant {
         return List.copyOf(groups.values());
     }
 
+    /** Those by which a plan's databases and catalogs could finish another job's participant of this name. */
+    public static Stream<Participant> standingIn(JobPlan plan, String job, String name) {
+        return Stream.<Object>concat(
+                        plan.outputs().stream().map(OutputPlan::destination),
+                        plan.inputs().stream().map(InputPlan::origin))
+                .filter(SinkFinder.class::isInstance)
+                .map(finder -> {
+                    Participant participant = new Participant(job);
+                    participant.sinks.addAll(((SinkFinder) finder).sinksOf(name));
+                    return participant;
+                })
+                .filter(participant -> !participant.sinks.isEmpty());
+    }
+
     /** Lets each sink of a plan {@linkplain Sink#check refuse} the job. */
     public static void check(JobPlan plan) {
         List<Origin<?, ?>> inputs =
@@ -72,7 +90,7 @@ public final class Participant {
 
     /** The names of its sinks. */
     public String name() {
-        return sinks.stream().map(Sink::name).collect(Collectors.joining(" and "));
+        return sinks.stream().map(Sink::name).collect(Collectors.joining(AND));
     }
 
     /**
@@ -80,9 +98,22 @@ public final class Participant {
      * It is equal in all processes, and may hold secrets.
      */
     public String identity() {
-        Sink<?, ?> first = sinks.get(0);
-        String group = first instanceof JointSink<?, ?> joint && joint.group() instanceof String text ? text : "";
-        return first.getClass().getName() + "\n" + name() + "\n" + group;
+        return identity(name());
+    }
+
+    /** The identity that it would have under another name. */
+    public String identity(String name) {
+        return sinks.get(0).getClass().getName() + "\n" + name + "\n" + groupOf(sinks.get(0));
+    }
+
+    private static String groupOf(Sink<?, ?> sink) {
+        return sink instanceof JointSink<?, ?> joint && joint.group() instanceof String text ? text : "";
+    }
+
+    /** Tells apart the tables that it writes. They may hold secrets. */
+    public Stream<String> targets() {
+        return sinks.stream()
+                .flatMap(sink -> TrackedSink.of(sink).map(table -> table.target() + "\n" + groupOf(sink)).stream());
     }
 
     public void reserve(long call) {
