@@ -9,6 +9,8 @@ import static io.rondo.iceberg.TableReadingTest.refused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.io.Attempt;
+import io.rondo.api.io.SinkWriter;
 import io.rondo.formats.row.Column;
 import io.rondo.iceberg.Lake.Job;
 import java.io.IOException;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
@@ -357,5 +360,43 @@ class TableUpsertTest {
         if (compacts) {
             compact();
         }
+    }
+
+    /** The receipt of a task with so many further keys that it searches for them itself. */
+    private static String largeTask(IcebergSink<Event> sink, int task, String... events) throws Exception {
+        try (SinkWriter<Object, Event> writer = sink.open(new Attempt("large", task, 1, Event.class))) {
+            for (long id = 100; id < 10_100; id++) {
+                writer.write(null, new Event(id * 10 + task, null, 0L, true));
+            }
+            for (Event event : events(events)) {
+                writer.write(null, event);
+            }
+            return writer.prepare();
+        }
+    }
+
+    @Test
+    void largeTasksSearchForTheirOwnKeys() throws Exception {
+        create(2);
+        append("1 old 1", "2 old 5", "3 old 9", "4 old 1", "1000 old 0", "1001 old 0");
+        Path searched = Lake.path(
+                Lake.files(lake.load("t"), Expressions.alwaysTrue()).get(0).location());
+        append("3 old 9");
+        IcebergSink<Event> sink = sink().keepingNewer("version");
+        sink.committer("large", 1).reserve();
+        List<String> tasks = List.of(
+                largeTask(sink, 0, "1 a 2", "2 a 3", "2 a 3", "3 a 3", "5 a 1"),
+                largeTask(sink, 1, "2 b 6", "3 b 4", "5 - 2", "6 b 1"));
+        List<String> clashing = List.of(tasks.get(0), tasks.get(1), largeTask(sink, 2, "6 c 1"));
+        Path hidden = Files.move(searched, directory.resolve("hidden"));
+        TableReadingTest.refused(
+                "same key and version", () -> sink.committer("large", 2).prepare(clashing));
+        sink.committer("large", 3).prepare(tasks);
+        Files.move(hidden, searched);
+        append("1 late 1");
+        String receipt = sink.committer("large", 4).prepare(tasks);
+        sink.committer("large", 5).publish(receipt);
+        sink.committer("large", 6).clean(Optional.of(receipt));
+        assertRows("1 a 2", "2 b 6", "3 old 9", "4 old 1", "6 b 1");
     }
 }

@@ -59,9 +59,16 @@ public final class KeyIndex<V> {
         this.filter = new long[(int) Long.highestOneBit(words)];
     }
 
-    /** Adds the rows whose digests pass a test of their lower 16 bits. The batch keeps only these. */
+    /** The bytes that an index may take, if so many are filled at once, and at least one on each core. */
+    public static long memoryAmong(int indexes) {
+        return Runtime.getRuntime().maxMemory()
+                / 4
+                / Math.max(indexes, Runtime.getRuntime().availableProcessors());
+    }
+
+    /** Adds the rows whose digests pass a test. The batch keeps only these. */
     public void add(StoredBatch batch, LongPredicate share, Merger<V> merger) throws IOException {
-        long[] digests = digests(batch);
+        long[] digests = digests(batch, width);
         int kept = 0;
         for (int i = 0; i < batch.count; i++) {
             if (share.test(digests[i])) {
@@ -87,7 +94,7 @@ public final class KeyIndex<V> {
 
     /** Visits the rows whose keys are here. The batch keeps hardly any other. */
     public void find(StoredBatch batch, Visitor<V> visitor) throws IOException {
-        long[] digests = digests(batch);
+        long[] digests = digests(batch, width);
         int kept = 0;
         for (int i = 0; i < batch.count; i++) {
             long bits = bits(digests[i]);
@@ -139,7 +146,7 @@ public final class KeyIndex<V> {
     }
 
     /** By the places of the rows in the batch's list. They do not depend on the form of a column. */
-    private long[] digests(StoredBatch batch) throws IOException {
+    public static long[] digests(StoredBatch batch, int width) throws IOException {
         long[] digests = new long[batch.count];
         for (int index = 0; index < width; index++) {
             Column column = batch.column(index);

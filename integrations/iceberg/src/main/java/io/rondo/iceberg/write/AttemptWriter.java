@@ -10,6 +10,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -18,9 +19,10 @@ import org.apache.iceberg.Table;
 
 /**
  * Writes the data files of one attempt, one after the other, and a list of them. It holds no connection to the catalog.
- * Its receipt is empty if there was no row, and otherwise the table's UUID and the name of the list.
+ * Its receipt is empty if there was no row, and otherwise the table's UUID, the name of the list, and perhaps
+ * {@link TaskSearches.Part#searched}.
  */
-class AttemptWriter<R> implements SinkWriter<Object, R> {
+class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
     final ColumnMapping columns;
     final TableTarget target;
 
@@ -37,6 +39,7 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
 
     private String partition = "";
     private int begun;
+    private long rows;
     private OpenFile file;
     private OpenFile marked;
     private DataOutputStream list;
@@ -139,6 +142,7 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
             list = new DataOutputStream(files.create(listFile()));
         }
         written.appendTo(list);
+        rows += written.rows();
     }
 
     public void begin(String next) throws Exception {
@@ -155,6 +159,7 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
     @Override
     public String prepare() throws Exception {
         requireIntact();
+        Optional<String> searched;
         try {
             finishFile();
             if (marked != null) {
@@ -165,12 +170,15 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
             }
             WrittenFile.end(list);
             list.close();
+            searched = target.mode() == Mode.UPSERT
+                    ? TaskSearches.inTask(target, files, listFile(), rows)
+                    : Optional.empty();
             TableCommitter.requireReservation(files, target);
         } catch (IOException | RuntimeException e) {
             throw failed(e);
         }
         prepared = true;
-        return table + " " + listFile();
+        return table + " " + listFile() + searched.map(" "::concat).orElse("");
     }
 
     /** Removes the files unless they are prepared, since the job may have been cleaned already. */
@@ -195,7 +203,7 @@ class AttemptWriter<R> implements SinkWriter<Object, R> {
 
     private void removeFiles() throws IOException {
         files.delete(IntStream.range(0, begun).mapToObj(this::dataFile).toList());
-        files.delete(List.of(listFile(), prefix + WrittenFile.MARKED));
+        files.delete(List.of(listFile(), listFile() + TaskSearches.SUFFIX, prefix + WrittenFile.MARKED));
         if (!files.has(target.reservation())) {
             files.removeIfEmpty();
         }

@@ -1,6 +1,7 @@
 package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.read.KeyIndex;
@@ -10,6 +11,7 @@ import io.rondo.iceberg.read.StoredRows;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,8 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.PartitionSpec;
@@ -39,6 +43,7 @@ import org.apache.iceberg.types.Types.NestedField;
  */
 final class KeySearch {
     private static final long MAX_BYTES = 512 << 20;
+    private static final int DIGEST_BYTES = 20;
     private static final int MAX_SHARE_BITS = 16;
     private static final int SHOWN_CHARACTERS = 80;
 
@@ -60,6 +65,21 @@ final class KeySearch {
     private final StoredRows oldRows;
     private final ManifestThreads threads;
     private final long memory;
+
+    /**
+     * The keys whose digests end in certain bits, and pass a test.
+     *
+     * @param keys about how many they are
+     */
+    private record Share(int bits, long end, LongPredicate wanted, long keys) {
+        boolean has(long digest) {
+            return (digest & ((1L << bits) - 1)) == end && wanted.test(digest);
+        }
+
+        Share half(long bit) {
+            return new Share(bits + 1, end | (bit << bits), wanted, keys / 2);
+        }
+    }
 
     /** A file, and what has been found in it. */
     private final class Searched {
@@ -106,9 +126,10 @@ final class KeySearch {
             this.version = version;
         }
 
-        /** Drops the older of two rows. */
+        /** Drops the older of two rows. Of equals, the searches of all tasks keep the same. */
         synchronized void meet(Searched other, int otherPosition, Object otherVersion) {
-            if (compare(otherVersion, version) > 0) {
+            int order = compare(otherVersion, version);
+            if (order > 0 || (order == 0 && other.file.location().compareTo(file.file.location()) < 0)) {
                 file.drop(position);
                 file = other;
                 position = otherPosition;
@@ -175,18 +196,45 @@ final class KeySearch {
         return bounds;
     }
 
+    /** What is found in these files, and in the job's own. */
+    Map<String, OldRows.Finding> in(List<LiveFile> files) throws IOException {
+        List<Searched> own = ownFiles();
+        List<Searched> old =
+                files.stream().map(file -> new Searched(file, false)).toList();
+        if (old.isEmpty()) {
+            forRepeated(own, index -> {});
+        } else {
+            forShares(
+                    own,
+                    new Share(0, 0, digest -> true, rowsOf(own)),
+                    index -> threads.forEach(old, file -> search(index, file)));
+        }
+        return findings(own, old);
+    }
+
     /**
-     * What is found in these files, and in the job's own.
+     * The job's rows of which it has newer ones.
      *
      * @throws IllegalPlan if the job has two rows for a key, and neither is newer
      */
-    Map<String, OldRows.Finding> in(List<LiveFile> files) throws IOException {
-        List<Searched> own = new ArrayList<>();
-        job.files().forEach(file -> own.add(own(file, false)));
-        job.marked().forEach(file -> own.add(own(file, true)));
-        List<Searched> old =
-                files.stream().map(file -> new Searched(file, false)).toList();
-        search(own, old, 0, 0);
+    Map<String, OldRows.Finding> amongOwn() throws IOException {
+        List<Searched> own = ownFiles();
+        forRepeated(own, this::refuseRepeated);
+        return findings(own, List.of());
+    }
+
+    private List<Searched> ownFiles() {
+        return Stream.concat(
+                        job.files().stream().map(file -> own(file, false)),
+                        job.marked().stream().map(file -> own(file, true)))
+                .toList();
+    }
+
+    private static long rowsOf(List<Searched> files) {
+        return files.stream().mapToLong(each -> each.file.file().recordCount()).sum();
+    }
+
+    private static Map<String, OldRows.Finding> findings(List<Searched> own, List<Searched> old) {
         Map<String, OldRows.Finding> findings = new HashMap<>();
         Stream.concat(own.stream(), old.stream())
                 .forEach(each -> findings.put(
@@ -199,34 +247,69 @@ final class KeySearch {
         return new Searched(new LiveFile(file, PartitionSpec.unpartitioned(), List.of()), marked);
     }
 
-    /** For the keys whose digests end in these bits. */
-    private void search(List<Searched> own, List<Searched> old, int bits, long share) throws IOException {
-        Optional<KeyIndex<Newest>> index = load(own, bits, share);
-        if (index.isEmpty()) {
-            search(own, old, bits + 1, share);
-            search(own, old, bits + 1, share | (1L << bits));
-        } else {
-            refuseRepeated(index.get());
-            threads.forEach(old, file -> search(index.get(), file));
+    /** Loads only the keys whose digests occur twice. Digests take a tenth of the memory, even while they are sorted. */
+    private void forRepeated(List<Searched> own, ManifestThreads.Work<KeyIndex<Newest>> work) throws IOException {
+        int bits = Long.SIZE - Long.numberOfLeadingZeros(rowsOf(own) * DIGEST_BYTES / memory);
+        for (long end = 0; end < (1L << bits); end++) {
+            long[] repeated = repeatedDigests(own, new Share(bits, end, digest -> true, 0));
+            if (repeated.length > 0) {
+                forShares(
+                        own,
+                        new Share(bits, end, digest -> Arrays.binarySearch(repeated, digest) >= 0, repeated.length),
+                        work);
+            }
         }
     }
 
+    private long[] repeatedDigests(List<Searched> own, Share share) throws IOException {
+        BoundedWait pass = new BoundedWait();
+        try (pass) {
+            LongStream.Builder digests = LongStream.builder();
+            for (Searched file : own) {
+                keys.read(
+                        file.file,
+                        batch -> LongStream.of(KeyIndex.digests(batch, width))
+                                .filter(share::has)
+                                .forEach(digests));
+            }
+            long[] all = digests.build().toArray();
+            Arrays.sort(all);
+            return IntStream.range(1, all.length)
+                    .filter(i -> all[i] == all[i - 1] && (i == 1 || all[i] != all[i - 2]))
+                    .mapToLong(i -> all[i])
+                    .toArray();
+        }
+    }
+
+    /** Each pass has a time limit of its own, so that a search which gets on does not count as hung. */
+    private void forShares(List<Searched> own, Share share, ManifestThreads.Work<KeyIndex<Newest>> work)
+            throws IOException {
+        BoundedWait pass = new BoundedWait();
+        try (pass) {
+            Optional<KeyIndex<Newest>> index = load(own, share);
+            if (index.isPresent()) {
+                work.on(index.get());
+                return;
+            }
+        }
+        forShares(own, share.half(0), work);
+        forShares(own, share.half(1), work);
+    }
+
     /** Empty if the keys are too many. */
-    private Optional<KeyIndex<Newest>> load(List<Searched> own, int bits, long share) throws IOException {
-        long limit = bits < MAX_SHARE_BITS ? memory : Long.MAX_VALUE;
-        long rows =
-                own.stream().mapToLong(each -> each.file.file().recordCount()).sum() >> bits;
+    private Optional<KeyIndex<Newest>> load(List<Searched> own, Share share) throws IOException {
+        long limit = share.bits < MAX_SHARE_BITS ? memory : Long.MAX_VALUE;
+        long rows = share.keys;
         if (rows * KeyIndex.ENTRY_BYTES > limit) {
             return Optional.empty();
         }
         KeyIndex<Newest> index = new KeyIndex<>(width, rows);
-        long mask = (1L << bits) - 1;
         for (Searched file : own) {
             keys.read(file.file, batch -> {
                 if (index.bytes() <= limit) {
                     index.add(
                             batch,
-                            digest -> (digest & mask) == share,
+                            share::has,
                             (row, present) ->
                                     newer(present, new Newest(file, batch.position(row), version(batch, row))));
                 }

@@ -60,6 +60,14 @@ record OldRows(Upsert.Columns key, Map<String, Finding> findings) {
         return new OldRows(key, all);
     }
 
+    /** Adds what a search for some of the keys has found in the files that are listed here. */
+    void add(OldRows part) {
+        part.findings.forEach((location, found) -> findings.computeIfPresent(location, (same, known) -> {
+            known.dropped.or(found.dropped);
+            return found.newerUnder.isEmpty() ? known : new Finding(known.dropped, found.newerUnder);
+        }));
+    }
+
     static String digestOfDeletes(LiveFile file) {
         String names = file.deletes().stream()
                 .map(delete -> delete.location() + " " + delete.contentOffset())

@@ -47,6 +47,10 @@ record Publication(Mode mode, List<DataFile> files, List<DataFile> marked) {
             Overwrites.requireOnePartitioning(
                     table, parent, written.stream().map(WrittenFile::spec).collect(Collectors.toSet()));
         }
+        return unchecked(mode, written, table, directory);
+    }
+
+    static Publication unchecked(Mode mode, List<WrittenFile> written, Table table, JobFiles directory) {
         return new Publication(
                 mode,
                 written.stream()

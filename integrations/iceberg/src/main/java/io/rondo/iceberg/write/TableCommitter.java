@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -31,7 +30,7 @@ import org.apache.iceberg.Table;
 import org.apache.iceberg.Transaction;
 import org.apache.iceberg.UpdateProperties;
 import org.apache.iceberg.exceptions.CommitFailedException;
-import org.apache.iceberg.types.Types.NestedField;
+import org.apache.iceberg.exceptions.NotAuthorizedException;
 
 /**
  * Commits what a job's sinks have written to one table, as one snapshot.
@@ -211,12 +210,17 @@ public final class TableCommitter implements Committer {
     private Prepared prepare(Table table, Mode mode, List<String> receipts, List<Integer> dropped) throws Exception {
         JobFiles files = JobFiles.data(table, job);
         requireReservation(files, first);
-        List<WrittenFile> chosen = new ArrayList<>();
+        List<TaskSearches.Part> parts = new ArrayList<>();
         for (String receipt : receipts) {
             String[] words = receipt.split(" ", -1);
             requireSame(table, UUID.fromString(words[0]));
-            chosen.addAll(WrittenFile.readAll(files.open(words[1])));
+            parts.add(new TaskSearches.Part(
+                    words[1],
+                    WrittenFile.readAll(files.open(words[1])),
+                    Stream.of(words).skip(2).findFirst()));
         }
+        List<WrittenFile> chosen =
+                parts.stream().flatMap(part -> part.files().stream()).toList();
         Snapshot parent = first.branch().head(table);
         Publication publication = Publication.of(mode, chosen, table, parent, files);
         if (mode.overwrites()) {
@@ -229,7 +233,7 @@ public final class TableCommitter implements Committer {
                     dropped.stream().map(String::valueOf).collect(Collectors.joining(" ")));
         }
         if (mode == Mode.UPSERT) {
-            findOldRows(table, publication).writeTo(files.create(prepared.oldRows()));
+            new TaskSearches(table, sinks, files).combine(parts).writeTo(files.create(prepared.oldRows()));
         }
         try (DataOutputStream list = new DataOutputStream(files.create(prepared.list()))) {
             for (WrittenFile file : chosen) {
@@ -248,19 +252,6 @@ public final class TableCommitter implements Committer {
             throw notApplied("the property " + property(call));
         }
         return prepared;
-    }
-
-    private OldRows findOldRows(Table table, Publication publication) throws IOException {
-        Upsert.Columns key = first.key(table);
-        List<NestedField> unwritten = sinks.stream()
-                .flatMap(sink -> sink.unwritten(table).stream())
-                .distinct()
-                .toList();
-        try (ManifestThreads threads = new ManifestThreads()) {
-            KeySearch search = new KeySearch(table, publication, key, unwritten, threads, KeySearch.usualMemory());
-            return new OldRows(key, Map.of())
-                    .updated(search, search.candidates(first.branch().scan(table)));
-        }
     }
 
     /** The snapshot that the last call of reserve saw, which is the one that succeeded. Null if there was none. */

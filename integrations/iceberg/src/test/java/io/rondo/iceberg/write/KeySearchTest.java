@@ -1,7 +1,9 @@
 package io.rondo.iceberg.write;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.rondo.api.IllegalPlan;
 import io.rondo.iceberg.ForeignFiles;
 import io.rondo.iceberg.TestCatalog;
 import io.rondo.iceberg.catalog.ManifestThreads;
@@ -60,6 +62,11 @@ class KeySearchTest {
             assertEquals(
                     List.of(thirds(), thirds()),
                     both.stream().map(updated::droppedFrom).toList());
+            Publication repeated = new Publication(
+                    Mode.UPSERT,
+                    List.of(job.files().get(0), files.data(rows(2999)).build()),
+                    List.of());
+            assertThrows(IllegalPlan.class, new KeySearch(table, repeated, KEY, List.of(), threads, 50_000)::amongOwn);
         }
     }
 }
