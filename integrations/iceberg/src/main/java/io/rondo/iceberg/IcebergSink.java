@@ -7,6 +7,7 @@ import io.rondo.api.io.Origin;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSink;
+import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.iceberg.read.TableSource;
 import io.rondo.iceberg.write.TableCommitter;
 import io.rondo.iceberg.write.TableTarget;
@@ -22,7 +23,7 @@ import java.util.Map;
  * orders.write(lake.table("shop.orders").append(Order.class).creatingTable("day(placed)", "country"));
  * }</pre>
  */
-public final class IcebergSink<R> implements JointSink<Object, R>, TrackedSink.Facade, SinkFinder {
+public final class IcebergSink<R> implements JointSink<Object, R>, TrackedSink.Facade, SinkFinder, RefusingSink {
     private final TableTarget target;
 
     IcebergSink(TableTarget target) {

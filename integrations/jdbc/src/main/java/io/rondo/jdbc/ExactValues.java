@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /** Fits numbers and text to a column, or throws a {@link BadValue} where the database would round or cut them. */
 final class ExactValues {
@@ -16,6 +17,9 @@ final class ExactValues {
     private static final int MAX_WHOLE_DIGITS = 1000;
 
     static final NestedJson JSON = new NestedJson(ExactValues::text);
+
+    private static final Map<String, Integer> WHOLE_BITS =
+            Map.of("tinyint", 8, "smallint", 16, "mediumint", 24, "int", 32, "integer", 32, "bigint", 64);
 
     private ExactValues() {}
 
@@ -64,6 +68,26 @@ final class ExactValues {
         }
         BigInteger whole = scaled(value, number, 0, column).toBigInteger();
         return whole.bitLength() < Long.SIZE ? (Number) whole.longValue() : whole;
+    }
+
+    /** @param value as {@link #whole} or {@link #decimal} has made it for the column */
+    static void requireInRange(Number value, SqlType column) {
+        boolean fits;
+        if (value instanceof BigDecimal number) {
+            fits = column.size() < 0
+                    || number.signum() == 0
+                    || number.precision() - number.scale() <= column.size() - column.scale();
+        } else {
+            Integer bits = WHOLE_BITS.get(column.kind());
+            BigInteger whole = value instanceof BigInteger large ? large : BigInteger.valueOf(value.longValue());
+            fits = bits == null
+                    || (column.name().contains("unsigned")
+                            ? whole.signum() >= 0 && whole.bitLength() <= bits
+                            : whole.bitLength() < bits);
+        }
+        if (!fits) {
+            throw unfit(value, column, "Widen the column");
+        }
     }
 
     static BigDecimal decimal(Object value, int scale, SqlType column) {

@@ -3,17 +3,21 @@ package io.rondo.jdbc;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
+import io.rondo.engine.recorded.reject.RefusingSink;
+import io.rondo.engine.recorded.reject.RowText;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Sends an attempt's rows to a staging table. Each batch is committed, so no transaction lasts as long as a task. */
-final class StagingWriter<R> implements SinkWriter<Object, R> {
-    private record EncodedColumn(int field, String quoted, UnaryOperator<Object> encoder) {}
+final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
+    private record EncodedColumn(
+            int field, String quoted, SqlType type, boolean inKey, UnaryOperator<Object> encoder) {}
 
     /** What the staging table asks of the rows. */
     private record Layout(List<EncodedColumn> columns, Batch batch) {}
@@ -27,6 +31,7 @@ final class StagingWriter<R> implements SinkWriter<Object, R> {
     private final Object[] values;
     private final Batch batch;
     private final long attempt;
+    private final boolean hasRanges;
     private long rows;
     private long sentRows;
     private boolean inDoubt;
@@ -34,6 +39,7 @@ final class StagingWriter<R> implements SinkWriter<Object, R> {
     private StagingWriter(Link link, JdbcUrl url, StagingTable staging, Attempt attempt, Layout layout) {
         this.link = link;
         this.url = url;
+        this.hasRanges = url.dialect() != Dialect.SQLITE;
         this.job = attempt.job();
         this.staging = staging;
         this.type = staging.type();
@@ -57,11 +63,16 @@ final class StagingWriter<R> implements SinkWriter<Object, R> {
 
     private static Layout layout(Server server, StagingTable staging) throws SQLException {
         List<EncodedColumn> columns = new ArrayList<>();
+        List<Integer> key = StagingTable.fields(staging.type(), staging.mode().key());
         List<StagingTable.Column> staged = staging.columns(server);
         for (StagingTable.Column column : staged) {
             RowType.Field field = staging.type().fields().get(column.field());
-            columns.add(
-                    new EncodedColumn(column.field(), column.quoted(), server.encoder(column.type(), field.type())));
+            columns.add(new EncodedColumn(
+                    column.field(),
+                    column.quoted(),
+                    column.type(),
+                    key.contains(column.field()),
+                    server.encoder(column.type(), field.type())));
         }
         return new Layout(columns, server.newBatch(staging.name(), staged));
     }
@@ -78,13 +89,40 @@ final class StagingWriter<R> implements SinkWriter<Object, R> {
                 values[i] = value == null ? null : columns[i].encoder().apply(value);
             } catch (BadValue e) {
                 throw new IllegalPlan(
-                        "A row cannot be written: " + e.in(columns[i].quoted()).getMessage() + ".", e);
+                        "A row cannot be written: " + e.in(columns[i].quoted()).getMessage() + "."
+                                + RowText.line(RowText.of(row)),
+                        e);
             }
         }
         batch.add(attempt, values);
         rows++;
         if (batch.isFull()) {
             flush();
+        }
+    }
+
+    @Override
+    public Optional<RefusingSink.Refusal> refusalOf(Object row) {
+        if (!type.javaClass().isInstance(row)) {
+            return Optional.empty(); // the program's mistake, and not the row's
+        }
+        for (EncodedColumn column : columns) {
+            try {
+                check(column, type.get(row, column.field()));
+            } catch (BadValue e) {
+                return Optional.of(new RefusingSink.Refusal(
+                        type.fields().get(column.field()).name(), e.getMessage()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Also finds what writing leaves to the server, which would refuse the whole batch. */
+    private void check(EncodedColumn column, Object value) {
+        if (value == null && column.inKey()) {
+            throw new BadValue("it has a null in its key");
+        } else if (value != null && column.encoder().apply(value) instanceof Number number && hasRanges) {
+            ExactValues.requireInRange(number, column.type());
         }
     }
 

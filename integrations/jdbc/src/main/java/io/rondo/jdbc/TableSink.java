@@ -10,6 +10,7 @@ import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSink;
+import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.formats.row.ScalarType.Kind;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
 
 /** A table as a sink. The tables of one URL, however it is spelt, share a committer. */
 record TableSink<R>(Database database, String table, RowType<R> type, WriteMode mode)
-        implements JointSink<Object, R>, TrackedSink, SinkFinder {
+        implements JointSink<Object, R>, TrackedSink, SinkFinder, RefusingSink {
     private static final String MISSING = "missing";
     private static final String EMPTY = "empty";
     private static final String FILLED = "filled";

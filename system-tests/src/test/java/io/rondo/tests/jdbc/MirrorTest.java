@@ -15,8 +15,6 @@ import io.rondo.base.log.ProcessLog;
 import io.rondo.client.JobFailed;
 import io.rondo.client.JobResult;
 import io.rondo.client.Rondo;
-import io.rondo.engine.data.disk.LocalStorage;
-import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.formats.row.Column;
 import io.rondo.iceberg.Iceberg;
 import io.rondo.iceberg.IcebergTable;
@@ -24,14 +22,17 @@ import io.rondo.jdbc.Jdbc;
 import io.rondo.jdbc.WriteMode;
 import io.rondo.testing.database.Clients;
 import io.rondo.tests.jdbc.Databases.Kind;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -117,13 +118,9 @@ class MirrorTest extends ReadDatabases {
     }
 
     private static <R> List<R> rows(Source<Long, R, ?> source) throws Exception {
-        JobStorages.Use storages = JobStorages.use(uri -> new LocalStorage());
-        try (storages) {
-            return Databases.bySplit(source, 1_000_000).stream()
-                    .flatMap(List::stream)
-                    .sorted(Comparator.comparing(Object::toString))
-                    .toList();
-        }
+        return Databases.all(source).stream()
+                .sorted(Comparator.comparing(Object::toString))
+                .toList();
     }
 
     private void assertCopied(String table, Class<?> type) throws Exception {
@@ -322,5 +319,38 @@ class MirrorTest extends ReadDatabases {
         }
         run(program);
         assertCopied("twin", Id.class);
+    }
+
+    record Value(int id, String text, long number, LocalDate day) {}
+
+    @Test
+    void valuesThatATargetRefusesAreRejects() throws Exception {
+        createItems(Kind.POSTGRES);
+        sql(Kind.POSTGRES, "CREATE TABLE twin (id int, text text, number int, day date)");
+        List<Value> values = List.of(
+                new Value(1, "a", 1, null),
+                new Value(2, "\0", 1, null),
+                new Value(3, "c", 1L << 31, null),
+                new Value(4, "d", 1, LocalDate.MAX));
+        Consumer<Plan> both = plan -> plan.createDataset(values, Value.class)
+                .write(shop.table("twin", Value.class, WriteMode.replaceAll()))
+                .write(lakeTable("twin").overwrite(Value.class).creatingTable("id"));
+        assertSays("Value[id=2", assertThrows(JobFailed.class, () -> run(both)));
+        Path bad = directory.resolve("bad");
+        var job = rondo.job(Current.class).setting("rondo.rejects", bad.toString());
+        job.submit().await();
+        assertEquals(List.of(values.get(0), values.get(3)), rows(shop.rows("twin", Value.class)));
+        assertEquals(values.subList(0, 3), rows(lakeTable("twin").read(Value.class)));
+        try (Stream<Path> files = Files.list(bad)) {
+            List<String> lines = Files.readAllLines(
+                    files.filter(file -> file.getFileName().toString().startsWith("part"))
+                            .findAny()
+                            .orElseThrow());
+            assertEquals(3, lines.size());
+            assertTrue(lines.get(2).contains("\"day\"") && lines.get(2).contains("db.twin"), lines::toString);
+        }
+        assertThrows(
+                JobFailed.class,
+                () -> job.setting("rondo.max-rejects", "2").submit().await());
     }
 }

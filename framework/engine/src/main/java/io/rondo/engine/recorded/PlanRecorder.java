@@ -25,6 +25,7 @@ import io.rondo.engine.recorded.graph.StateScope;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.engine.recorded.graph.TaskBinding;
+import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.engine.recorded.reject.TappedInput;
 import io.rondo.plan.format.GeneratedRecords;
 import java.time.Instant;
@@ -42,6 +43,8 @@ import java.util.function.Function;
 
 /** Records the steps of a program and makes a {@link JobPlan} of them. */
 final class PlanRecorder implements Plan {
+    private static final String SCREENS_SINKS = "rondo.screens-sinks";
+
     /** In the order of the program. */
     private final List<Step> steps = new ArrayList<>();
 
@@ -294,10 +297,17 @@ final class PlanRecorder implements Plan {
 
         writes++;
         addOutput(writes == 1 ? "main" : "main-" + writes, true, sink, flow.types(), directory);
+        int output = outputs.size() - 1;
         Flow written = sink instanceof Output<?, ?> files && files.singleFile()
                 ? WholeDatasetSteps.inTurn("asFile", flow, Long.MAX_VALUE)
                 : flow;
-        written.then("write", new Action.Write(outputs.size() - 1), flow.types(), directory.orElse(null));
+        // A job of 0.4.0 keeps the plan that its submitter has recorded.
+        if (sink instanceof RefusingSink
+                && rejects.hasOutput()
+                && Boolean.parseBoolean(fixed(SCREENS_SINKS, any -> Boolean.toString(traced)))) {
+            written = rejects.screened(flow, sink.name(), () -> binding.judge(output));
+        }
+        written.then("write", new Action.Write(output), flow.types(), directory.orElse(null));
     }
 
     /** Adds a named output, which takes the records of a step too. */

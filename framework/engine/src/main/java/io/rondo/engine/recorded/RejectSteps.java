@@ -6,6 +6,7 @@ import io.rondo.api.Input;
 import io.rondo.api.Output;
 import io.rondo.api.Reject;
 import io.rondo.api.RejectLimit;
+import io.rondo.api.SaveMode;
 import io.rondo.api.WithRejects;
 import io.rondo.base.config.SettingKey;
 import io.rondo.engine.data.codec.DataType;
@@ -17,18 +18,21 @@ import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.engine.recorded.reject.FailOn;
+import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.engine.recorded.reject.RejectCodecs;
 import io.rondo.engine.recorded.reject.RejectLines;
 import io.rondo.engine.recorded.reject.RejectTally;
 import io.rondo.engine.recorded.reject.RejectTap;
 import io.rondo.engine.recorded.reject.RejectingFormat;
 import io.rondo.engine.recorded.reject.RejectingMapper;
+import io.rondo.engine.recorded.reject.SinkScreen;
 import io.rondo.engine.recorded.reject.TappedInput;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Records the steps that set bad records aside, for a program and for the settings of its job. */
 final class RejectSteps {
@@ -42,6 +46,9 @@ final class RejectSteps {
 
     /** The steps that read rows. */
     private final List<Flow> reads = new ArrayList<>();
+
+    /** The rejects of sinks. */
+    private final List<Flow> refused = new ArrayList<>();
 
     private boolean programHasRejects;
 
@@ -107,6 +114,21 @@ final class RejectSteps {
         return collected ? Optional.empty() : input.tapped();
     }
 
+    boolean hasOutput() {
+        return !path.isEmpty();
+    }
+
+    /** The rows without those that a sink refuses. */
+    Flow screened(Flow rows, String sink, Supplier<RefusingSink.Judge> writer) {
+        if (rows.types().rawValueClass() == Reject.class) {
+            return rows;
+        }
+        RejectTap tap = new RejectTap(refused.size(), capped(RejectLimit.NONE), false);
+        Flow accepted = rows.mapValues("screen", rows.types(), null, new SinkScreen(sink, writer, tap));
+        refused.add(tapped(accepted, tap));
+        return accepted;
+    }
+
     private <K, V> WithRejects<K, V> both(Flow accepted, Flow rejects) {
         programHasRejects = true;
         RecordedDataset<K, V> optional = new RecordedDataset<>(accepted);
@@ -114,7 +136,7 @@ final class RejectSteps {
         return new WithRejects<>(optional, new RecordedDataset<>(rejects));
     }
 
-    /** Gives the inputs whose rejects the program has not taken one output for theirs, if the settings name one. */
+    /** Gives the sinks and inputs whose rejects the program has not taken one output for theirs, if the settings name one. */
     void finish() {
         if (setsFilesAside && path.isEmpty() && !programHasRejects && !reads.isEmpty()) {
             throw new IllegalPlan(
@@ -127,7 +149,7 @@ final class RejectSteps {
         List<Flow> open = reads.stream()
                 .filter(read -> !inputOf(read.step()).tapped().orElseThrow().isReaderTapped())
                 .toList();
-        if (open.isEmpty()) {
+        if (open.isEmpty() && refused.isEmpty()) {
             return;
         } else if (path.isEmpty()) {
             if (!programHasRejects) {
@@ -137,11 +159,13 @@ final class RejectSteps {
             return;
         }
         RejectLimit limit = capped(RejectLimit.NONE);
-        List<Flow> taps = new ArrayList<>();
+        List<Flow> taps = new ArrayList<>(refused);
         for (Flow read : open) {
             taps.add(tapReader(read, new RejectTap(taps.size(), limit, open.size() == 1)));
         }
-        plan.writeRejects(tallied(taps, limit), new Output<>(path, new RejectLines()));
+        Output<?, ?> files = new Output<>(path, new RejectLines());
+        // A job from tables into tables is repeated as it is, without --append or --overwrite.
+        plan.writeRejects(tallied(taps, limit), open.isEmpty() ? files.mode(SaveMode.APPEND) : files);
     }
 
     /** The stricter of a limit and the setting, which is a count or a percentage. */

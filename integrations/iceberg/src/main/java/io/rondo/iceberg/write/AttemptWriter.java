@@ -4,6 +4,8 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.engine.executed.io.PartitionedWriter;
+import io.rondo.engine.recorded.reject.RefusingSink;
+import io.rondo.engine.recorded.reject.RowText;
 import io.rondo.formats.row.BadValue;
 import java.io.Closeable;
 import java.io.DataOutputStream;
@@ -79,7 +81,19 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
                 finishFile();
             }
         } catch (IOException | RuntimeException e) {
-            throw failed(e);
+            throw failed(e, value);
+        }
+    }
+
+    @Override
+    public Optional<RefusingSink.Refusal> refusalOf(Object row) {
+        try {
+            if (target.row().javaClass().isInstance(row)) { // else it is the program's mistake, and not the row's
+                (isMarked(checked(row)) ? markedColumns : columns).requireStorable(row);
+            }
+            return Optional.empty();
+        } catch (BadValue e) {
+            return Optional.of(new RefusingSink.Refusal(e.column(), e.problem()));
         }
     }
 
@@ -108,9 +122,14 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
         return value;
     }
 
-    final Exception failed(Exception cause) {
+    private Exception failed(Exception cause) {
+        return failed(cause, null);
+    }
+
+    final Exception failed(Exception cause, Object row) {
         failure = cause instanceof BadValue
-                ? new IllegalPlan("A row cannot be written: " + cause.getMessage() + ".")
+                ? new IllegalPlan("A row cannot be written: " + cause.getMessage() + "."
+                        + (row == null ? "" : RowText.line(RowText.of(row))))
                 : worded.apply(cause);
         return failure;
     }
@@ -239,7 +258,7 @@ class AttemptWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
             try {
                 return isMarked(checked(value)) ? WrittenFile.MARKED : partitioner.of(value);
             } catch (BadValue e) {
-                throw failed(e);
+                throw failed(e, value);
             }
         }
     }

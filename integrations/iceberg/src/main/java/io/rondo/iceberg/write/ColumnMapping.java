@@ -9,6 +9,7 @@ import io.rondo.formats.row.MapType;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.iceberg.read.StoredScalars;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -252,6 +253,34 @@ record ColumnMapping(FileField field, UnaryOperator<Object> value, List<ColumnMa
         Object value =
                 column.writeDefault() == null ? null : StoredScalars.fromIceberg(column.type(), column.writeDefault());
         return scalar(column, stored, record -> value);
+    }
+
+    /** Throws the {@link BadValue} that a file would, which is then useless. */
+    void requireStorable(Object record) {
+        requireStorable(field, value.apply(record));
+    }
+
+    private static void requireStorable(FileField field, Object stored) {
+        List<FileField> parts = field.parts();
+        if (stored instanceof Object[] struct) {
+            for (int i = 0; i < struct.length; i++) {
+                try {
+                    requireStorable(parts.get(i), struct[i]);
+                } catch (BadValue e) {
+                    throw e.in(parts.get(i).name());
+                }
+            }
+        } else if (stored instanceof List<?> list) {
+            list.forEach(element -> requireStorable(parts.get(0), element));
+        } else if (stored instanceof Map<?, ?> map) {
+            map.keySet().forEach(key -> requireStorable(parts.get(0), key));
+            map.values().forEach(entry -> requireStorable(parts.get(1), entry));
+        } else if (StoredScalars.toIceberg(stored) instanceof ByteBuffer bytes
+                && field.fixedBytes() > 0
+                && bytes.remaining() != field.fixedBytes()) {
+            throw new BadValue(
+                    "there are " + bytes.remaining() + " bytes, and the column takes exactly " + field.fixedBytes());
+        }
     }
 
     /** Gives a record's value for the column with this id, which may lie within structs; null if files leave it out. */

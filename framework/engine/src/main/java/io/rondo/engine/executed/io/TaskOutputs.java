@@ -16,6 +16,7 @@ import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.graph.ColumnDirectories;
 import io.rondo.engine.recorded.graph.OutputPlan;
+import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.plan.compress.CompressedOutput;
 import java.io.Closeable;
 import java.io.IOException;
@@ -187,6 +188,9 @@ public final class TaskOutputs implements Closeable {
                 host.attempt(),
                 plan.types().valueClass());
         SinkWriter<Object, Object> writer = ConnectorFailure.calling(sink.name(), () -> held(sink.open(attempt)));
+        if (writer instanceof RefusingSink.Judge judge) {
+            graph.plan().binding().bindJudge(output, judge);
+        }
         Emitter<Object, Object> emitter = (key, value) -> {
             try {
                 writer.write(key, value);

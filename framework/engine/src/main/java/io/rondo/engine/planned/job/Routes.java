@@ -13,6 +13,7 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.OutputPlan;
 import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.reject.RejectingMapper;
+import io.rondo.engine.recorded.reject.SinkScreen;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -106,7 +107,8 @@ final class Routes {
                 || form instanceof Form.KeyBy
                 || (step.action() instanceof Action.Each each
                         && each.code() == Action.Code.KEEPS_KEYS
-                        && each.mapper().get() instanceof RejectingMapper);
+                        && (each.mapper().get() instanceof RejectingMapper
+                                || each.mapper().get() instanceof SinkScreen));
     }
 
     /** A check or a show leaves nothing behind. */

@@ -4,12 +4,14 @@ import io.rondo.api.Counter;
 import io.rondo.api.Lookup;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.shuffle.LookupTable;
+import io.rondo.engine.recorded.reject.RefusingSink;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Connects the counters and lookups that a program's lambdas have captured with the task that runs them. */
 public final class TaskBinding {
     private final Map<Integer, LookupTable.Reader> tables = new HashMap<>();
+    private final Map<Integer, RefusingSink.Judge> judges = new HashMap<>();
     private TaskContext context;
     private Thread thread;
     private boolean used;
@@ -28,6 +30,16 @@ public final class TaskBinding {
     /** Gives the lookup of a step its table. */
     public void bind(int step, LookupTable.Reader table) {
         tables.put(step, table);
+    }
+
+    /** Makes an output's writer known to the step before it. */
+    public void bindJudge(int output, RefusingSink.Judge writer) {
+        judges.put(output, writer);
+    }
+
+    /** Null unless the task has opened the output. */
+    public RefusingSink.Judge judge(int output) {
+        return judges.get(output);
     }
 
     /** A counter that counts in the bound task. */

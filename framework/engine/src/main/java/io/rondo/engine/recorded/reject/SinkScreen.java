@@ -1,0 +1,48 @@
+package io.rondo.engine.recorded.reject;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.Mapper;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Stands right before a {@link RefusingSink}, and rejects the rows that its writer would refuse. */
+public final class SinkScreen implements Mapper<Object, Object, Object, Object> {
+    private final String sink;
+    private final Supplier<RefusingSink.Judge> writer;
+    private final RejectTap tap;
+    private long records;
+
+    /** @param writer gives null in a sample, which writes nothing */
+    public SinkScreen(String sink, Supplier<RefusingSink.Judge> writer, RejectTap tap) {
+        this.sink = sink;
+        this.writer = writer;
+        this.tap = tap;
+    }
+
+    @Override
+    public void map(Object key, Object value, Emitter<Object, Object> out) {
+        records++;
+        RefusingSink.Judge judge = writer.get();
+        Optional<RefusingSink.Refusal> refusal = judge == null ? Optional.empty() : judge.refusalOf(value);
+        if (refusal.isEmpty()) {
+            out.emit(key, value);
+            return;
+        }
+        String column = refusal.get().column();
+        tap.add(
+                Place.NO_FILE,
+                0,
+                0,
+                new Entry(
+                        0,
+                        0,
+                        RowText.of(value),
+                        column.isEmpty() ? null : column,
+                        sink + ": " + refusal.get().reason()));
+    }
+
+    @Override
+    public void cleanup(Emitter<Object, Object> out) {
+        tap.end(Place.NO_FILE, 0, 0, records);
+    }
+}
