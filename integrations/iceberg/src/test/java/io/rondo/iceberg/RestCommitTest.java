@@ -5,10 +5,14 @@ import static io.rondo.iceberg.Lake.Job.END;
 import static io.rondo.iceberg.Lake.Job.PREPARE;
 import static io.rondo.iceberg.Lake.Job.PUBLISH;
 import static io.rondo.iceberg.Lake.Job.RESERVE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.iceberg.Lake.Job;
+import io.rondo.iceberg.catalog.CatalogAddress;
+import io.rondo.iceberg.catalog.OpenCatalog;
+import io.rondo.iceberg.catalog.TableAddress;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -66,5 +70,18 @@ class RestCommitTest extends TableCommitTest {
         job.take(PUBLISH, END);
         server.replay(commit -> commit.contains("add-snapshot"));
         assertTable(2, 1, "afterwards");
+    }
+
+    @Test
+    void aTokenThatExpiresDuringLongWorkIsFetchedAgain() throws Exception {
+        append("NL").run();
+        CatalogAddress address = CatalogAddress.rest(server.uri()).withSecret("token", () -> server.token);
+        server.token = "first";
+        try (OpenCatalog catalog = OpenCatalog.toRead(address)) {
+            server.token = "second";
+            catalog.load(TableAddress.of(address, "db.t")).newAppend().commit();
+        }
+        server.token = null;
+        assertEquals(2, lake.snapshots("t"));
     }
 }

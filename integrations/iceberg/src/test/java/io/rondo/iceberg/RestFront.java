@@ -41,6 +41,9 @@ final class RestFront implements AutoCloseable {
     /** Whether the next commit is answered with 200, and not executed. */
     final AtomicBoolean dropsCommit = new AtomicBoolean();
 
+    /** The only token that is accepted, if there is one. */
+    volatile String token;
+
     private final List<String> commits = new CopyOnWriteArrayList<>();
     private final InMemoryCatalog tables = new InMemoryCatalog();
     private final HttpServer server =
@@ -71,6 +74,11 @@ final class RestFront implements AutoCloseable {
         String request =
                 exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
         String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        if (token != null
+                && !("Bearer " + token).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            reply(exchange, 401, error(401, "NotAuthorizedException"));
+            return;
+        }
         try {
             String answer = answer(request, body);
             int status = request.equals("POST /v1/namespaces/db/tables/t") ? falseStatus.getAndSet(0) : 0;

@@ -184,12 +184,24 @@ public final class OpenCatalog implements Closeable {
     public Table load(TableAddress table) throws Exception {
         try {
             try {
-                return catalog.loadTable(table.identifier());
+                return loadSignedIn(table.identifier());
             } catch (NoSuchTableException | NoSuchNamespaceException e) {
                 throw new ConnectorRefusal(whyMissing(table));
             }
         } catch (RuntimeException | SQLException e) {
             throw worded(e);
+        }
+    }
+
+    /** A token may expire during long work. The library would renew it in a thread that outlives the job. */
+    private Table loadSignedIn(TableIdentifier name) throws Exception {
+        try {
+            return catalog.loadTable(name);
+        } catch (NotAuthorizedException expired) {
+            close();
+            properties.putAll(address.fetchProperties());
+            connectToServer();
+            return catalog.loadTable(name);
         }
     }
 

@@ -241,8 +241,11 @@ public final class TableCommitter implements Committer {
             }
             WrittenFile.end(list);
         }
-        untilNotOvertaken(
-                () -> table.updateProperties().set(property(call), "prepared").commit());
+        untilNotOvertaken(() -> {
+            Table now = load();
+            requireSame(now, prepared.table);
+            now.updateProperties().set(property(call), "prepared").commit();
+        });
         if (!files.has(first.reservation())) { // this call is late
             removeProperties(property(call)::equals);
             files.delete(List.of(prepared.list(), prepared.oldRows(), prepared.droppedColumns()));
@@ -451,13 +454,20 @@ public final class TableCommitter implements Committer {
         return catalog.load(first.address());
     }
 
+    /** @param change begins by loading its table, which renews a token that has expired */
     static void untilNotOvertaken(Change change) throws Exception {
+        boolean expired = false;
         for (int tries = 1; ; tries++) {
             try {
                 change.run();
                 return;
+            } catch (NotAuthorizedException e) {
+                if (expired) {
+                    throw e;
+                }
+                expired = true;
             } catch (CommitFailedException | OneTry.Overtaken e) {
-                if (tries == MAX_TRIES) {
+                if (tries >= MAX_TRIES) {
                     throw new IOException("Other writers came first in each of " + tries + " commits to the table.");
                 }
                 Thread.sleep(PAUSES.millis(tries));
