@@ -14,6 +14,8 @@ import io.rondo.api.io.IncrementalSource;
 import io.rondo.engine.data.storage.TableMaintenance.Report;
 import io.rondo.engine.data.storage.TableMaintenance.Request;
 import io.rondo.iceberg.Lake.Job;
+import io.rondo.iceberg.catalog.ManifestThreads;
+import io.rondo.iceberg.read.KeyIndex;
 import io.rondo.iceberg.read.LiveFile;
 import io.rondo.iceberg.read.StoredRows;
 import io.rondo.iceberg.write.Maintenance;
@@ -44,6 +46,7 @@ import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,7 +111,7 @@ class TableMaintenanceTest {
     }
 
     /** The history is negative, so that even a snapshot of this millisecond expires. */
-    private Report maintain(boolean dryRun, Map<String, List<String>> positions) throws Exception {
+    private Report maintain(boolean full, boolean dryRun, Map<String, List<String>> positions) throws Exception {
         return new Maintenance()
                 .run(new Request(
                         lake.address.uri(),
@@ -118,7 +121,12 @@ class TableMaintenanceTest {
                         "db.t",
                         Optional.of(Duration.ofDays(-1)),
                         positions,
+                        full,
                         dryRun));
+    }
+
+    private Report maintain(boolean dryRun, Map<String, List<String>> positions) throws Exception {
+        return maintain(false, dryRun, positions);
     }
 
     private Report maintain() throws Exception {
@@ -397,5 +405,55 @@ class TableMaintenanceTest {
         migrated.updateSchema().addColumn("productNAME", Types.StringType.get()).commit();
         assertEquals(2, maintain().compactedFiles());
         assertEquals(List.of(new Renewed(null), new Renewed(null)), rows(table.read(Renewed.class)));
+    }
+
+    @Test
+    void aFullCompactionLeavesNoDelete() throws Exception {
+        append(LongStream.range(0, 100).toArray()).run();
+        new Job<>(table.delete(Id.class), List.of(new Id(0))).run();
+        assertEquals(0, maintain().removedDeletes());
+        assertEquals(1, maintain(true, false, Map.of()).removedDeletes());
+        assertRows(table.scan(), LongStream.range(1, 100).toArray());
+    }
+
+    @Test
+    void filesMoveIntoThePresentPartitioning() throws Exception {
+        long[] all = LongStream.range(0, 60).toArray();
+        append(all).run();
+        upsert(7).run();
+        lake.load("t")
+                .updateSpec()
+                .addField("city", Expressions.ref("place.city"))
+                .commit();
+        assertEquals(2, maintain().compactedFiles());
+        assertEquals(41, files(".parquet").size());
+        new Job<>(table.overwritePartitions(Row.class), some(7, 59)).run();
+        assertRows(table.scan(), all);
+        lake.load("t").updateSpec().removeField("city").commit();
+        maintain();
+        assertEquals(1, files(".parquet").size());
+        assertRows(table.scan(), all);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void equalityDeletesBeyondTheMemoryAreAppliedInShares() throws Exception {
+        int fitting = (int) (KeyIndex.memoryAmong(ManifestThreads.COUNT) / KeyIndex.ENTRY_BYTES);
+        List<Id> ids = LongStream.range(0, fitting + 10).mapToObj(Id::new).toList();
+        IcebergSink<Id> sink = table.append(Id.class).creatingTable();
+        new Job<>(sink, ids).run();
+        new Job<>(
+                        sink,
+                        Stream.concat(ids.stream().limit(fitting), Stream.of(new Id(5)))
+                                .toList())
+                .run();
+        Table flink = lake.load("t");
+        flink.newRowDelta()
+                .addDeletes(new ForeignFiles(flink)
+                        .equalTo(ids.subList(1, ids.size()), "id")
+                        .build())
+                .commit();
+        assertEquals(1, maintain().removedDeletes());
+        assertEquals(List.of(new Id(0), new Id(0)), rows(table.read(Id.class)));
     }
 }

@@ -13,7 +13,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -21,6 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.FileFormat;
@@ -30,6 +35,7 @@ import org.apache.iceberg.ManifestReader;
 import org.apache.iceberg.MetadataColumns;
 import org.apache.iceberg.RewriteFiles;
 import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.StructLike;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.TableUtil;
@@ -42,7 +48,7 @@ import org.apache.iceberg.util.PartitionMap;
 
 /**
  * Rewrites the small files of each partition of the main branch, and those with many deletes, as one snapshot that
- * changes no row. It also removes the deletes that apply to no file any more.
+ * changes no row. All new files have the present partitioning. It also removes the deletes that apply to no file any more.
  */
 final class Compaction {
     /** Begins the name of its directory, which goes on with the time of its start. */
@@ -54,20 +60,29 @@ final class Compaction {
     /** A file is rewritten from this part of deleted rows on. */
     private static final int DELETED = 10;
 
+    /** Rows that move to so many partitions are written in one pass. */
+    private static final int OPEN_FILES = 4 * ManifestThreads.COUNT;
+
     private final Table table;
+    private final boolean full;
     private final Snapshot start;
     private final ManifestThreads threads;
     private final String id = PREFIX + System.currentTimeMillis() + "-" + UUID.randomUUID();
     private final JobFiles directory;
     private final List<NestedField> columns;
     private final List<List<LiveFile>> groups = new ArrayList<>();
+
+    /** The files of earlier partitionings that are rewritten. */
+    private final List<LiveFile> moved = new ArrayList<>();
+
     private final DeleteFileSet deletes = DeleteFileSet.create();
     private final List<DataFile> written = Collections.synchronizedList(new ArrayList<>());
     private final AtomicInteger begun = new AtomicInteger();
 
     /** Chooses the files, and changes nothing. The table must have a snapshot. */
-    Compaction(Table table, ManifestThreads threads, List<String> warnings) throws IOException {
+    Compaction(Table table, boolean full, ManifestThreads threads, List<String> warnings) throws IOException {
         this.table = table;
+        this.full = full;
         this.start = table.currentSnapshot();
         this.threads = threads;
         this.directory = JobFiles.data(table, id);
@@ -85,17 +100,22 @@ final class Compaction {
         List<LiveFile> kept = new ArrayList<>();
         List<LiveFile> candidates = new ArrayList<>();
         for (LiveFile file : LiveFile.in(table.newScan(), threads)) {
-            (file.file().fileSizeInBytes() < small || hasManyDeletes(file) ? candidates : kept).add(file);
+            (file.file().fileSizeInBytes() < small || hasManyDeletes(file) || (full && isOutdated(file))
+                            ? candidates
+                            : kept)
+                    .add(file);
         }
         Set<String> spared = withUnknownColumns(candidates, warnings);
         PartitionMap<List<LiveFile>> partitions = PartitionMap.create(table.specs());
         for (LiveFile file : candidates) {
-            if (!spared.contains(file.file().location())) {
+            if (spared.contains(file.file().location())) {
+                kept.add(file);
+            } else if (isOutdated(file)) {
+                moved.add(file);
+            } else {
                 partitions
                         .computeIfAbsent(file.file().specId(), file.file().partition(), ArrayList::new)
                         .add(file);
-            } else {
-                kept.add(file);
             }
         }
         for (List<LiveFile> files : partitions.values()) {
@@ -132,16 +152,20 @@ final class Compaction {
         return unknown.keySet();
     }
 
+    private boolean isOutdated(LiveFile file) {
+        return file.file().specId() != table.spec().specId();
+    }
+
     /** One delete of its own costs a reader little. */
-    private static boolean hasManyDeletes(LiveFile file) {
-        return file.deletes().size() > 1
+    private boolean hasManyDeletes(LiveFile file) {
+        return file.deletes().size() > (full ? 0 : 1)
                 || file.deletes().stream()
                         .anyMatch(delete -> !ContentFileUtil.isFileScoped(delete)
                                 || delete.recordCount() * DELETED >= file.file().recordCount());
     }
 
     int files() {
-        return groups.stream().mapToInt(List::size).sum();
+        return groups.stream().mapToInt(List::size).sum() + moved.size();
     }
 
     int deletes() {
@@ -154,11 +178,15 @@ final class Compaction {
      * @throws ConnectorRefusal if others have changed it meanwhile
      */
     void run(Callable<Table> load) throws Exception {
-        if (groups.isEmpty() && deletes.isEmpty()) {
+        if (files() == 0 && deletes.isEmpty()) {
             return;
         }
         try {
             threads.forEach(groups, this::rewrite);
+            Set<String> finished = new HashSet<>();
+            for (List<LiveFile> left = moved; !left.isEmpty(); ) {
+                left = move(left, finished);
+            }
         } catch (IOException | RuntimeException e) {
             discard();
             throw e;
@@ -191,6 +219,7 @@ final class Compaction {
             rewrite.dataSequenceNumber(start.sequenceNumber());
         }
         groups.forEach(files -> files.forEach(file -> rewrite.deleteFile(file.file())));
+        moved.forEach(file -> rewrite.deleteFile(file.file()));
         deletes.forEach(rewrite::deleteFile);
         written.forEach(rewrite::addFile);
         try {
@@ -209,63 +238,106 @@ final class Compaction {
 
     private void rewrite(List<LiveFile> files) throws IOException {
         StoredRows rows = new StoredRows(table, columns);
-        try (Output output = new Output(files.get(0))) {
+        try (Output output = new Output(files.get(0).file().partition(), 1)) {
             for (LiveFile file : files) {
-                rows.read(file, batch -> output.write(batch, file.file()));
+                rows.read(file, batch -> output.write(values(batch, file.file()), batch.rows(), batch.count()));
             }
             output.finish();
         }
     }
 
+    /** Writes some more partitions, adds them to the finished ones, and returns the files that have yet others. */
+    private List<LiveFile> move(List<LiveFile> files, Set<String> finished) throws IOException {
+        StoredRows rows = new StoredRows(table, columns);
+        StoredPartitions partitions = new StoredPartitions(table);
+        Map<String, Output> outputs = new HashMap<>();
+        Map<String, LiveFile> left = new LinkedHashMap<>();
+        Closeable all = () -> {
+            for (Output output : outputs.values()) {
+                output.close();
+            }
+        };
+        try (all) {
+            for (LiveFile file : files) {
+                rows.read(file, batch -> {
+                    Map<String, IntStream.Builder> due = partitions.of(batch);
+                    due.keySet().removeIf(finished::contains);
+                    for (Map.Entry<String, IntStream.Builder> partition : due.entrySet()) {
+                        if (outputs.size() < OPEN_FILES || outputs.containsKey(partition.getKey())) {
+                            int[] listed = partition.getValue().build().toArray();
+                            outputs.computeIfAbsent(
+                                            partition.getKey(),
+                                            text -> new Output(
+                                                    Partitioner.parse(text, table.spec()),
+                                                    OPEN_FILES / ManifestThreads.COUNT))
+                                    .write(values(batch, file.file()), listed, listed.length);
+                        } else {
+                            left.put(file.location(), file);
+                        }
+                    }
+                });
+            }
+            for (Output output : outputs.values()) {
+                output.finish();
+            }
+        }
+        finished.addAll(outputs.keySet());
+        return List.copyOf(left.values());
+    }
+
+    private Column[] values(StoredBatch batch, DataFile from) throws IOException {
+        Column[] values = new Column[columns.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = i < table.schema().columns().size() ? batch.column(i) : lineage(batch, i, from);
+        }
+        return values;
+    }
+
+    /** A row that moves must state the id and the sequence number that it had from its file. */
+    private Column lineage(StoredBatch batch, int index, DataFile from) throws IOException {
+        boolean isId = columns.get(index).equals(MetadataColumns.ROW_ID);
+        Column column = Column.ofNumbers(Column.BATCH_ROWS);
+        for (int i = 0; i < batch.count(); i++) {
+            int row = batch.rows()[i];
+            Object value = batch.value(index, row);
+            if (value == null && from.firstRowId() != null) {
+                value = isId ? from.firstRowId() + batch.position(row) : from.dataSequenceNumber();
+            }
+            column.set(row, value);
+        }
+        return column;
+    }
+
     /** The new files of one partition. */
     private final class Output implements Closeable {
-        private final OpenFile.Format format = OpenFile.Format.of(
-                table, columns.stream().map(StoredRows::field).toList());
-        private final LiveFile sample;
+        private final OpenFile.Format format;
+        private final StructLike partition;
         private OpenFile open;
 
-        Output(LiveFile sample) {
-            this.sample = sample;
+        /** @param sharers how many share the memory of one thread */
+        Output(StructLike partition, int sharers) {
+            this.format = OpenFile.Format.of(
+                            table, columns.stream().map(StoredRows::field).toList())
+                    .sharedBy(sharers);
+            this.partition = partition;
         }
 
-        void write(StoredBatch batch, DataFile from) throws IOException {
-            Column[] values = new Column[columns.size()];
-            for (int i = 0; i < values.length; i++) {
-                values[i] = i < table.schema().columns().size() ? batch.column(i) : lineage(batch, i, from);
-            }
+        void write(Column[] values, int[] rows, int count) throws IOException {
             if (open == null) {
                 open = new OpenFile(
                         format, directory, begun.getAndIncrement() + "-" + JobFiles.stamp(table) + ".parquet", "");
             }
-            open.write(values, batch.rows(), batch.count());
+            open.write(values, rows, count);
             if (open.isFull()) {
                 finish();
             }
-        }
-
-        /** A row that moves must state the id and the sequence number that it had from its file. */
-        private Column lineage(StoredBatch batch, int index, DataFile from) throws IOException {
-            boolean isId = columns.get(index).equals(MetadataColumns.ROW_ID);
-            Column column = Column.ofNumbers(Column.BATCH_ROWS);
-            for (int i = 0; i < batch.count(); i++) {
-                int row = batch.rows()[i];
-                Object value = batch.value(index, row);
-                if (value == null && from.firstRowId() != null) {
-                    value = isId ? from.firstRowId() + batch.position(row) : from.dataSequenceNumber();
-                }
-                column.set(row, value);
-            }
-            return column;
         }
 
         void finish() throws IOException {
             if (open != null) {
                 WrittenFile file = open.finish();
                 open = null;
-                written.add(file.toDataFile(
-                        directory.location(file.name()),
-                        sample.spec(),
-                        sample.file().partition()));
+                written.add(file.toDataFile(directory.location(file.name()), table.spec(), partition));
             }
         }
 

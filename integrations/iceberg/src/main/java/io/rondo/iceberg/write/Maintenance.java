@@ -55,7 +55,7 @@ public final class Maintenance implements TableMaintenance {
         try {
             if (table.currentSnapshot() != null) {
                 StorageIo.of(table).requireWritesAsAsked();
-                Compaction compaction = new Compaction(table, threads, warnings);
+                Compaction compaction = new Compaction(table, request.full(), threads, warnings);
                 if (!request.dryRun()) {
                     compaction.run(load);
                 }

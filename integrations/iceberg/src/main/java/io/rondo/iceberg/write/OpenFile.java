@@ -29,6 +29,11 @@ final class OpenFile implements Closeable {
             String compression,
             long groupBytes,
             long fileBytes) {
+        /** For so many open files in the memory of one. */
+        Format sharedBy(int files) {
+            return new Format(fields, schema, spec, metrics, compression, Math.max(1, groupBytes / files), fileBytes);
+        }
+
         static Format of(Table table, ColumnMapping columns) {
             return of(table, columns.field().parts());
         }

@@ -54,7 +54,7 @@ final class Overwrites {
                         .anyMatch(manifest -> !specs.contains(manifest.partitionSpecId()));
         if (others || specs.size() > 1) {
             throw new IllegalPlan("The table has files of more than one partitioning, so single partitions cannot be"
-                    + " replaced. Rewrite them with one, as Spark's rewrite_data_files does with rewrite-all, or overwrite"
+                    + " replaced. Rewrite them with bin/rondo maintain --full, or overwrite"
                     + " the whole table.");
         }
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.apache.iceberg.PartitionData;
 import org.apache.iceberg.PartitionField;
@@ -33,8 +34,13 @@ final class Partitioner {
     private final List<Part> parts = new ArrayList<>();
 
     /** @throws IllegalPlan if a transform is unknown */
-    @SuppressWarnings("unchecked")
     Partitioner(PartitionSpec spec, ColumnMapping rows) {
+        this(spec, rows::find);
+    }
+
+    /** @param columns as {@link ColumnMapping#find} */
+    @SuppressWarnings("unchecked")
+    Partitioner(PartitionSpec spec, IntFunction<UnaryOperator<Object>> columns) {
         for (PartitionField field : spec.fields()) {
             if (field.transform() instanceof UnknownTransform) {
                 throw new IllegalPlan("The table is partitioned by " + field.transform()
@@ -45,7 +51,7 @@ final class Partitioner {
             }
             Type source = spec.schema().findType(field.sourceId());
             Function<Object, Object> transform = ((Transform<Object, Object>) field.transform()).bind(source);
-            UnaryOperator<Object> column = rows.find(field.sourceId());
+            UnaryOperator<Object> column = columns.apply(field.sourceId());
             String name = spec.schema().findColumnName(field.sourceId());
             parts.add(new Part(
                     name,

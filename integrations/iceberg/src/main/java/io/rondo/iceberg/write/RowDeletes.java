@@ -1,7 +1,9 @@
 package io.rondo.iceberg.write;
 
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.parquet.write.RowGroupWriter;
+import io.rondo.iceberg.catalog.CatalogAddress;
 import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.read.LiveFile;
 import io.rondo.iceberg.read.StoredRows;
@@ -21,7 +23,11 @@ import org.apache.iceberg.FileMetadata;
 import org.apache.iceberg.MetadataColumns;
 import org.apache.iceberg.Metrics;
 import org.apache.iceberg.RowDelta;
+import org.apache.iceberg.RowLevelOperationMode;
+import org.apache.iceberg.Snapshot;
+import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.TableUtil;
 import org.apache.iceberg.deletes.DVFileWriter;
 import org.apache.iceberg.deletes.Deletes;
@@ -53,6 +59,21 @@ final class RowDeletes {
         this.table = table;
         this.directory = directory;
         this.prefix = tag + "-" + JobFiles.stamp(table) + "-";
+    }
+
+    /** Tells of the first deletes in a table that has not asked for any. It names no table, so a job says it once. */
+    static void announce(Table table, Snapshot head, CatalogAddress catalog) {
+        String onRead = RowLevelOperationMode.MERGE_ON_READ.modeName();
+        if (head != null
+                && TableUtil.formatVersion(table) == 2
+                && !onRead.equalsIgnoreCase(table.properties().get(TableProperties.MERGE_MODE))
+                && head.summary() != null
+                && "0".equals(head.summary().get(SnapshotSummary.TOTAL_DELETE_FILES_PROP))) {
+            Warnings.notice("Upserts into " + catalog
+                    + " write position deletes, which some readers refuse. To remove them, run bin/rondo maintain --full."
+                    + " To accept them, set the table's property " + TableProperties.MERGE_MODE + " to " + onRead
+                    + ".");
+        }
     }
 
     /** @param files those of the snapshot that is changed, and the job's */

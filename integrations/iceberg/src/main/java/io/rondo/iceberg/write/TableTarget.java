@@ -283,6 +283,8 @@ public record TableTarget(
                     fit(grown(table.get()));
                     if (mode.overwrites()) {
                         Overwrites.requireNotRead(table.get(), inputs);
+                    } else if (mode == Mode.UPSERT) {
+                        RowDeletes.announce(table.get(), branch.head(table.get()), address.catalog());
                     }
                 }
             } catch (RuntimeException e) {
