@@ -65,7 +65,11 @@ final class BucketRehearsal {
         PendingFile file = upload(completed);
         require(bucket.stat(completed).isEmpty(), "shows uploads before they are completed");
         require(bucket.partsOf(file.upload()).equals(Optional.of(file.parts())), "does not list an upload's parts");
-        require(bucket.uploadsIn(directory).contains(file.upload()), "does not list pending uploads");
+        // Cloudflare R2 lists an upload under another id each time.
+        require(
+                bucket.uploadsIn(directory).stream()
+                        .anyMatch(listed -> listed.uri().equals(file.upload().uri())),
+                "does not list pending uploads");
         bucket.complete(file.upload(), file.parts());
         identity(completed, FIRST, "does not complete uploads");
         bucket.abort(upload(aborted).upload());
@@ -83,7 +87,7 @@ final class BucketRehearsal {
             throw RondoException.user(
                     "output-unusable",
                     "The output " + output + " cannot be committed safely, since its server " + otherwise
-                            + ". Upgrade the server, or write elsewhere and copy the result.");
+                            + ". Write elsewhere and copy the result, or upgrade the server if it is yours. See docs/reference/buckets.md.");
         }
     }
 }

@@ -132,6 +132,20 @@ class BucketDemandsTest {
     }
 
     @Test
+    void aServerMayListAnUploadUnderAnotherId() throws Exception {
+        FaultyProxy.Rule r2 = proxy.on("ListMultipartUploads")
+                .nth(1)
+                .answer(request -> Reply.xml(
+                        200,
+                        proxy.replay(request)
+                                .text()
+                                .replaceFirst("<\\?xml[^>]*>", "")
+                                .replace("<UploadId>", "<UploadId>other")));
+        writesAndReplaces();
+        assertEquals(1, r2.hits());
+    }
+
+    @Test
     void aServerThatRefusesAStaleETagGetsNoBareOne() throws Exception {
         writesAndReplaces();
         assertFalse(proxy.requests().stream()
