@@ -20,8 +20,8 @@ import org.apache.orc.util.StreamWrapperFileSystem;
 
 /** Opens the engine's files with the library, which reads no configuration and no file system of Hadoop's. */
 public final class OrcLibrary implements OrcFiles {
-    /** The footer's numbers for the library in C++, which pandas and PyArrow use, and for cuDF. */
-    private static final Set<Integer> PROLEPTIC_WRITERS = Set.of(1, 5);
+    /** The footer's numbers for the library in C++, which pandas and PyArrow use, for Trino and for cuDF. */
+    private static final Set<Integer> PROLEPTIC_WRITERS = Set.of(1, 4, 5);
 
     @Override
     public Shape.Struct shape(InputFile file) throws IOException {

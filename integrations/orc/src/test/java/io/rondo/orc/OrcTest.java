@@ -211,6 +211,7 @@ class OrcTest {
         assertEquals(List.of(new Event(day)), rows(file, events));
         assertEquals(
                 List.of(new Event(day)), rows(withoutCalendar(file, OrcFile.WriterImplementation.ORC_CPP), events));
+        assertEquals(List.of(new Event(day)), rows(withoutCalendar(file, OrcFile.WriterImplementation.TRINO), events));
         assertEquals(
                 List.of(new Event(day.minusDays(9))),
                 rows(withoutCalendar(file, OrcFile.WriterImplementation.ORC_JAVA), events));
