@@ -161,7 +161,9 @@ final class TableCommitter implements Committer {
 
     /** Returns true if the transaction is prepared, and false if it has been rehearsed. */
     private boolean tryOut(Server server, Marker marker, List<Load> loads) throws SQLException {
-        if (!server.canPrepare()) {
+        // A prepared ALTER would lock out all readers until a dead run is recovered.
+        if (!server.canPrepare()
+                || loads.stream().anyMatch(load -> !load.change().alterations().isEmpty())) {
             server.rehearse(() -> {
                 marker.hold(call);
                 enter(server, loads);
