@@ -51,7 +51,7 @@ public final class CopyCommand extends Command {
             "fail-on-warning",
             "quiet");
 
-    CopyCommand() {
+    public CopyCommand() {
         super("copy", "FROM TO", """
                 Copies files, a table or all tables of a schema, under one decision. FROM and TO are each a path, a JDBC URL, \
                 or iceberg: followed by a catalog's URI. A path with a suffix such as .csv becomes one file.""");

@@ -1,0 +1,266 @@
+package io.rondo.tests.processes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.cli.CopyCommand;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.formats.table.Row;
+import io.rondo.formats.table.Table;
+import io.rondo.formats.table.Tables;
+import io.rondo.iceberg.Iceberg;
+import io.rondo.jdbc.Jdbc;
+import io.rondo.testing.Rounds;
+import io.rondo.testing.database.Clients;
+import io.rondo.testing.database.MariaDb;
+import io.rondo.testing.fault.Faults;
+import io.rondo.testing.postgres.Postgres;
+import io.rondo.tests.jdbc.Databases;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs one {@code bin/copy} on each day of a {@link ChangingDatabase}, and kills it on some. With the profile {@code long}, for 60 days. */
+@Tag("process")
+@Tag("own-jvm")
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
+class CopyDaysTest {
+    private static final long SEED = Long.getLong("rondo.seed", 1);
+    private static final int DAYS = Integer.getInteger("rondo.days", Rounds.of(4, 60));
+    private static final List<String> DEATHS = List.of(
+            "SINK_RESERVED",
+            "ATTEMPT_SEALED",
+            "RUN_DECIDING",
+            "RUN_DECIDED",
+            "SINK_PUBLISHED",
+            "OUTPUT_PUBLISHED",
+            "SINK_CLEANING");
+    private static final Pattern DROP = Pattern.compile("run (DROP TABLE \\S+)");
+
+    @TempDir
+    Path directory;
+
+    private final Random random = new Random(SEED);
+    private String target;
+    private String copy;
+    private int kills;
+    private int refusals;
+
+    private record Content(Set<String> columns, List<String> rows) {
+        static Content of(Collection<String> columns, List<Map<String, Object>> rows) {
+            return new Content(
+                    Set.copyOf(columns),
+                    rows.stream().map(Object::toString).sorted().toList());
+        }
+    }
+
+    /** Takes a fault point, and the arguments of {@code bin/copy}. */
+    static final class Doomed {
+        private Doomed() {}
+
+        public static void main(String[] args) {
+            Faults.under(DoomedRuns.listener(args[0]), () -> {
+                CopyCommand.main(Arrays.copyOfRange(args, 1, args.length));
+                return null;
+            });
+        }
+    }
+
+    @Test
+    void fromPostgresIntoIceberg() throws Exception {
+        try (Postgres source = Postgres.withDefaults()) {
+            follow(source.url(), "iceberg:" + catalog() + " --to-schema shop --warehouse " + directory.resolve("lake"));
+        }
+    }
+
+    @Test
+    void fromMariaDbIntoPostgres() throws Exception {
+        try (MariaDb source = new MariaDb();
+                Postgres mirror = new Postgres()) {
+            follow(source.url(), mirror.url());
+            assertEquals(List.of(), Postgres.leftovers(mirror.url()));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void fromPostgresIntoMariaDb() throws Exception {
+        try (Postgres source = Postgres.withDefaults();
+                MariaDb mirror = new MariaDb()) {
+            follow(source.url(), mirror.url());
+        }
+    }
+
+    private String catalog() {
+        return "jdbc:sqlite:" + directory.resolve("catalog.db");
+    }
+
+    private String daily() {
+        return copy + " --incremental " + directory.resolve("position") + " --rising changed --deletes";
+    }
+
+    private void follow(String source, String to) throws Exception {
+        target = to;
+        copy = source + " " + to + " -D rondo.run-directory=" + directory.resolve("runs");
+        try (Connection connection = DriverManager.getConnection(source)) {
+            ChangingDatabase database = new ChangingDatabase(connection, random);
+            for (int day = 1; day <= DAYS; day++) {
+                try {
+                    boolean killed = day % 4 == 3 && kill();
+                    database.passDay(); // so a dead run has other columns and tables than the next
+                    copy(killed);
+                    for (String table : database.tables()) {
+                        assertEquals(content(source, table), copyOf(table), table);
+                    }
+                } catch (Exception | AssertionError e) {
+                    throw new AssertionError(
+                            "On day " + day + " with -Drondo.seed=" + SEED + ", after " + database.migrations, e);
+                }
+                if (day % 4 == 2) {
+                    database.passDay();
+                }
+            }
+            System.out.printf(
+                    "%d days, %d migrations, %d kills, %d refusals%n",
+                    DAYS, database.migrations.size(), kills, refusals);
+        }
+    }
+
+    /** Returns false if the run ends before its fault point. */
+    private boolean kill() throws Exception {
+        List<String> command = ChildJvm.command(Doomed.class.getName(), DEATHS.get(random.nextInt(DEATHS.size())));
+        command.addAll(List.of(daily().split(" ")));
+        Process doomed = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        CompletableFuture.delayedExecutor(2, TimeUnit.MINUTES).execute(doomed::destroyForcibly);
+        try {
+            boolean reached = doomed.inputReader().lines().anyMatch(DoomedRuns.REACHED::equals);
+            kills += reached ? 1 : 0;
+            return reached;
+        } finally {
+            doomed.destroyForcibly().waitFor();
+        }
+    }
+
+    /** Does what refusals say until the command succeeds. Only the recovery of a dead run may change anything before one. */
+    private void copy(boolean recovers) throws Exception {
+        Optional<Map<String, Object>> before = recovers ? Optional.empty() : Optional.of(everything());
+        Set<String> seen = new HashSet<>();
+        for (Optional<String> refusal = refusalOf(daily()); refusal.isPresent(); refusal = refusalOf(daily())) {
+            String message = refusal.get();
+            refusals++;
+            assertTrue(seen.add(message), message);
+            if (before.isPresent()) {
+                assertEquals(before.get(), everything(), message);
+            }
+            Matcher drop = DROP.matcher(message);
+            if (drop.find()) {
+                Clients.sql(target, drop.group(1));
+            } else {
+                assertTrue(message.contains("--overwrite in place of --incremental"), message);
+                assertEquals(Optional.empty(), refusalOf(copy + " --overwrite"));
+            }
+            before = Optional.of(everything());
+        }
+    }
+
+    private static Optional<String> refusalOf(String words) {
+        PrintStream usual = System.err;
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(said, true, StandardCharsets.UTF_8));
+        try {
+            int exit =
+                    new CopyCommand().execute((words + " --quiet").split(" ")).number();
+            String message = said.toString(StandardCharsets.UTF_8);
+            assertTrue(exit == 0 || exit == 2, message);
+            return exit == 0 ? Optional.empty() : Optional.of(message);
+        } finally {
+            System.setErr(usual);
+        }
+    }
+
+    private Tables copies() {
+        return target.startsWith("jdbc:")
+                ? Jdbc.database(target).tables()
+                : Iceberg.jdbc(catalog(), directory.toString()).tables("shop");
+    }
+
+    private Map<String, Object> everything() throws Exception {
+        Path position = directory.resolve("position/_position");
+        Map<String, Object> all =
+                new TreeMap<>(Map.of("position", Files.exists(position) ? Files.readString(position) : ""));
+        for (String table : withFiles(copies()::names)) {
+            all.put(table, copyOf(table));
+        }
+        return all;
+    }
+
+    private static <T> T withFiles(Callable<T> work) throws Exception {
+        JobStorages.Use storages = JobStorages.use(uri -> new LocalStorage());
+        try (storages) {
+            return work.call();
+        }
+    }
+
+    private Content copyOf(String name) throws Exception {
+        if (target.startsWith("jdbc:")) {
+            return content(target, name);
+        }
+        Table table = withFiles(() -> copies().describe(List.of(name)).get(0));
+        List<Map<String, Object>> rows = new ArrayList<>();
+        for (Row row : Databases.all(copies().read(table))) {
+            Map<String, Object> values = new TreeMap<>();
+            table.schema().names().forEach(column -> values.put(column, row.get(column)));
+            rows.add(values);
+        }
+        return Content.of(table.schema().names(), rows);
+    }
+
+    private static Content content(String url, String table) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement();
+                ResultSet result = statement.executeQuery("SELECT * FROM " + table)) {
+            List<String> columns = new ArrayList<>();
+            for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+                columns.add(result.getMetaData().getColumnLabel(i));
+            }
+            List<Map<String, Object>> rows = new ArrayList<>();
+            while (result.next()) {
+                Map<String, Object> values = new TreeMap<>();
+                for (String column : columns) {
+                    values.put(column, result.getString(column));
+                }
+                rows.add(values);
+            }
+            return Content.of(columns, rows);
+        }
+    }
+}
