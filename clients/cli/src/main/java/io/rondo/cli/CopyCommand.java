@@ -7,6 +7,7 @@ import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.cli.copy.Copy;
 import io.rondo.cli.copy.CopyArguments;
+import io.rondo.cli.copy.PackedTransfers;
 import io.rondo.cli.copy.Survey;
 import io.rondo.cli.copy.Transfer;
 import io.rondo.client.JobFailed;
@@ -116,8 +117,12 @@ public final class CopyCommand extends Command {
                     requireFreePaths(given, transfers, engine);
                     return print(new CopyReport(transfers).ofDryRun());
                 }
+                var packed = new PackedTransfers(transfers);
+                if (packed.needsJar()) {
+                    jars.add(packed.writeJar(fetched.newDirectory()));
+                }
                 Submission job = rondo.job(
-                                Copy.class, Copy.arguments(given, transfers).toArray(String[]::new))
+                                Copy.class, Copy.arguments(given, packed).toArray(String[]::new))
                         .jars(jars.toArray(Path[]::new));
                 for (Map.Entry<String, String> setting : ofJob.entrySet()) {
                     job = job.setting(setting.getKey(), setting.getValue());

@@ -83,7 +83,7 @@ final class FetchedFiles implements AutoCloseable {
         }
     }
 
-    private synchronized Path newDirectory() throws IOException {
+    synchronized Path newDirectory() throws IOException {
         if (directory == null) {
             directory = LocalDirectory.make();
         }

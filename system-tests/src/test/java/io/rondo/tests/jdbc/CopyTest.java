@@ -13,6 +13,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -284,5 +287,23 @@ class CopyTest extends ReadDatabases {
             assertFalse(printed.contains("hunter2"), printed);
         }
         assertRefused("--from-password-file", url + " @out --cluster " + server);
+    }
+
+    /** Neither the columns nor the names of these tables fit into a job's description. */
+    @Test
+    void aLargeSchemaIsCopied() throws Exception {
+        StringBuilder schema = new StringBuilder();
+        for (int table = 0; table < 3; table++) {
+            schema.append("CREATE TABLE t" + table + "x".repeat(17_000)
+                    + Stream.generate(() -> '"' + UUID.randomUUID().toString() + "\" int")
+                            .limit(80)
+                            .collect(Collectors.joining(", ", " (", ");")));
+        }
+        sqlite("wide.db", schema.toString());
+        assertEquals(
+                3,
+                copy(0, "jdbc:sqlite:@wide.db jdbc:sqlite:@twin.db")
+                        .path("tables")
+                        .size());
     }
 }

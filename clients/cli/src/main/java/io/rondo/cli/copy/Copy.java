@@ -25,8 +25,8 @@ public final class Copy implements Program {
 
     private static final String MARK = "rondo_deleted";
 
-    public static List<String> arguments(CopyArguments given, List<Transfer> transfers) {
-        List<String> words = new ArrayList<>(List.of(given.from(), given.to(), Transfer.pack(transfers)));
+    public static List<String> arguments(CopyArguments given, PackedTransfers transfers) {
+        List<String> words = new ArrayList<>(List.of(given.from(), given.to(), transfers.argument()));
         words.addAll(given.options());
         return words;
     }
@@ -37,7 +37,7 @@ public final class Copy implements Program {
                 args.get(0), args.get(1), List.copyOf(args.words().subList(3, args.size())));
         var steps = new Steps(plan.name("copy"), given, given.source(), given.target());
         int number = 0;
-        for (Transfer transfer : Transfer.unpack(args.get(2))) {
+        for (Transfer transfer : PackedTransfers.unpack(args.get(2))) {
             steps.add(transfer, Integer.toString(number++));
         }
     }

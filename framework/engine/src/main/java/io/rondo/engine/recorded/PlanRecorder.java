@@ -33,11 +33,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -52,6 +54,7 @@ final class PlanRecorder implements Plan {
 
     private final List<InputPlan<?, ?>> inputs = new ArrayList<>();
     private final List<OutputPlan<?, ?>> outputs = new ArrayList<>();
+    private final Set<String> destinations = new HashSet<>();
     /** By the steps that make their tables. */
     private final Map<Integer, Lookup<?, ?>> lookups = new TreeMap<>();
 
@@ -343,12 +346,12 @@ final class PlanRecorder implements Plan {
             if (present.name().equals(outputName)) {
                 throw new IllegalPlan("Two outputs are named " + outputName + ". Give each a name of its own.");
             }
-            if (present.destination().name().equals(sink.name())) {
-                throw new IllegalPlan("Two outputs go to " + sink.name()
-                        + (sink instanceof Sink
-                                ? ". Write the union of their records once."
-                                : ". Give each a path of its own."));
-            }
+        }
+        if (!destinations.add(sink.name())) {
+            throw new IllegalPlan("Two outputs go to " + sink.name()
+                    + (sink instanceof Sink
+                            ? ". Write the union of their records once."
+                            : ". Give each a path of its own."));
         }
         Destination<?, ?> typed = sink instanceof Output<?, ?> files
                 ? new Output<>(

@@ -2,6 +2,7 @@ package io.rondo.jobmaster.client.protocol;
 
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.text.Excerpt;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StorePath;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A job as the client submits it. It contains no objects of user classes. {@code submission} is a unique id from the
@@ -116,7 +118,10 @@ public record JobSubmission(
     private static final int MASTER_BYTES = 1_000;
 
     /** The limits on the steps in each stage's description, tried in this order. */
-    private static final List<Integer> DESCRIBED_STEPS = List.of(32, 8, 2);
+    private static final List<Integer> DESCRIBED_STEPS = List.of(32, 8, 2, 0);
+
+    /** The limits on the name of each sink, tried after those. */
+    private static final List<Integer> SHOWN_CHARACTERS = List.of(96, 64, 40, 16);
 
     /** Jobs with equal jars and equal values of this setting may share their classes, and so their static fields. */
     public static final String SHARED_CLASSES = "rondo.shared-classes";
@@ -150,13 +155,38 @@ public record JobSubmission(
         return with(user, submitterSerial, stages, used);
     }
 
-    /** The same submission with as much of its stages' descriptions as fits, so that they never get a job refused. */
+    /** The same submission with as much of its stages' descriptions and its sinks' names as fits, since they are only shown. */
     public JobSubmission fitted() {
-        return DESCRIBED_STEPS.stream()
-                .map(this::withSteps)
+        return Stream.concat(
+                        DESCRIBED_STEPS.stream().map(this::withSteps),
+                        SHOWN_CHARACTERS.stream().map(this::abridged))
                 .filter(cut -> Wire.of(JobSubmission.class).encode(cut).length <= MAX_BYTES - MASTER_BYTES)
                 .findFirst()
                 .orElseGet(() -> withSteps(0));
+    }
+
+    private JobSubmission abridged(int characters) {
+        return new JobSubmission(
+                submission,
+                name,
+                user,
+                code,
+                fingerprint,
+                jobFile,
+                mapTasks,
+                reduceTasks,
+                outputs.stream()
+                        .map(output -> output.isSink()
+                                ? OutputTarget.ofSink(output.name(), Excerpt.shortened(output.place(), characters))
+                                : output)
+                        .toList(),
+                settings,
+                stages.stream()
+                        .map(stage -> new StageSpec(
+                                stage.number(), "", stage.tasks(), stage.reads(), stage.awaits(), stage.writes()))
+                        .toList(),
+                submitterSerial,
+                features);
     }
 
     private JobSubmission withSteps(int max) {
