@@ -193,7 +193,7 @@ public final class Recovery {
             throws IOException {
         Optional<Sinks> sinks = Optional.empty();
         String lack =
-                "the program does not write to it, and a transaction that is prepared there blocks other writers: with the"
+                "the program does not write to it, and any transaction that is prepared there blocks other writers: with the"
                         + " run's own jar, use bin/rondo recover --program JAR "
                         + ShellWords.path(readable(run.place())) + " ARGS";
         try {

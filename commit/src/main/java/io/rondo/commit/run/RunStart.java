@@ -121,9 +121,13 @@ public final class RunStart implements PlanningListener {
         if (sinks.isEmpty() && !sites.allExist(submission.outputs())) {
             return Optional.empty(); // what was removed since is wanted anew, as after any success
         }
-        String work = WorkDigest.of(submission, splits);
+        // In 0.4.0, a job that reads no files of rows has no output of rejects.
+        List<OutputTarget> others = submission.outputs().stream()
+                .filter(output -> !output.name().equals("rejects"))
+                .toList();
+        List<String> work = List.of(WorkDigest.of(submission, splits), WorkDigest.of(submission, splits, others));
         return finished.stream()
-                .filter(recovered -> recovered.run().work().equals(work))
+                .filter(recovered -> work.contains(recovered.run().work()))
                 .findFirst()
                 .map(recovered -> succeeded(recovered, submission));
     }

@@ -119,7 +119,7 @@ public final class Sinks implements AutoCloseable {
                 .forEach((output, group) -> free.stream()
                         .filter(participant -> participant.name().equals(group.name()))
                         .findFirst()
-                        .or(() -> standIn(run, group))
+                        .or(() -> standIn(run, group).map(participant -> participant.preferring(plan)))
                         .ifPresent(participant -> {
                             free.remove(participant);
                             found.put(output, participant);
@@ -157,6 +157,9 @@ public final class Sinks implements AutoCloseable {
                         .filter(output -> output.types().rawValueClass() != Reject.class)
                         .allMatch(output -> TrackedSink.of(output.destination())
                                 .filter(table -> table.mirrors() && table.effect() != TrackedSink.Effect.ADDS)
+                                .filter(table -> plan.inputs().stream()
+                                        .noneMatch(
+                                                input -> input.origin().name().startsWith(table.target())))
                                 .isPresent());
     }
 

@@ -36,6 +36,10 @@ final class WorkDigest {
     private WorkDigest() {}
 
     static String of(JobSubmission submission, List<InputSplit> splits) {
+        return of(submission, splits, submission.outputs());
+    }
+
+    static String of(JobSubmission submission, List<InputSplit> splits, List<OutputTarget> outputs) {
         Set<String> parts = new TreeSet<>();
         Set<String> secrets = new TreeSet<>();
         parts.add("program " + submission.code().programClass());
@@ -68,7 +72,7 @@ final class WorkDigest {
                 parts.add("jar " + contentOf(artifact)); // a temporary one has another name each time
             }
         }
-        for (OutputTarget output : submission.outputs()) {
+        for (OutputTarget output : outputs) {
             parts.add("output " + output.uri());
         }
         for (InputSplit split : splits) {

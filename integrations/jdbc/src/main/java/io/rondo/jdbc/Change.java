@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param version the quoted column by which an upsert keeps the newer row; empty if there is none
  * @param deletesMarked whether the staging table has the column {@link StagingTable#MARKED}
  * @param alterations the statements that give a mirror the staged columns
+ * @param dropped the bare names of its other columns, which go after the commit
  */
 record Change(
         String replaced,
@@ -26,8 +27,9 @@ record Change(
         String definition,
         String version,
         boolean deletesMarked,
-        List<String> alterations) {
-    static final Change APPEND = new Change("", List.of(), List.of(), "", "", false, List.of());
+        List<String> alterations,
+        List<String> dropped) {
+    static final Change APPEND = new Change("", List.of(), List.of(), "", "", false, List.of(), List.of());
 
     /** Tells stored changes from the receipts beside them. */
     static final String PREFIX = "change ";
@@ -42,15 +44,18 @@ record Change(
                 decoded(words[3]),
                 more ? decoded(words[4]) : "",
                 more && Boolean.parseBoolean(words[5]),
-                words.length > 6 ? list(words[6]) : List.of());
+                words.length > 6 ? list(words[6]) : List.of(),
+                words.length > 7 ? list(words[7]) : List.of());
     }
 
-    /** A stored digest vouches for it, so the last three words are there only if they count. */
+    /** A stored digest vouches for it, so the last four words are there only if they count. */
     String line() {
+        boolean migrates = !alterations.isEmpty() || !dropped.isEmpty();
         return PREFIX
                 + String.join(" ", encoded(replaced), word(key), word(added), encoded(definition))
-                + (writesAllRows() && alterations.isEmpty() ? "" : " " + encoded(version) + " " + deletesMarked)
-                + (alterations.isEmpty() ? "" : " " + word(alterations));
+                + (writesAllRows() && !migrates ? "" : " " + encoded(version) + " " + deletesMarked)
+                + (migrates ? " " + word(alterations) : "")
+                + (dropped.isEmpty() ? "" : " " + word(dropped));
     }
 
     boolean writesAllRows() {

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 record DatabaseClock(Key key, int offset, boolean assumed) {
     private static final int MINUTE = 60;
     private static final int HOUR = 60 * MINUTE;
-    private static final int DAY = 24 * HOUR;
+    private static final int WEEK = 7 * 24 * HOUR;
     private static final int WESTERNMOST_OFFSET = -12 * HOUR;
     private static final Pattern TIME = Pattern.compile("\\w+:\\d{4}-\\d\\d-\\d\\d(?:.(\\d\\d:\\d\\d(?::\\d\\d)?))?");
 
@@ -96,7 +96,7 @@ record DatabaseClock(Key key, int offset, boolean assumed) {
 
     /**
      * Whether the clock gives no more rows this value. A time may have been cut to its day, hour or minute if it is the
-     * start of one.
+     * start of one. The rows of a day may come some days late, and a column without a zone may be in UTC.
      */
     boolean isOver(List<String> value) throws SQLException {
         Matcher parts = TIME.matcher(value.get(0));
@@ -104,8 +104,9 @@ record DatabaseClock(Key key, int offset, boolean assumed) {
             return false;
         }
         String time = parts.group(1) == null ? "00:00:00" : (parts.group(1) + ":00").substring(0, "00:00:00".length());
-        int period = time.equals("00:00:00") ? DAY : time.endsWith(":00:00") ? HOUR : time.endsWith(":00") ? MINUTE : 1;
-        return key.relation().has(key.compared("=", value).and(upTo(offset, -period)));
+        int period =
+                time.equals("00:00:00") ? WEEK : time.endsWith(":00:00") ? HOUR : time.endsWith(":00") ? MINUTE : 1;
+        return key.relation().has(key.compared("=", value).and(upTo(assumed ? Math.min(0, offset) : offset, -period)));
     }
 
     /**

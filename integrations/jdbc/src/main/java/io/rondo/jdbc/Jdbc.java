@@ -83,7 +83,7 @@ public final class Jdbc {
     /**
      * The same database, for which an attempt waits so long while it is full, restarting or out of reach; the default is
      * ten minutes. The wait does not count toward {@code rondo.task-timeout}. {@link #incrementalRows} waits as long for
-     * open transactions, in place of 30 seconds.
+     * a table's open writers, in place of 30 seconds.
      *
      * @throws IllegalPlan if it is negative
      */

@@ -105,15 +105,41 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
     public List<TrackedSource.Column> columns() throws Exception {
         return ConnectorRefusal.atSubmission(() -> {
             all.requireReachable();
-            List<SourceColumn> present = call(session -> all.begin(session, "").columns());
-            BitSet read = new BitSet();
-            IntStream.of(TableReader.positions(all.type(), present))
-                    .filter(place -> place >= 0)
-                    .forEach(read::set);
-            return IntStream.range(0, present.size())
-                    .mapToObj(i -> new TrackedSource.Column(present.get(i).name(), typeOf(present.get(i)), read.get(i)))
-                    .toList();
+            return call(session -> columns(all.begin(session, "")));
         });
+    }
+
+    /** PostgreSQL's number of a column tells it from an earlier one with the same name and type. */
+    private List<TrackedSource.Column> columns(Relation relation) throws SQLException {
+        List<SourceColumn> present = relation.columns();
+        List<String> numbers = relation.session().dialect() == Dialect.POSTGRES && relation.isTable()
+                ? relation.session()
+                        .texts(
+                                "SELECT ' #' || attnum FROM pg_attribute WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped ORDER BY attnum",
+                                relation.sql())
+                : List.of();
+        BitSet read = new BitSet();
+        IntStream.of(TableReader.positions(all.type(), present))
+                .filter(place -> place >= 0)
+                .forEach(read::set);
+        return IntStream.range(0, present.size())
+                .mapToObj(i -> new TrackedSource.Column(
+                        present.get(i).name(),
+                        typeOf(present.get(i)) + (i < numbers.size() ? numbers.get(i) : ""),
+                        read.get(i)))
+                .toList();
+    }
+
+    @Override
+    public boolean isUnique(List<String> names) throws Exception {
+        all.requireReachable();
+        List<String> key = call(session -> all.begin(session, "").primaryKey());
+        List<Integer> fields = names.stream()
+                .map(all.type()::fieldOf)
+                .filter(field -> field >= 0)
+                .toList();
+        return !key.isEmpty()
+                && key.stream().map(SqlWords::name).map(all.type()::fieldOf).allMatch(fields::contains);
     }
 
     private static String typeOf(SourceColumn column) {
@@ -233,6 +259,9 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
             snapshots.markStale();
         }
         if (open.isEmpty() || repeatable) {
+            open.ifPresent(other ->
+                    Connectors.notice("A transaction in " + all.database().url() + " is still open (" + other.name()
+                            + "), so the next run reads the same rows again."));
             return Optional.of(new End(greatest.get(), over, open.isEmpty(), repeatable));
         }
         return endBefore(open.get(), key(session, ""), clock, rows);
@@ -245,14 +274,13 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
                 .flatMap(clock::before)
                 .orElseThrow(
                         () -> OpenWriters.refusal(
-                                all.database(),
                                 open.name(),
                                 open.start().isPresent()
                                         ? ""
                                         : " With GRANT pg_read_all_stats, the job sees when it began, and reads the older rows."));
         if (key.relation().has(rows.and(Clause.of("NOT (").plus(older).plus(")")))) {
             warn("a transaction is still open (" + open.name()
-                    + "), so the rows since its start are left for a later run.");
+                    + "), so the rows that may be from after its start are left for a later run.");
         }
         return key.greatest(rows.and(older), 0).map(value -> new End(value, false, true, false));
     }

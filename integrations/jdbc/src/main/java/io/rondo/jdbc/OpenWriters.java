@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +73,9 @@ final class OpenWriters {
             requireEnd(database, () -> names(stillOpen(session, writers)));
             List<String> awaited =
                     others.stream().filter(id -> !lingering.contains(id)).toList();
-            await(database, () -> names(stillOpen(session, awaited)));
+            Duration brief =
+                    Collections.min(List.of(database.limits().writerWait(), Database.Limits.DEFAULT.writerWait()));
+            await(database, brief, () -> names(stillOpen(session, awaited)));
             List<Transaction> left = stillOpen(session, others);
             left.forEach(open -> lingering.add(open.id()));
             return left.stream().findFirst();
@@ -176,7 +179,8 @@ final class OpenWriters {
      *
      * @param open says what is left, which never grows
      */
-    private static List<String> await(Database database, Callable<List<String>> open) throws Exception {
+    private static List<String> await(Database database, Duration longest, Callable<List<String>> open)
+            throws Exception {
         Outage pauses = new Outage(database);
         List<String> left = open.call();
         long progress = System.nanoTime();
@@ -186,9 +190,7 @@ final class OpenWriters {
             left = open.call();
             if (!left.containsAll(before)) {
                 progress = System.nanoTime();
-            } else if (Duration.ofNanos(System.nanoTime() - progress)
-                            .compareTo(database.limits().writerWait())
-                    >= 0) {
+            } else if (Duration.ofNanos(System.nanoTime() - progress).compareTo(longest) >= 0) {
                 break;
             }
         }
@@ -196,16 +198,15 @@ final class OpenWriters {
     }
 
     private static void requireEnd(Database database, Callable<List<String>> open) throws Exception {
-        List<String> left = await(database, open);
+        List<String> left = await(database, database.limits().writerWait(), open);
         if (!left.isEmpty()) {
-            throw refusal(database, String.join(", ", left), "");
+            throw refusal(String.join(", ", left), " A program can wait longer, with Jdbc.retryFor.");
         }
     }
 
-    static IllegalPlan refusal(Database database, String open, String advice) {
-        return new IllegalPlan(
-                "After " + database.limits().writerWait().toSeconds() + " s a transaction is still open (" + open
-                        + "). It may commit rows below the newest, which no later run would read. Nothing was read; run the job"
-                        + " again when it has ended, or wait longer with Jdbc.retryFor." + advice);
+    static IllegalPlan refusal(String open, String advice) {
+        return new IllegalPlan("A transaction is still open (" + open
+                + "). It may commit rows below the newest, which no later run would read. Nothing was read; run the job"
+                + " again when it has ended." + advice);
     }
 }

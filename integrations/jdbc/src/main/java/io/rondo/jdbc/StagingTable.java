@@ -117,20 +117,20 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
         return migration;
     }
 
-    /** For a job that has published. A later version of the program may be finishing it, so both must lack a column. */
-    void dropOldColumns(Server server) throws SQLException {
+    /** For a job that has published. If a reader holds the table, they are left to the next job. */
+    void dropColumns(Server server, List<String> dropped) {
         try {
-            List<String> old = new ArrayList<>(
-                    mode.mirrors() && server.exists(table) ? migration(server).dropped() : List.of());
-            if (!old.isEmpty() && server.exists(server.staging(name))) {
-                old.removeAll(server.stagedColumns(name).keySet());
+            if (!dropped.isEmpty() && server.exists(table)) {
+                List<String> old = dropped.stream()
+                        .filter(server.columns(table)::containsKey)
+                        .toList();
                 server.transaction(() -> server.alter(
                         table,
                         old.stream()
                                 .map(column -> "ALTER TABLE " + table + " DROP COLUMN " + server.quoted(column))
                                 .toList()));
             }
-        } catch (IllegalPlan e) {
+        } catch (SQLException | IllegalPlan e) {
             Connectors.warn("The table " + table + " keeps columns that the record lacks: " + e.getMessage());
         }
     }
@@ -201,13 +201,16 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
 
     /** @param receipts of the chosen attempts, for this table and others */
     Load load(Server server, List<String> receipts) throws SQLException {
-        Load plain = load(server, receipts, List.of());
-        return mode.mirrors() && server.exists(table)
-                ? load(server, receipts, migration(server).statements(plain.source()))
-                : plain;
+        Load plain = load(server, receipts, List.of(), List.of());
+        if (!mode.mirrors() || !server.exists(table)) {
+            return plain;
+        }
+        Migration migration = migration(server);
+        return load(server, receipts, migration.statements(plain.source()), migration.dropped());
     }
 
-    private Load load(Server server, List<String> receipts, List<String> alterations) throws SQLException {
+    private Load load(Server server, List<String> receipts, List<String> alterations, List<String> dropped)
+            throws SQLException {
         List<Column> columns = columns(server);
         Change change = new Change(
                 mode.replaced(),
@@ -216,7 +219,8 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
                 mode.createsTable() ? declarations(server, true) : "",
                 version(columns),
                 !mode.mark().isEmpty(),
-                alterations);
+                alterations,
+                dropped);
         return new Load(server, this, change, receipts);
     }
 

@@ -163,7 +163,9 @@ final class TableCommitter implements Committer {
     private boolean tryOut(Server server, Marker marker, List<Load> loads) throws SQLException {
         // A prepared ALTER would lock out all readers until a dead run is recovered.
         if (!server.canPrepare()
-                || loads.stream().anyMatch(load -> !load.change().alterations().isEmpty())) {
+                || (server instanceof PostgresServer
+                        && loads.stream()
+                                .anyMatch(load -> !load.change().alterations().isEmpty()))) {
             server.rehearse(() -> {
                 marker.hold(call);
                 enter(server, loads);
@@ -270,11 +272,15 @@ final class TableCommitter implements Committer {
         }
     }
 
-    private List<Load> storedLoads(Server server, List<String> stored, Vote given) throws SQLException {
-        List<Change> changes = stored.stream()
+    private static List<Change> changesIn(List<String> stored) {
+        return stored.stream()
                 .filter(line -> line.startsWith(Change.PREFIX))
                 .map(Change::parse)
                 .toList();
+    }
+
+    private List<Load> storedLoads(Server server, List<String> stored, Vote given) throws SQLException {
+        List<Change> changes = changesIn(stored);
         if (!digest(changes).equals(given.digest())) {
             throw new ConnectorRefusal("The job's marker has been altered.");
         }
@@ -318,8 +324,11 @@ final class TableCommitter implements Committer {
                 throw refused;
             }
             if (published.isPresent()) {
-                for (StagingTable table : tables) {
-                    table.dropOldColumns(server);
+                List<Change> changes = changesIn(marker.receipts());
+                if (digest(changes).equals(Vote.parse(published.get()).digest())) {
+                    for (int i = 0; i < changes.size(); i++) {
+                        tables.get(i).dropColumns(server, changes.get(i).dropped());
+                    }
                 }
             }
             List<String> kept = new ArrayList<>();

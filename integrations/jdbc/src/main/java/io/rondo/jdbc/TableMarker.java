@@ -100,4 +100,14 @@ final class TableMarker extends Marker {
     String statementFor(String state) {
         return "UPDATE rondo_commits SET state = '" + state + "' WHERE id = '" + id + "'";
     }
+
+    /** A text that grows with each job that reaches the database; empty before the first. */
+    String progress() throws SQLException {
+        List<String> latest = tableExists()
+                ? server.rows("SELECT max(ended), count(*) FROM rondo_commits").get(0)
+                : null;
+        return latest == null || latest.get(0) == null
+                ? ""
+                : String.format(Locale.ROOT, "%s %10s", latest.get(0), latest.get(1));
+    }
 }

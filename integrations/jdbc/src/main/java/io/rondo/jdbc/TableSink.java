@@ -75,27 +75,45 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
 
     @Override
     public List<Sink<?, ?>> sinksOf(String participant) {
-        return standIns(
-                database,
-                participant,
-                mode.allowsSkippedRows() ? WriteMode.append().allowingSkippedRows() : WriteMode.append());
+        return standIns(database, participant);
     }
 
-    /** They need no record, and of the mode only its options, since the database has the rows and their {@link Change}. */
-    static List<Sink<?, ?>> standIns(Database database, String participant, WriteMode mode) {
+    /** They need no record and no mode, since the database has the rows and their {@link Change}. */
+    static List<Sink<?, ?>> standIns(Database database, String participant) {
         String place = " of " + database.url();
         if (!participant.endsWith(place) || database.dialect() == Dialect.OTHER) {
             return List.of();
         }
         return Pattern.compile(place + Participant.AND, Pattern.LITERAL)
                 .splitAsStream(participant + Participant.AND)
-                .<Sink<?, ?>>map(table -> new TableSink<>(database, table, RowType.untyped(List.of()), mode))
+                .<Sink<?, ?>>map(
+                        table -> new TableSink<>(database, table, RowType.untyped(List.of()), WriteMode.append()))
                 .toList();
     }
 
     @Override
     public String target() {
         return name();
+    }
+
+    @Override
+    public List<String> writtenColumns() {
+        List<String> mark = columnsOf(mode.mark());
+        return type.fields().stream()
+                .map(RowType.Field::name)
+                .filter(name -> !mark.contains(name))
+                .toList();
+    }
+
+    @Override
+    public List<String> keyColumns() {
+        return columnsOf(mode.key());
+    }
+
+    private List<String> columnsOf(List<String> components) {
+        return StagingTable.fields(type, components).stream()
+                .map(field -> type.fields().get(field).name())
+                .toList();
     }
 
     @Override
@@ -131,16 +149,20 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
     private State inspect(Server server, String earlier) throws SQLException {
         boolean empty = server.rows("SELECT 1 FROM " + table + " LIMIT 1").isEmpty();
         Migration migration = staging("").migration(server);
+        String commits =
+                mirrors() && server.marker("", List.of()) instanceof TableMarker markers ? markers.progress() : "";
         Finding finding = Finding.INTACT;
         if (!migration.added().isEmpty() && (mirrors() || mode.addsColumns())) {
             finding = Finding.LACKS_COLUMNS;
         } else if (empty
                 && (mirrors()
-                        || earlier.equals(FILLED)
+                        || earlier.startsWith(FILLED)
                         || (earlier.equals(MISSING) && !mode.key().isEmpty()))) {
             finding = Finding.EMPTIED;
+        } else if (!commits.isEmpty() && earlier.contains(" ") && commits.compareTo(earlier.split(" ", 2)[1]) <= 0) {
+            finding = Finding.RESTORED;
         }
-        return new State(empty ? EMPTY : FILLED, finding, !migration.isEmpty());
+        return new State(((empty ? EMPTY : FILLED) + " " + commits).strip(), finding, !migration.isEmpty());
     }
 
     /** A digest keeps the name within PostgreSQL's 63 bytes. */

@@ -187,6 +187,6 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
 
     @Override
     public List<Sink<?, ?>> sinksOf(String participant) {
-        return TableSink.standIns(database, participant, WriteMode.append());
+        return TableSink.standIns(database, participant);
     }
 }

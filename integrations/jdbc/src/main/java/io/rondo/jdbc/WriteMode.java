@@ -159,6 +159,7 @@ public final class WriteMode {
     /**
      * The same mode for a table that is a copy of the job's source, and has the record's columns. The commit creates the
      * table, adds and widens columns, allows the nulls that it writes, and <b>drops the columns that the record lacks</b>.
+     * MariaDB keeps the added and widened columns if the job then fails.
      * If this is an upsert of {@link Jdbc#incrementalRows}, a table that is new or empty gets all rows of the source.
      */
     public WriteMode mirroring() {

@@ -353,4 +353,41 @@ class MirrorTest extends ReadDatabases {
                 JobFailed.class,
                 () -> job.setting("rondo.max-rejects", "2").submit().await());
     }
+
+    @Test
+    void aLogIsNotReplayed() throws Exception {
+        createItems(Kind.SQLITE);
+        copy(First.class, WriteMode.upsert("name").creatingTable());
+        sql(Kind.SQLITE, "DROP TABLE twin; INSERT INTO items VALUES (3, 30, 'a')");
+        run(program);
+        assertTold("reads only what is new");
+    }
+
+    @Test
+    void aColumnThatAFailedRunHasAddedIsFilled() throws Exception {
+        createItems(Kind.SQLITE);
+        WriteMode mirror = WriteMode.upsert("id").mirroring();
+        copy(Id.class, mirror);
+        sql(Kind.SQLITE, "ALTER TABLE twin ADD tier text");
+        run(plan -> plan.read(news("items", Id.class))
+                .map(row -> new Tiered(row.id(), "x"))
+                .write(shop.table("twin", Tiered.class, mirror)));
+        assertEquals(List.of(new Tiered(1, "x"), new Tiered(2, "x")), rows(shop.rows("twin", Tiered.class)));
+    }
+
+    @Test
+    void aReplacedColumnAndARestoredDatabaseAreNoticed() throws Exception {
+        createItems(Kind.POSTGRES);
+        Path file = directory.resolve("target.db");
+        Jdbc target = Jdbc.database("jdbc:sqlite:" + file);
+        run(plan -> plan.read(news("items", First.class))
+                .write(target.table("twin", First.class, WriteMode.upsert("id").mirroring())));
+        byte[] backup = Files.readAllBytes(file);
+        sql(Kind.POSTGRES, "ALTER TABLE items DROP name, ADD name text DEFAULT 'other'");
+        assertFalse(run(program).nothingNew());
+        Files.write(file, backup);
+        run(program);
+        assertEquals(rows(shop.rows("items", First.class)), rows(target.rows("twin", First.class)));
+        assertTrue(run(program).nothingNew());
+    }
 }

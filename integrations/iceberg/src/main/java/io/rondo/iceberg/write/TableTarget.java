@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.PartitionSpec;
@@ -153,6 +154,26 @@ public record TableTarget(
     @Override
     public String target() {
         return address + (branch.equals(TargetBranch.MAIN) ? "" : " on " + branch.name());
+    }
+
+    @Override
+    public List<String> writtenColumns() {
+        RowType<?> written = written();
+        return namesOf(IntStream.range(0, row.fields().size())
+                .filter(field -> !written.hasDefault(field))
+                .boxed()
+                .toList());
+    }
+
+    @Override
+    public List<String> keyColumns() {
+        return upsert.isEmpty() || onlyDeletes()
+                ? List.of()
+                : namesOf(upsert.get().key());
+    }
+
+    private List<String> namesOf(List<Integer> fields) {
+        return fields.stream().map(field -> row.fields().get(field).name()).toList();
     }
 
     @Override

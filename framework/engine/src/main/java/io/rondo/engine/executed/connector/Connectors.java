@@ -40,6 +40,8 @@ public final class Connectors {
         Warnings.give(message);
     }
 
-/** Tells the user of something that never fails a job. */
-public static void notice(String message) { Warnings.notice(message); }
+    /** Tells the user of something that never fails a job. */
+    public static void notice(String message) {
+        Warnings.notice(message);
+    }
 }

@@ -10,6 +10,7 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.OutputPlan;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,17 @@ public final class Participant {
                     return participant;
                 })
                 .filter(participant -> !participant.sinks.isEmpty());
+    }
+
+    /** Puts the plan's own sinks, with their options, in the place of stand-ins of the same names. */
+    public Participant preferring(JobPlan plan) {
+        Map<String, Sink<?, ?>> own = new HashMap<>();
+        plan.outputs().forEach(output -> output.sink().ifPresent(sink -> own.put(sink.name(), sink)));
+        sinks.replaceAll(sink ->
+                own.containsKey(sink.name()) && groupOf(own.get(sink.name())).equals(groupOf(sink))
+                        ? own.get(sink.name())
+                        : sink);
+        return this;
     }
 
     /** Lets each sink of a plan {@linkplain Sink#check refuse} the job. */

@@ -1,6 +1,7 @@
 package io.rondo.engine.planned.io;
 
 import io.rondo.api.io.Destination;
+import java.util.List;
 import java.util.Optional;
 
 /** A sink into a table, whose state a position notes in order to tell when rows that were delivered have gone. */
@@ -20,6 +21,8 @@ public interface TrackedSink {
         DROPPED,
         EMPTIED,
         ROLLED_BACK,
+        /** Its database shows no commit since before the last run, which may also be one that only moved the position. */
+        RESTORED,
         /** The job adds a column, in which the old rows will have no value. */
         LACKS_COLUMNS
     }
@@ -46,6 +49,12 @@ public interface TrackedSink {
     String target();
 
     Effect effect();
+
+    /** The names of the columns that the job writes. */
+    List<String> writtenColumns();
+
+    /** Those by which it upserts; none if it only deletes. */
+    List<String> keyColumns();
 
     /** Whether the program has declared the table a copy of its source. */
     boolean mirrors();

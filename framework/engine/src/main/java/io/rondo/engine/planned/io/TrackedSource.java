@@ -16,6 +16,9 @@ public interface TrackedSource {
     /** The columns as they are now, in their order. Waits for a migration that is under way. */
     List<Column> columns() throws Exception;
 
+    /** Whether the components with these names hold its primary key. */
+    boolean isUnique(List<String> names) throws Exception;
+
     /** Whether the record has a component for a column of this name, which none of the present columns fills. */
     boolean misses(String column, List<Column> present);
 

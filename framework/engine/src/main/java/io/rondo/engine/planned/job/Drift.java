@@ -19,12 +19,12 @@ final class Drift {
     /** Why the outputs lack rows or values of earlier runs, as clauses. */
     private final Set<String> gaps = new LinkedHashSet<>();
 
-    private boolean repeatable;
+    private boolean mayRestart;
 
-    /** @param repeatable as {@link Routes#isRepeatable} */
-    Drift(String input, boolean repeatable, boolean mirrored) {
+    /** @param mayRestart as {@link Routes#isRepeatable} */
+    Drift(String input, boolean mayRestart, boolean mirrored) {
         this.input = input;
-        this.repeatable = repeatable;
+        this.mayRestart = mayRestart;
         this.mirrored = mirrored;
     }
 
@@ -49,13 +49,13 @@ final class Drift {
         }
         if (!unread.isEmpty()) {
             Warnings.give("Not read, since the record has no component for it: " + listed(unread) + " of " + input
-                    + ". Once a run has committed, no other says so.");
+                    + ". This is said until a run commits.");
         }
         if (!fresh.isEmpty()) {
             gaps.add("earlier runs have not read " + listed(fresh));
         }
         // Converting a column, or putting another in its place, changes values without touching the rising column.
-        if (repeatable
+        if (mayRestart
                 && !now.stream()
                         .filter(column -> wasRead.contains(column.name()) && column.read())
                         .toList()
@@ -84,18 +84,23 @@ final class Drift {
                 return;
             }
             // The position is an earlier release's, so a table that is missing may be a new one too.
-            repeatable &= mirrored || finding != TrackedSink.Finding.DROPPED;
+            mayRestart &= mirrored || finding != TrackedSink.Finding.DROPPED;
         }
         switch (finding) {
             case DROPPED ->
                 gaps.add(target + (last.targets().containsKey(target) ? " has been dropped" : " does not exist"));
             case EMPTIED -> {
                 gaps.add(target + " is empty");
-                repeatable &= mirrored; // others may have taken its rows on, and would get them twice
+                mayRestart &= mirrored; // others may have taken its rows on, and would get them twice
             }
             case ROLLED_BACK -> gaps.add(target + " has been rolled back");
+            case RESTORED -> {
+                if (mayRestart) {
+                    gaps.add(target + " seems to have been restored");
+                }
+            }
             case LACKS_COLUMNS -> {
-                if (repeatable) {
+                if (mayRestart) {
                     gaps.add(target + " gets a new column");
                 }
             }
@@ -113,7 +118,7 @@ final class Drift {
             return false;
         }
         String why = String.join(", and ", gaps);
-        if (repeatable) {
+        if (mayRestart) {
             Warnings.notice("Reading " + input + " from its start, since " + why + ".");
         } else {
             Warnings.give(
@@ -121,6 +126,6 @@ final class Drift {
                             + " To load all again, empty the outputs to which the job adds those rows, and run "
                             + restart + ".");
         }
-        return repeatable;
+        return mayRestart;
     }
 }

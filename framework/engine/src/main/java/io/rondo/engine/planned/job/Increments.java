@@ -200,6 +200,7 @@ final class Increments {
         private final IncrementalSource<?, ?, ?> source;
 
         private Optional<String> from;
+        private boolean repeatable;
         private Supplier<Increment<?>> cut;
 
         Reading(String owner, List<Integer> places, Position last, Move move, Purpose purpose, boolean reserved) {
@@ -228,7 +229,9 @@ final class Increments {
         void findStart(InputSplitter splitter) {
             int first = places.get(0);
             boolean resumes = last.hasRead(owner) && !marks;
-            Drift drift = new Drift(input(first).origin().name(), routes.isRepeatable(first), routes.isMirrored(first));
+            repeatable = routes.isRepeatable(
+                    first, key -> splitter.ask(source, () -> ((TrackedSource) source).isUnique(key)));
+            Drift drift = new Drift(input(first).origin().name(), repeatable, routes.isMirrored(first));
             List<TrackedSink> tables = places.stream()
                     .flatMap(place -> routes.tablesOf(place).stream())
                     .toList();
@@ -251,23 +254,30 @@ final class Increments {
             }
         }
 
+        /** A note has the table's state, and then a line for each written column, since a failed run may have added one. */
         private void inspect(TrackedSink table, Drift drift) {
             String target = table.target();
+            List<String> noted = last.targets().getOrDefault(target, "").lines().toList();
             TrackedSink.State state = ConnectorFailure.calling(
-                    target,
-                    () -> table.inspect(Optional.ofNullable(last.targets().get(target))));
-            if (!marks || state.finding() == TrackedSink.Finding.INTACT) { // else the next run would undo the mark
-                move.next().targets().put(target, state.text());
+                    target, () -> table.inspect(noted.stream().findFirst()));
+            String columns = String.join("\n", table.writtenColumns());
+            if (!marks) {
+                move.next()
+                        .targets()
+                        .compute(target, (same, note) -> (note == null ? state.text() : note) + "\n" + columns);
+            } else if (state.finding() == TrackedSink.Finding.INTACT) { // else the next run would undo the mark
+                move.next().targets().put(target, "");
             }
             drift.add(target, state.finding(), last);
+            if (noted.size() > 1 && !columns.lines().allMatch(noted.subList(1, noted.size())::contains)) {
+                drift.add(target, TrackedSink.Finding.LACKS_COLUMNS, last);
+            }
             reshapes |= table.mirrors() && state.outdated();
         }
 
         void fixEnd(InputSplitter splitter) {
             if (source != null) {
-                cut = marks
-                        ? () -> splitter.increment(source, from)
-                        : splitter.fixEnd(source, from, routes.isRepeatable(places.get(0)));
+                cut = marks ? () -> splitter.increment(source, from) : splitter.fixEnd(source, from, repeatable);
             }
         }
 

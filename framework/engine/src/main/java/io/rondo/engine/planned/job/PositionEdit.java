@@ -83,6 +83,7 @@ public final class PositionEdit {
         }
         next.files().remove(owner);
         next.sources().put(owner, value);
+        next.columns().remove(owner); // so that no change of them overrules the value
         changes.add(SourceTexts.change(owner, Optional.ofNullable(last.sources().get(owner)), value));
         return done();
     }

@@ -1,6 +1,5 @@
 package io.rondo.engine.planned.job;
 
-import io.rondo.api.Reject;
 import io.rondo.api.SaveMode;
 import io.rondo.api.io.Origin;
 import io.rondo.engine.planned.io.TrackedSink;
@@ -12,6 +11,7 @@ import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.OutputPlan;
 import io.rondo.engine.recorded.graph.Step;
+import io.rondo.engine.recorded.reject.RejectLines;
 import io.rondo.engine.recorded.reject.RejectingMapper;
 import io.rondo.engine.recorded.reject.SinkScreen;
 import java.util.ArrayList;
@@ -19,6 +19,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Which inputs of a plan lead to which outputs, and so what may be read again without harm. In doubt, nothing may. */
@@ -54,7 +55,11 @@ final class Routes {
             Origins origins = originsOf(step, byStep);
             byStep.add(origins);
             if (step.action() instanceof Action.Write write) {
-                if (step.types().rawValueClass() != Reject.class) { // rejects tell of one run
+                if (plan.outputs()
+                        .get(write.output())
+                        .files()
+                        .filter(files -> files.format() instanceof RejectLines)
+                        .isEmpty()) {
                     ends.add(new End(Optional.of(plan.outputs().get(write.output())), origins));
                 }
             } else if (step.action().isEnd()) {
@@ -136,16 +141,35 @@ final class Routes {
                 .toList();
     }
 
-    /** Whether the outputs stay right if rows of an input come a second time. */
-    boolean isRepeatable(int input) {
+    /**
+     * Whether the outputs stay right if rows of an input come a second time. Unless they are mirrors, the input might be a
+     * log with several rows for a key, or another input might have deleted its rows.
+     *
+     * @param unique whether the input has one row for each value of some columns
+     */
+    boolean isRepeatable(int input, Predicate<List<String>> unique) {
+        return isUpserted(input)
+                && tablesOf(input).stream()
+                        .allMatch(table ->
+                                table.mirrors() || (feedsAlone(input, table) && unique.test(table.keyColumns())));
+    }
+
+    private boolean feedsAlone(int input, TrackedSink table) {
+        return ends.stream()
+                .filter(end -> end.table().map(TrackedSink::target).equals(Optional.of(table.target())))
+                .flatMapToInt(end -> end.origins.all.stream())
+                .noneMatch(other -> other != input && incremental.get(other));
+    }
+
+    private boolean isUpserted(int input) {
         return plan.inputs().get(input).origin() instanceof TrackedSource
                 && endsOf(input).allMatch(end -> effect(end) == Effect.UPSERTS && !end.origins.combined.get(input));
     }
 
-    /** Whether, besides, all its outputs are declared to be its copies. */
+    /** Whether it is repeatable, since all its outputs are declared to be its copies. */
     boolean isMirrored(int input) {
         List<TrackedSink> tables = tablesOf(input);
-        return isRepeatable(input) && !tables.isEmpty() && tables.stream().allMatch(TrackedSink::mirrors);
+        return isUpserted(input) && !tables.isEmpty() && tables.stream().allMatch(TrackedSink::mirrors);
     }
 
     /** The names of the inputs that are read whole and written, so that an output may be due although nothing is new. */
