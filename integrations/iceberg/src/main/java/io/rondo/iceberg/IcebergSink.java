@@ -1,5 +1,6 @@
 package io.rondo.iceberg;
 
+import io.rondo.api.Internal;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.Committer;
 import io.rondo.api.io.JointSink;
@@ -126,13 +127,13 @@ public final class IcebergSink<R> implements JointSink<Object, R>, TrackedSink.F
                 sinks.stream().map(sink -> ((IcebergSink<?>) sink).target).toList(), job, call);
     }
 
-    /** For the engine. */
+    @Internal
     @Override
     public TrackedSink tracked() {
         return target;
     }
 
-    /** For the engine. */
+    @Internal
     @Override
     public List<IcebergSink<R>> sinksOf(String participant) {
         return target.standIn(participant).map(IcebergSink<R>::new).stream().toList();

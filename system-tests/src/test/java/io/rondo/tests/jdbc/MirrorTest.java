@@ -31,7 +31,9 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -389,5 +391,27 @@ class MirrorTest extends ReadDatabases {
         run(program);
         assertEquals(rows(shop.rows("items", First.class)), rows(target.rows("twin", First.class)));
         assertTrue(run(program).nothingNew());
+    }
+
+    /** A catalog asks for its password with each connection, and a step has its own thread. */
+    @Test
+    void fewTablesAreCommittedAtOnce() throws Exception {
+        AtomicInteger most = new AtomicInteger();
+        Iceberg lake = Iceberg.jdbc("jdbc:sqlite:" + directory.resolve("catalog.db"), directory.toString())
+                .password(() -> {
+                    long steps = Thread.getAllStackTraces().values().stream()
+                            .filter(stack -> Stream.of(stack)
+                                    .anyMatch(frame -> frame.getClassName().endsWith(".SinkStep")))
+                            .count();
+                    most.accumulateAndGet((int) steps, Math::max);
+                    return null;
+                });
+        run(plan -> {
+            var none = plan.createDataset(List.<Id>of(), Id.class);
+            IntStream.range(0, 10)
+                    .forEach(i ->
+                            none.write(lake.table("db.t" + i).append(Id.class).creatingTable()));
+        });
+        assertTrue(most.get() > 0 && most.get() < 8, most::toString);
     }
 }

@@ -43,6 +43,9 @@ import java.util.stream.Stream;
  * left for a while to workers on which it has not. A worker gets nothing of a job that its version cannot run.
  */
 final class TaskScheduler {
+    /** Steps of one job's outputs at a time. They take no slot, but each holds the plan, and perhaps a connection. */
+    private static final int MAX_STEPS = 6;
+
     /** For this long, a task that has failed on a worker is left to other workers. */
     private static final long EXCLUSION_MILLIS = 10_000;
 
@@ -348,7 +351,8 @@ final class TaskScheduler {
         if (!workers.canRun(worker, job)) {
             return;
         }
-        for (int output = 0; output < job.commitment().outputs().size(); output++) {
+        int room = MAX_STEPS - job.outputTasks().count(Condition.RUNNING);
+        for (int output = 0; room > 0 && output < job.commitment().outputs().size(); output++) {
             Optional<OutputAction> action = OutputActionPlanner.next(job, output);
             boolean clean = action.isPresent() && action.get() == OutputAction.CLEAN;
             if (action.isPresent() && (!clean || workers.userCodeStopped(job, now))) {
@@ -357,6 +361,7 @@ final class TaskScheduler {
                 if (task.idle() && task.readyFor(now) >= 0) {
                     if (heaps.admitStep(job, output)) {
                         chosen.add(job.nextAttempt(StageKind.OUTPUT.stage(), number));
+                        room--;
                     } else {
                         reserve(job, 1);
                     }
