@@ -87,7 +87,8 @@ final class BucketRehearsal {
             throw RondoException.user(
                     "output-unusable",
                     "The output " + output + " cannot be committed safely, since its server " + otherwise
-                            + ". Write elsewhere and copy the result, or upgrade the server if it is yours. See docs/reference/buckets.md.");
+                            + ". Write elsewhere and copy the result, or upgrade the server if it is yours."
+                            + " See docs/reference/buckets.md.");
         }
     }
 }

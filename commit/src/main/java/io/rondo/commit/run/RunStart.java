@@ -94,9 +94,9 @@ public final class RunStart implements PlanningListener {
 
     /**
      * The end of the dead run that this one would repeat, if that had committed. Running again would then refuse its
-     * directories, or give its sinks all records twice. A job that only mirrors tables or overwrites directories does run again, which
-     * does no harm, since a source may have other records in the same splits; but not if it reads one of them, which it
-     * would change twice.
+     * directories, or give its sinks all records twice. A job that only mirrors tables or overwrites directories
+     * does run again, which does no harm, since a source may have other records in the same splits; but not if it reads
+     * one of them, which it would change twice.
      */
     public Optional<JobStatus> done(JobSubmission submission) {
         Optional<JobStatus> done = repeated(submission);

@@ -115,7 +115,8 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         List<String> numbers = relation.session().dialect() == Dialect.POSTGRES && relation.isTable()
                 ? relation.session()
                         .texts(
-                                "SELECT ' #' || attnum FROM pg_attribute WHERE attrelid = to_regclass(?) AND attnum > 0 AND NOT attisdropped ORDER BY attnum",
+                                "SELECT ' #' || attnum FROM pg_attribute WHERE attrelid = to_regclass(?)"
+                                        + " AND attnum > 0 AND NOT attisdropped ORDER BY attnum",
                                 relation.sql())
                 : List.of();
         BitSet read = new BitSet();

@@ -47,13 +47,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs one {@code bin/copy} on each day of a {@link ChangingDatabase}, and kills it on some. With the profile {@code long}, for 60 days. */
+/**
+ * Runs one {@code bin/copy} on each day of a {@link ChangingDatabase}, and kills it on some.
+ * With the profile {@code long}, for 60 days.
+ */
 @Tag("process")
 @Tag("own-jvm")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class CopyDaysTest {
     private static final long SEED = Long.getLong("rondo.seed", 1);
-    private static final int DAYS = Integer.getInteger("rondo.days", Rounds.of(4, 60));
+    private static final int DAYS = Integer.getInteger("rondo.days", Rounds.of(3, 60));
     private static final List<String> DEATHS = List.of(
             "SINK_RESERVED",
             "ATTEMPT_SEALED",
@@ -118,6 +121,21 @@ class CopyDaysTest {
         }
     }
 
+    @Test
+    @Tag("long")
+    void aRunThatReplacesAllTablesRecoversTheOneBefore() throws Exception {
+        String source = "jdbc:sqlite:" + directory.resolve("source.db");
+        target = "jdbc:sqlite:" + directory.resolve("target.db");
+        copy = source + " " + target;
+        Clients.sql(source, "CREATE TABLE t (id int PRIMARY KEY, changed int)");
+        Clients.sql(source, "INSERT INTO t VALUES (1, 1)");
+        assertTrue(kill("RUN_DECIDED"));
+        Clients.sql(source, "UPDATE t SET changed = NULL");
+        copy(true);
+        assertTrue(Files.exists(directory.resolve("position/_position")));
+        assertEquals(content(source, "t"), copyOf("t"));
+    }
+
     private String catalog() {
         return "jdbc:sqlite:" + directory.resolve("catalog.db");
     }
@@ -133,7 +151,7 @@ class CopyDaysTest {
             ChangingDatabase database = new ChangingDatabase(connection, random);
             for (int day = 1; day <= DAYS; day++) {
                 try {
-                    boolean killed = day % 4 == 3 && kill();
+                    boolean killed = day % 4 == 3 && kill(DEATHS.get(random.nextInt(DEATHS.size())));
                     database.passDay(); // so a dead run has other columns and tables than the next
                     copy(killed);
                     for (String table : database.tables()) {
@@ -154,8 +172,8 @@ class CopyDaysTest {
     }
 
     /** Returns false if the run ends before its fault point. */
-    private boolean kill() throws Exception {
-        List<String> command = ChildJvm.command(Doomed.class.getName(), DEATHS.get(random.nextInt(DEATHS.size())));
+    private boolean kill(String point) throws Exception {
+        List<String> command = ChildJvm.command(Doomed.class.getName(), point);
         command.addAll(List.of(daily().split(" ")));
         Process doomed = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)

@@ -7,6 +7,7 @@ import io.rondo.api.Input;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.io.Origin;
+import io.rondo.engine.recorded.Plans;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Rows;
@@ -37,7 +38,11 @@ public final class Copy implements Program {
                 args.get(0), args.get(1), List.copyOf(args.words().subList(3, args.size())));
         var steps = new Steps(plan.name("copy"), given, given.source(), given.target());
         int number = 0;
-        for (Transfer transfer : PackedTransfers.unpack(args.get(2))) {
+        List<Transfer> transfers = PackedTransfers.unpack(args.get(2));
+        if (transfers.stream().noneMatch(transfer -> transfer.action().isIncremental())) {
+            given.one("incremental").ifPresent(path -> Plans.unusedPosition(plan, path));
+        }
+        for (Transfer transfer : transfers) {
             steps.add(transfer, Integer.toString(number++));
         }
     }

@@ -98,6 +98,13 @@ public final class Plans {
         return plan instanceof PlanRecorder recorder ? recorder.fixed(key, finder) : finder.apply(Map.of());
     }
 
+    /** See {@link JobPlan#UNUSED_POSITION}. */
+    public static void unusedPosition(Plan plan, String path) {
+        if (plan instanceof PlanRecorder recorder) {
+            recorder.fixed(JobPlan.UNUSED_POSITION, settings -> path);
+        }
+    }
+
     /** As {@link Plan#name}, but the engine's plan may have a name already. */
     public static Plan replaceName(Plan plan, String name) {
         if (plan instanceof PlanRecorder recorder) {

@@ -468,7 +468,10 @@ public final class JobPlanner {
         if (!positions.isEmpty()) {
             listener.incremental(positions);
         }
-        return listener.defined(plan, directories);
+        Stream<String> unused =
+                Stream.ofNullable(plan.fixed().get(JobPlan.UNUSED_POSITION)).map(paths::outputUri);
+        return listener.defined(
+                plan, Stream.concat(directories.stream(), unused).toList());
     }
 
     private List<PlannedOutput> outputs(

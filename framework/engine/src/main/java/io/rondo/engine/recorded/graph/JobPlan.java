@@ -27,6 +27,9 @@ public record JobPlan(
     /** The key under which the client gives tasks the start time, among the job's settings. */
     public static final String START_TIME = "rondo.start-time";
 
+    /** The fixed setting with the path of a position that other runs of the job use, and whose dead runs this one recovers. */
+    public static final String UNUSED_POSITION = "rondo.unused-position";
+
     public JobPlan {
         inputs = List.copyOf(inputs);
         steps = List.copyOf(steps);
