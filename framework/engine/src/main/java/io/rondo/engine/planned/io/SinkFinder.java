@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.io;
 
+import io.rondo.api.Internal;
 import io.rondo.api.io.Sink;
 import java.util.List;
 
@@ -10,5 +11,6 @@ public interface SinkFinder {
      *
      * @param participant as {@link Participant#name}
      */
+    @Internal
     List<? extends Sink<?, ?>> sinksOf(String participant);
 }
