@@ -95,4 +95,16 @@ class TableMirrorTest {
         upsert(4);
         assertEquals(Finding.DROPPED, sink.inspect(before).finding());
     }
+
+    @Test
+    void aKeyThatAFailedOverwriteHasAddedFindsNoOldRows() throws Exception {
+        List<Wide> rows = List.of(new Wide(1, 11, "a"));
+        IcebergSink<Wide> upsert = table.upsert(Wide.class, "added").mirroring();
+        new Job<>(table.overwrite(Wide.class).mirroring(), rows)
+                .take(Job.RESERVE, Job.PUBLISH)
+                .abort();
+        TableReadingTest.refused("Overwrite the table once", () -> upsert.check(List.of()));
+        new Job<>(table.overwrite(Wide.class).mirroring(), rows).run();
+        upsert.check(List.of());
+    }
 }

@@ -193,6 +193,12 @@ class MirrorTest extends ReadDatabases {
         run(program.andThen(plan -> plan.read(news("fresh", Id.class)).write(shop.table("other", Id.class, mirror))));
         assertEquals(List.of(), rows(shop.rows("other", Id.class)));
         assertTrue(copy(Id.class, mirror).nothingNew());
+        sql(Kind.SQLITE, "CREATE TABLE last (id int PRIMARY KEY)");
+        run(plan -> {
+            plan.read(shop.rows("items", Id.class))
+                    .write(shop.table("twin", Id.class, WriteMode.replaceAll().mirroring()));
+            plan.read(news("last", Id.class)).write(shop.table("last_twin", Id.class, mirror));
+        });
     }
 
     @Test

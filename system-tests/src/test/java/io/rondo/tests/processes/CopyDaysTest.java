@@ -104,6 +104,7 @@ class CopyDaysTest {
     }
 
     @Test
+    @Tag("long")
     void fromMariaDbIntoPostgres() throws Exception {
         try (MariaDb source = new MariaDb();
                 Postgres mirror = new Postgres()) {

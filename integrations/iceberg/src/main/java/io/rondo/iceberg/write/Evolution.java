@@ -91,6 +91,16 @@ final class Evolution {
         dropped().stream().filter(NestedField::isRequired).forEach(column -> update.makeColumnOptional(column.name()));
     }
 
+    /** An overwrite that has failed may have added the key's column, in which the old rows have no value. */
+    void requireKeyIn(Schema ofRows, List<Integer> key) {
+        for (int component : key) {
+            NestedField column = columns.get(component);
+            requireThat(
+                    column == null || ofRows.findField(column.fieldId()) != null,
+                    "The table's rows have no " + row.fields().get(component).name() + " for the upsert's key.");
+        }
+    }
+
     private static void requireThat(boolean possible, String otherwise) {
         if (!possible) {
             throw new IllegalPlan(otherwise + " Overwrite the table once with all rows of its source.");

@@ -117,8 +117,13 @@ public record TableTarget(
     void addColumns(Table table) {
         UpdateSchema update = table.updateSchema();
         if (mirrors()) {
-            new Evolution(written(), table.schema())
-                    .widen(update, upsert.map(Upsert::key).orElse(List.of()), mode == Mode.OVERWRITE);
+            Evolution evolution = new Evolution(written(), table.schema());
+            List<Integer> key = upsert.map(Upsert::key).orElse(List.of());
+            Optional.ofNullable(branch.head(table))
+                    .map(Snapshot::schemaId)
+                    .map(table.schemas()::get)
+                    .ifPresent(ofRows -> evolution.requireKeyIn(ofRows, key));
+            evolution.widen(update, key, mode == Mode.OVERWRITE);
         } else if (addsColumns()) {
             NewTable.addMissing(written(), table.schema(), update);
         }

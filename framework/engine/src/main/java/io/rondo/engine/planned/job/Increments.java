@@ -126,6 +126,12 @@ final class Increments {
             moves.add(move);
         });
         readings.forEach(reading -> reading.findStart(splitter));
+        if (purpose == Purpose.RUN
+                && !readings.isEmpty()) { // by these, a job is known even if all its incremental tables are others
+            routes.mirrors()
+                    .forEach(target ->
+                            moves.forEach(move -> move.next().targets().putIfAbsent(target, "")));
+        }
         readings.forEach(reading -> reading.fixEnd(splitter));
         readings.forEach(
                 reading -> news.add(reading.source == null ? reading.ofFiles(splitter) : reading.ofSource(splitter)));
@@ -168,9 +174,7 @@ final class Increments {
             return;
         }
         boolean sameJob = last.owners().stream().anyMatch(owners::contains)
-                || places.stream()
-                        .flatMap(place -> routes.tablesOf(place).stream())
-                        .anyMatch(table -> last.targets().containsKey(table.target()));
+                || routes.mirrors().anyMatch(last.targets()::containsKey);
         if (sameJob && places.stream().allMatch(routes::isMirrored)) {
             return;
         }

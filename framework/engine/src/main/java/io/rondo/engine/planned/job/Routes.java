@@ -172,6 +172,14 @@ final class Routes {
         return isUpserted(input) && !tables.isEmpty() && tables.stream().allMatch(TrackedSink::mirrors);
     }
 
+    /** The targets of all mirrors, also of those that are replaced. */
+    Stream<String> mirrors() {
+        return ends.stream()
+                .flatMap(end -> end.table().stream())
+                .filter(TrackedSink::mirrors)
+                .map(TrackedSink::target);
+    }
+
     /** The names of the inputs that are read whole and written, so that an output may be due although nothing is new. */
     List<String> copiedWhole() {
         BitSet whole = new BitSet();
