@@ -1,8 +1,7 @@
 package io.rondo.cli.copy;
 
-import io.rondo.base.integration.Integrations;
-import java.util.ServiceLoader;
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.integration.Integrations;
 import io.rondo.command.Command.UsageException;
 import io.rondo.engine.planned.io.Passwords;
 import io.rondo.formats.table.Location;
@@ -15,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
@@ -99,18 +99,21 @@ public record CopyArguments(String from, String to, List<String> options) {
         Map<String, Callable<String>> secrets = new HashMap<>();
         pairs("secret").forEach((key, variable) -> secrets.put(key, () -> variable("secret", variable)));
         int connections = one("connections").map(Integer::parseInt).orElse(USUAL_CONNECTIONS);
-        return Optional.of(
-                open(new Location(address, one(side + "schema"), () -> password(side), connections, properties, secrets)));
-}
+        return Optional.of(open(
+                new Location(address, one(side + "schema"), () -> password(side), connections, properties, secrets)));
+    }
 
-private static Tables open(Location location) {
-ClassLoader loader = Integrations.installed().extend(Location.class.getClassLoader());
-for (Location.Opener opener : ServiceLoader.load(Location.Opener.class, loader)) {
-Optional<Tables> tables = opener.open(location);
-if (tables.isPresent()) { return tables.get(); }
-}
-throw new IllegalPlan("This installation lacks rondo-" + location.address().split(":", 2)[0] + ".");
-}
+    private static Tables open(Location location) {
+        ClassLoader loader = Integrations.installed().extend(Location.class.getClassLoader());
+        for (Location.Opener opener : ServiceLoader.load(Location.Opener.class, loader)) {
+            Optional<Tables> tables = opener.open(location);
+            if (tables.isPresent()) {
+                return tables.get();
+            }
+        }
+        throw new IllegalPlan(
+                "This installation lacks rondo-" + location.address().split(":", 2)[0] + ".");
+    }
 
     /** Its messages do not repeat the option's value, which may be the password by mistake. */
     private String password(String side) {
