@@ -57,8 +57,8 @@ final class MaintainCommand extends ClusterCommand {
                 .addOption(option("keep-days", "N", "keep the snapshots of so many days, in place of the table's rule"))
                 .addOption(option(
                         "position", "PATH", "keep the snapshots that this position has yet to read; may be repeated"))
-                .addOption(option(
-                        "full", null, "also rewrite large files that have any delete or an earlier partitioning"))
+                .addOption(
+                        option("full", null, "also rewrite all files that have any delete or an earlier partitioning"))
                 .addOption(option("dry-run", null, "say what would be done, and change nothing"));
     }
 

@@ -426,11 +426,13 @@ class TableMaintenanceTest {
                 .addField("city", Expressions.ref("place.city"))
                 .commit();
         assertEquals(2, maintain().compactedFiles());
+        assertEquals(1, files(".parquet").size(), "an old writer's equality deletes would miss rows that have moved");
+        assertEquals(1, maintain(true, false, Map.of()).compactedFiles());
         assertEquals(41, files(".parquet").size());
         new Job<>(table.overwritePartitions(Row.class), some(7, 59)).run();
         assertRows(table.scan(), all);
         lake.load("t").updateSpec().removeField("city").commit();
-        maintain();
+        maintain(true, false, Map.of());
         assertEquals(1, files(".parquet").size());
         assertRows(table.scan(), all);
     }

@@ -33,6 +33,7 @@ import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.ManifestFiles;
 import org.apache.iceberg.ManifestReader;
 import org.apache.iceberg.MetadataColumns;
+import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.RewriteFiles;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.StructLike;
@@ -48,7 +49,10 @@ import org.apache.iceberg.util.PartitionMap;
 
 /**
  * Rewrites the small files of each partition of the main branch, and those with many deletes, as one snapshot that
- * changes no row. All new files have the present partitioning. It also removes the deletes that apply to no file any more.
+ * changes no row. It also removes the deletes that apply to no file any more.
+ *
+ * <p>Only a full compaction moves rows into the present partitioning, because an equality delete applies only to the
+ * partitioning of its writer.
  */
 final class Compaction {
     /** Begins the name of its directory, which goes on with the time of its start. */
@@ -110,7 +114,7 @@ final class Compaction {
         for (LiveFile file : candidates) {
             if (spared.contains(file.file().location())) {
                 kept.add(file);
-            } else if (isOutdated(file)) {
+            } else if (full && isOutdated(file)) {
                 moved.add(file);
             } else {
                 partitions
@@ -215,7 +219,9 @@ final class Compaction {
                 .set(TableCommitter.JOB, id)
                 .scanManifestsWith(threads.pool())
                 .writeManifestsWith(threads.pool(), ManifestThreads.COUNT);
-        if (start.sequenceNumber() > 0) { // so that equality deletes which have come meanwhile apply to the new files
+        // Equality deletes that have come meanwhile then apply to the new files. They would miss rows that have moved,
+        // and so must fail the validation instead.
+        if (start.sequenceNumber() > 0 && moved.isEmpty()) {
             rewrite.dataSequenceNumber(start.sequenceNumber());
         }
         groups.forEach(files -> files.forEach(file -> rewrite.deleteFile(file.file())));
@@ -238,7 +244,8 @@ final class Compaction {
 
     private void rewrite(List<LiveFile> files) throws IOException {
         StoredRows rows = new StoredRows(table, columns);
-        try (Output output = new Output(files.get(0).file().partition(), 1)) {
+        DataFile first = files.get(0).file();
+        try (Output output = new Output(table.specs().get(first.specId()), first.partition(), 1)) {
             for (LiveFile file : files) {
                 rows.read(file, batch -> output.write(values(batch, file.file()), batch.rows(), batch.count()));
             }
@@ -268,6 +275,7 @@ final class Compaction {
                             outputs.computeIfAbsent(
                                             partition.getKey(),
                                             text -> new Output(
+                                                    table.spec(),
                                                     Partitioner.parse(text, table.spec()),
                                                     OPEN_FILES / ManifestThreads.COUNT))
                                     .write(values(batch, file.file()), listed, listed.length);
@@ -311,14 +319,16 @@ final class Compaction {
     /** The new files of one partition. */
     private final class Output implements Closeable {
         private final OpenFile.Format format;
+        private final PartitionSpec spec;
         private final StructLike partition;
         private OpenFile open;
 
         /** @param sharers how many share the memory of one thread */
-        Output(StructLike partition, int sharers) {
+        Output(PartitionSpec spec, StructLike partition, int sharers) {
             this.format = OpenFile.Format.of(
                             table, columns.stream().map(StoredRows::field).toList())
                     .sharedBy(sharers);
+            this.spec = spec;
             this.partition = partition;
         }
 
@@ -337,7 +347,7 @@ final class Compaction {
             if (open != null) {
                 WrittenFile file = open.finish();
                 open = null;
-                written.add(file.toDataFile(directory.location(file.name()), table.spec(), partition));
+                written.add(file.toDataFile(directory.location(file.name()), spec, partition));
             }
         }
 

@@ -11,7 +11,7 @@ public interface TableMaintenance {
      * @param catalog the URI of a REST catalog, or a JDBC URL
      * @param history how long snapshots are kept; empty for the table's own rule
      * @param positions by their paths, how far each of their sources has read
-     * @param full whether large files are rewritten for any delete, and for an earlier partitioning
+     * @param full whether files are rewritten for any delete, and for an earlier partitioning
      */
     record Request(
             String catalog,
