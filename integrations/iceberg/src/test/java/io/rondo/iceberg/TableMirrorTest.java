@@ -107,4 +107,16 @@ class TableMirrorTest {
         new Job<>(table.overwrite(Wide.class).mirroring(), rows).run();
         upsert.check(List.of());
     }
+
+    @Test
+    void aRewriteDoesNotHideThatOldRowsLackTheKey() throws Exception {
+        upsert(2);
+        new Job<>(table.overwrite(Wide.class).mirroring(), List.of(new Wide(1, 11, "a")))
+                .take(Job.RESERVE, Job.PUBLISH)
+                .abort();
+        lake.load("t").rewriteManifests().clusterBy(file -> 0).commit();
+        TableReadingTest.refused(
+                "Overwrite the table once",
+                () -> table.upsert(Wide.class, "added").mirroring().check(List.of()));
+    }
 }

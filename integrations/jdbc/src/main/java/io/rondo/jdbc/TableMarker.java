@@ -101,10 +101,11 @@ final class TableMarker extends Marker {
         return "UPDATE rondo_commits SET state = '" + state + "' WHERE id = '" + id + "'";
     }
 
-    /** A text that grows with each job that reaches the database; empty before the first. */
+    /** A text that grows with each job that commits to the database; empty before the first. */
     String progress() throws SQLException {
         List<String> latest = tableExists()
-                ? server.rows("SELECT max(ended), count(*) FROM rondo_commits").get(0)
+                ? server.rows("SELECT max(ended), count(*) FROM rondo_commits WHERE state = '" + PUBLISHED + "'")
+                        .get(0)
                 : null;
         return latest == null || latest.get(0) == null
                 ? ""

@@ -363,6 +363,24 @@ class MirrorTest extends ReadDatabases {
     }
 
     @Test
+    void rowsThatAnotherInputHasDeletedDoNotReturn() throws Exception {
+        createItems(Kind.SQLITE);
+        sql(Kind.SQLITE, "CREATE TABLE other (id int PRIMARY KEY)");
+        run(plan -> plan.read(news("items", Tiered.class))
+                .map(row -> new Marked(row.id(), false))
+                .union(plan.read(news("other", Id.class)).map(row -> new Marked(row.id(), true)))
+                .write(shop.table(
+                        "twin",
+                        Marked.class,
+                        WriteMode.upsert("id").deletingMarked("gone").mirroring())));
+        sql(Kind.SQLITE, "INSERT INTO other VALUES (1)");
+        run(program);
+        sql(Kind.SQLITE, "ALTER TABLE items ADD tier text");
+        run(program);
+        assertEquals(List.of(new Id(2)), rows(shop.rows("twin", Id.class)));
+    }
+
+    @Test
     void aLogIsNotReplayed() throws Exception {
         createItems(Kind.SQLITE);
         copy(First.class, WriteMode.upsert("name").creatingTable());
@@ -394,7 +412,14 @@ class MirrorTest extends ReadDatabases {
         sql(Kind.POSTGRES, "ALTER TABLE items DROP name, ADD name text DEFAULT 'other'");
         assertFalse(run(program).nothingNew());
         Files.write(file, backup);
-        run(program);
+        Consumer<Plan> mirror = program;
+        assertThrows(
+                JobFailed.class,
+                () -> run(plan -> plan.read(news("items", First.class))
+                        .filter(row -> Integer.parseInt(row.name()) > 0)
+                        .write(target.table(
+                                "twin", First.class, WriteMode.upsert("id").mirroring()))));
+        run(mirror);
         assertEquals(rows(shop.rows("items", First.class)), rows(target.rows("twin", First.class)));
         assertTrue(run(program).nothingNew());
     }

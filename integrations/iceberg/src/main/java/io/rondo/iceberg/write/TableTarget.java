@@ -26,6 +26,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.iceberg.BaseTable;
+import org.apache.iceberg.DataOperations;
 import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
@@ -42,6 +43,7 @@ import org.apache.iceberg.jdbc.JdbcCatalog;
 import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
+import org.apache.iceberg.util.SnapshotUtil;
 
 /**
  * What one sink writes, and where.
@@ -120,7 +122,7 @@ public record TableTarget(
             Evolution evolution = new Evolution(written(), table.schema());
             List<Integer> key = upsert.map(Upsert::key).orElse(List.of());
             Optional.ofNullable(branch.head(table))
-                    .map(Snapshot::schemaId)
+                    .map(head -> lastWrite(table, head).schemaId())
                     .map(table.schemas()::get)
                     .ifPresent(ofRows -> evolution.requireKeyIn(ofRows, key));
             evolution.widen(update, key, mode == Mode.OVERWRITE);
@@ -130,6 +132,16 @@ public record TableTarget(
         if (!update.apply().sameSchema(table.schema())) {
             update.commit();
         }
+    }
+
+    /** A compaction bears the schema of its time, though its rows may lack the newer columns. */
+    private static Snapshot lastWrite(Table table, Snapshot head) {
+        for (Snapshot snapshot : SnapshotUtil.ancestorsOf(head.snapshotId(), table::snapshot)) {
+            if (!DataOperations.REPLACE.equals(snapshot.operation())) {
+                return snapshot;
+            }
+        }
+        return head;
     }
 
     /** The columns that the job's commit leaves. */

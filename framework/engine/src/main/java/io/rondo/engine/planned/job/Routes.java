@@ -142,8 +142,8 @@ final class Routes {
     }
 
     /**
-     * Whether the outputs stay right if rows of an input come a second time. Unless they are mirrors, the input might be a
-     * log with several rows for a key, or another input might have deleted its rows.
+     * Whether the outputs stay right if rows of an input come a second time. Another input might have deleted its rows.
+     * And unless the outputs are mirrors, the input might be a log with several rows for a key.
      *
      * @param unique whether the input has one row for each value of some columns
      */
@@ -151,7 +151,7 @@ final class Routes {
         return isUpserted(input)
                 && tablesOf(input).stream()
                         .allMatch(table ->
-                                table.mirrors() || (feedsAlone(input, table) && unique.test(table.keyColumns())));
+                                feedsAlone(input, table) && (table.mirrors() || unique.test(table.keyColumns())));
     }
 
     private boolean feedsAlone(int input, TrackedSink table) {
@@ -166,7 +166,7 @@ final class Routes {
                 && endsOf(input).allMatch(end -> effect(end) == Effect.UPSERTS && !end.origins.combined.get(input));
     }
 
-    /** Whether it is repeatable, since all its outputs are declared to be its copies. */
+    /** Whether all its outputs are declared to be its copies. */
     boolean isMirrored(int input) {
         List<TrackedSink> tables = tablesOf(input);
         return isUpserted(input) && !tables.isEmpty() && tables.stream().allMatch(TrackedSink::mirrors);

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.Program;
-import io.rondo.api.SaveMode;
 import io.rondo.api.Range;
+import io.rondo.api.SaveMode;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -78,7 +78,12 @@ class InputSplitterTest {
     private static List<InputSplit> split(InputSplitter splitter, Program program) {
         JobPlan plan = Plans.define(program, List.of());
         Increments none = new Increments(
-                plan, Map.of(), SaveMode.ERROR_IF_EXISTS, Map.of(), uri -> new LocalStorage(), new PathResolution(true));
+                plan,
+                Map.of(),
+                SaveMode.ERROR_IF_EXISTS,
+                Map.of(),
+                uri -> new LocalStorage(),
+                new PathResolution(true));
         return splitter.split(plan, path -> path, none);
     }
 
