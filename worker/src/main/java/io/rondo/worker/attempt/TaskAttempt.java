@@ -204,8 +204,18 @@ final class TaskAttempt implements TaskHost {
 
     private MapOutputBuilder openMapOutput() {
         boolean sorts = stage.sends().stream().anyMatch(Shuffle::presorted);
-        WorkerMemory.Share pages = keptOutputs().isPresent() ? services.memory().ofKeptOutputs() : memory;
-        return new MapOutputBuilder(plan(), stage.sends(), settings(sorts), pages);
+
+        return new MapOutputBuilder(plan(), stage.sends(), settings(sorts), outputMemory());
+    }
+
+    /** A lookup's table may take most of the heap, so its records are not kept in memory as well. */
+    private WorkerMemory.Share outputMemory() {
+        if (keptOutputs().isEmpty()) {
+            return memory;
+        }
+        boolean sendsLookup = stage.sends().stream()
+                .anyMatch(shuffle -> plan().steps().get(shuffle.step()).action() instanceof Action.Broadcast);
+        return sendsLookup ? new WorkerMemory(0, 1).open() : services.memory().ofKeptOutputs();
     }
 
     private Report planned(byte[] choice) {
