@@ -51,7 +51,7 @@ public final class HadoopFormats {
 
     /**
      * What one of Hadoop's input formats reads. Writables are copied; other objects are the format's own, and valid
-     * until the next record.
+     * until the next record. {@code --incremental} does not apply.
      *
      * @param path a file, a directory or a pattern; empty for a format that reads no files
      * @param format an {@code InputFormat} of {@code org.apache.hadoop.mapreduce} or {@code org.apache.hadoop.mapred}
@@ -68,6 +68,11 @@ public final class HadoopFormats {
 
     /**
      * What one of Hadoop's output formats writes, committed with the job's other outputs. The job does not speculate.
+     * {@code --overwrite} does not apply. If the output is in a bucket, each part file passes through {@code
+     * java.io.tmpdir}.
+     *
+     * <p>If a process was lost while it was reserving the output, an empty hidden file whose name ends in {@code -ended}
+     * stays beside the output. The file stops that process if it wakes up.
      *
      * @param path the directory. The state of the commit is kept beside it, also if the format writes elsewhere.
      * @param format an {@code OutputFormat} of {@code org.apache.hadoop.mapreduce} or {@code org.apache.hadoop.mapred}
