@@ -1,6 +1,5 @@
 package io.rondo.worker.child;
 
-import io.rondo.command.InheritedDescriptor;
 import io.rondo.worker.log.AttemptOutput;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -25,8 +24,15 @@ public final class TaskProcessMain {
     public static final List<String> LAUNCHER =
             List.of("/bin/sh", "-c", "exec \"$@\" 3>&1 4<&0 1>&2 </dev/null", "task");
 
-    private static final int TO_WORKER = 3;
-    private static final int FROM_WORKER = 4;
+    /**
+     * Stands before a change of user, who could otherwise not open the worker's pipes. That admits nobody else, since a
+     * pipe can be reached only through a process that has it open.
+     */
+    public static final List<String> SHARE_PIPES =
+            List.of("/bin/sh", "-c", "chmod o+r /dev/fd/0 && chmod o+w /dev/fd/1 && exec \"$@\"", "task");
+
+    private static final String TO_WORKER = "/dev/fd/3";
+    private static final String FROM_WORKER = "/dev/fd/4";
 
     private TaskProcessMain() {}
 
@@ -42,9 +48,9 @@ public final class TaskProcessMain {
         }
     }
 
-    public static void main(String[] arguments) {
-        FileInputStream in = new FileInputStream(InheritedDescriptor.of(FROM_WORKER));
-        FileOutputStream out = new FileOutputStream(InheritedDescriptor.of(TO_WORKER));
+    public static void main(String[] arguments) throws IOException {
+        FileInputStream in = new FileInputStream(FROM_WORKER);
+        FileOutputStream out = new FileOutputStream(TO_WORKER, true);
         AttemptOutput.intercept(false);
         Thread.setDefaultUncaughtExceptionHandler(TaskProcessMain::uncaught);
         MessagePipe<ToChild, FromChild> pipe = MessagePipe.ofChild(in, out);

@@ -159,7 +159,7 @@ final class ChildProcess {
                     TaskUserMark.FLAG,
                     "-XX:-UsePerfData"));
         }
-        command.add(InheritedDescriptor.FLAG);
+        command.add(InheritedDescriptor.FLAG); // Rondo does not need it here, but a released job's libraries may
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));
         command.add(TaskProcessMain.class.getName());

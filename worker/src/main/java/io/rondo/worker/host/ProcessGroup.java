@@ -1,5 +1,6 @@
 package io.rondo.worker.host;
 
+import io.rondo.worker.child.TaskProcessMain;
 import io.rondo.engine.recorded.pipe.Watchdog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,6 +52,9 @@ final class ProcessGroup {
         if (grouped()) {
             // setsid replaces itself by the command, so the leader's pid is the group's
             words.add(SETSID.get().toString());
+        }
+        if (user.isPresent()) {
+            words.addAll(TaskProcessMain.SHARE_PIPES);
         }
         words.addAll(user.map(own -> own.command(command)).orElse(command));
         ProcessBuilder process = new ProcessBuilder(words).directory(directory.toFile());
