@@ -75,9 +75,10 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
         try {
             value = construct(components);
         } catch (RuntimeException e) {
-            value = (assigned.isEmpty() ? Optional.<RecordFields>empty() : RecordFields.of(owner))
-                    .orElseThrow(() -> e)
-                    .fill(null, components, position -> true);
+            if (assigned.isEmpty()) {
+throw e;
+}
+value = RecordFields.of(owner).fill(null, components, position -> true);
         }
         for (int i = 0; i < assigned.size(); i++) {
             if (!same(components[assigned.get(i)], all.get(assigned.get(i)).of(value))) {
@@ -92,13 +93,13 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
         if (cancelsOut(value, all.get(position), given)) {
             return;
         }
-        RecordFields.of(owner).ifPresent(fields -> fields.fill(value, components, i -> i == position));
+        RecordFields.of(owner).fill(value, components, i -> i == position);
         // An accessor may copy a collection's elements, which need not be equal to their copies.
         if (!same(given, all.get(position).of(value))
                 && !(given instanceof Collection || given instanceof Map || given instanceof Optional)) {
             throw new IllegalPlan("The constructor of " + owner.getName() + " changes its component "
                     + all.get(position).name()
-                    + " whenever the record is copied or moved, and its accessor or this JVM keeps Rondo from undoing that."
+                    + " whenever the record is copied or moved, and its accessor keeps Rondo from undoing that."
                     + " Compute the value in a static factory method, and let the constructor store it.");
         }
     }

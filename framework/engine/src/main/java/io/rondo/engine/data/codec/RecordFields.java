@@ -1,5 +1,6 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.api.IllegalPlan;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.invoke.MethodType;
@@ -21,9 +22,9 @@ import java.util.function.IntPredicate;
 record RecordFields(Constructor<?> blank, List<MethodHandle> setters) {
     private static final int TRUSTED = -1;
 
-    private static final ClassValue<Optional<RecordFields>> KNOWN = new ClassValue<>() {
+    private static final ClassValue<RecordFields> KNOWN = new ClassValue<>() {
         @Override
-        protected Optional<RecordFields> computeValue(Class<?> type) {
+        protected RecordFields computeValue(Class<?> type) {
             try {
                 Lookup lookup = (Lookup) unchecked(
                                 Lookup.class, Lookup.class.getDeclaredConstructor(Class.class, Class.class, int.class))
@@ -33,15 +34,18 @@ record RecordFields(Constructor<?> blank, List<MethodHandle> setters) {
                     setters.add(lookup.findSetter(type, component.getName(), component.getType())
                             .asType(MethodType.methodType(void.class, Object.class, Object.class)));
                 }
-                return Optional.of(new RecordFields(unchecked(type, Object.class.getConstructor()), setters));
+                return new RecordFields(unchecked(type, Object.class.getConstructor()), setters);
             } catch (ReflectiveOperationException | RuntimeException denied) {
-                return Optional.empty();
+                throw new IllegalPlan("The constructor of " + type.getName()
+ + " changes a component whenever the record is copied or moved, and this JVM keeps Rondo from undoing that."
+ + " Compute the value in a static factory method, and let the constructor store it."
+ + " Or add the module jdk.unsupported, if this JVM lacks it.", denied);
             }
         }
     };
 
-    /** Empty if this JVM does not allow it. */
-    static Optional<RecordFields> of(Class<?> record) {
+    /** Throws IllegalPlan if this JVM does not allow it. */
+    static RecordFields of(Class<?> record) {
         return KNOWN.get(record);
     }
 
