@@ -21,10 +21,18 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
-/** Compiles a program's sources with the JDK's compiler, in this process. */
+/**
+ * Compiles a program's sources with the JDK's compiler, in this process. They may use all of the running Java, but are
+ * compiled for an older one if that accepts them, so that they also run on older workers and keep their meaning.
+ */
 final class SourceCompiler {
     /** The oldest Java that a cluster may run. */
     static final int RELEASE = 17;
+
+    /** The distance between Java's releases with long-term support. */
+    private static final int LTS_INTERVAL = 4;
+
+    private static final int RUNNING = Runtime.version().feature();
 
     private SourceCompiler() {}
 
@@ -41,7 +49,7 @@ final class SourceCompiler {
         }
         List<Path> own = ownClassPath();
         CompilationCache.Compilation javac = directory -> javac(units, libraries, own, directory);
-        Optional<String> key = CompilationKey.of(units, libraries, own, options());
+        Optional<String> key = CompilationKey.of(units, libraries, own, options(RELEASE));
         return key.isPresent() ? cache.compile(key.get(), javac, classes) : javac.into(classes);
     }
 
@@ -49,8 +57,20 @@ final class SourceCompiler {
             throws IOException {
         List<Path> classPath = new ArrayList<>(libraries);
         classPath.addAll(own);
+        for (int release = RELEASE; ; release = Math.min(release + LTS_INTERVAL, RUNNING)) {
+            StringWriter printed = new StringWriter();
+            boolean compiled = compileFor(release, units, classPath, classes, printed);
+            String messages = ControlCharacters.escapedLines(printed.toString().stripTrailing());
+            if (compiled) {
+                return messages;
+            } else if (release == RUNNING) {
+                throw RondoException.user("compile-failed", messages);
+            }
+        }
+    }
+
+    private static boolean compileFor(int release, List<SourceFile> units, List<Path> classPath, Path classes, StringWriter printed) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        StringWriter printed = new StringWriter();
         try (StandardJavaFileManager files =
                 compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
@@ -58,21 +78,15 @@ final class SourceCompiler {
             // Otherwise the compiler looks for sources and plugins in the libraries.
             files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
             files.setLocationFromPaths(StandardLocation.ANNOTATION_PROCESSOR_PATH, List.of());
-            boolean compiled = compiler.getTask(printed, files, null, options(), null, units)
-                    .call();
-            String messages = ControlCharacters.escapedLines(printed.toString().stripTrailing());
-            if (!compiled) {
-                throw RondoException.user("compile-failed", messages);
-            }
-            return messages;
+            return compiler.getTask(printed, files, null, options(release), null, units).call();
         }
     }
 
     /** Stack traces and the descriptions of stages need the lines that {@code -g} keeps. */
-    private static List<String> options() {
+    private static List<String> options(int release) {
         List<String> options = new ArrayList<>(List.of("-g", "-parameters", "-proc:none"));
-        if (Runtime.version().feature() > RELEASE) {
-            options.addAll(List.of("--release", Integer.toString(RELEASE)));
+        if (release < RUNNING) {
+            options.addAll(List.of("--release", Integer.toString(release)));
         }
         return options;
     }

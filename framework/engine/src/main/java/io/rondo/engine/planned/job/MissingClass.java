@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.job;
 
+import java.util.regex.Matcher;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,6 +19,11 @@ public final class MissingClass {
     private static final String COMPILE_AGAIN = " Compile the job and its libraries against this version of Rondo;"
             + " docs/operate/upgrade.md lists what has changed.";
 
+    private static final Pattern CLASS_VERSION = Pattern.compile("more recent .*?class file version (\\d+)");
+
+    /** Java 17 writes class files of version 61. */
+    private static final int CLASS_VERSION_OFFSET = 44;
+
     private MissingClass() {}
 
     /** Names what is missing and the remedy. Empty if the failure has another cause. */
@@ -30,7 +36,7 @@ public final class MissingClass {
                                 + " in the job's jars. Give the libraries that the program needs with --libjars."));
     }
 
-    /** The advice for code that does not link with Rondo's classes. Empty if the failure has another cause. */
+    /** The advice for code that does not link with Rondo's classes or this Java. Empty if the failure has another cause. */
     public static Optional<String> ofOtherVersion(Throwable failure) {
         return causes(failure)
                 .filter(e -> e instanceof LinkageError && e.getMessage() != null)
@@ -39,6 +45,13 @@ public final class MissingClass {
     }
 
     private static Optional<String> mismatch(Throwable e) {
+        Matcher version = CLASS_VERSION.matcher(e.getMessage());
+        if (e instanceof UnsupportedClassVersionError && version.find()) {
+            int needed = Integer.parseInt(version.group(1)) - CLASS_VERSION_OFFSET;
+            int running = Runtime.version().feature();
+            return Optional.of(missingName(e) + " needs Java " + needed + ", but the job runs on Java " + running
+                    + ". Run Rondo and its workers on Java " + needed + ", or write and compile the job for Java " + running + ".");
+        }
         if (e instanceof NoClassDefFoundError) {
             if (isMissing(e) && missingName(e).equals("io.rondo.mapreduce.HadoopFormats")) {
                 return Optional.of(

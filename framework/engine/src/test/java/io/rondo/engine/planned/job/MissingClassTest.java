@@ -1,5 +1,7 @@
 package io.rondo.engine.planned.job;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import java.util.HexFormat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +14,18 @@ class MissingClassTest {
     private static void assertAdvice(String expected, Throwable failure) {
         String advice = MissingClass.advice(new IllegalStateException(failure)).orElseThrow();
         assertTrue(advice.contains(expected), advice);
+    }
+
+    @Test
+    void aClassOfANewerJavaNamesBothVersions() {
+        byte[] header = HexFormat.of().parseHex("cafebabe0000008f0001");
+        var loader = new ClassLoader() {
+            void define() {
+                defineClass("shop.Job", header, 0, header.length);
+            }
+        };
+        String advice = MissingClass.advice(assertThrows(LinkageError.class, loader::define)).orElseThrow();
+        assertTrue(advice.startsWith("shop.Job needs Java 99, but the job runs on Java " + Runtime.version().feature()), advice);
     }
 
     @Test
