@@ -20,16 +20,11 @@ final class BenchmarkReport {
 
     /** These change one condition of a job. The page gets only their ratios, so that no job has two times there. */
     private static final Set<String> VARIANTS = Set.of(
-            "tpch-growth",
             "tpch-heap",
             "tpch-workers",
             "tpch-bucket",
-            "workers",
             "files",
-            "incremental",
-            "beans",
-            "skew-partition",
-            "colliding-keys");
+            "incremental");
 
     private final Optional<SectionedPage> page;
 

@@ -54,12 +54,7 @@ final class BenchmarkRun {
                     }
                 } else if (name.equals(LakeUpsert.NAME)) {
                     runRow(new LakeUpsert(options, systems).row());
-                } else if (name.equals("hadoop-tiny")) {
-                    try (StandingCluster threads = systems.cluster("cluster", "--threads");
-                            StandingCluster processes = systems.cluster("cluster-of-processes", "--processes")) {
-                        runRow(table.tinyJobs(name, threads, processes));
-                    }
-                } else {
+                }  else {
                     runRow(table.row(name));
                 }
             } catch (PeerProgram.Missing e) {

@@ -1,6 +1,5 @@
 package io.rondo.benchmarks;
 
-import io.rondo.benchmarks.cluster.StandingCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,11 +12,10 @@ import java.util.stream.Stream;
 
 /** All rows of the benchmark but the suites of {@link TpchTable} and {@link ShapeTable}. Inputs are generated when their row is requested. */
 final class BenchmarkTable {
-    /** In the order of execution. Three run only on request: tpch-spark and upsert need other builds, and sort-100m 40 GB of disk. */
+    /** In the order of execution. Two run only on request, since they need other builds: tpch-spark and upsert. */
     static final List<String> NAMES = List.of(
             "tpch",
             "tpch-decimals",
-            "tpch-growth",
             "tpch-heap",
             "tpch-workers",
             "tpch-bucket",
@@ -25,44 +23,30 @@ final class BenchmarkTable {
             "groupings",
             "joins",
             "chores",
-            "beans",
             "csv-query",
             "csv-to-parquet",
             "small",
             "warm",
-            "dispatch",
             "wordcount",
-            "workers",
             "wordcount-groups",
             "sort",
             "hadoop-wordcount",
             "hadoop-terasort",
             "hadoop-streaming",
-            "hadoop-tiny",
             "secondarysort",
-            "latest",
-            "join",
             "join-reduce",
-            "invertedindex",
             "pagerank",
             "files",
             "incremental",
-            "skew-even",
-            "skew-half",
-            "skew-partition",
-            "colliding-keys",
             "postgres",
-            "postgres-key",
             "copy-csv",
             "copy-postgres",
             LakeUpsert.NAME,
-            "store",
-            "store-sync",
-            "sort-100m");
+            "store-sync");
 
     /** The rows that run by default. */
     static final List<String> DEFAULTS = NAMES.stream()
-            .filter(name -> !List.of("sort-100m", "tpch-spark", LakeUpsert.NAME).contains(name))
+            .filter(name -> !List.of("tpch-spark", LakeUpsert.NAME).contains(name))
             .toList();
 
     private static final long GIGABYTE = 1_000_000_000;
@@ -96,46 +80,26 @@ final class BenchmarkTable {
         return text.isPresent() ? text.get() : inputs.text(scaled(1_200 * GIGABYTE / 1_000));
     }
 
-    BenchmarkRow tinyJobs(String name, StandingCluster threads, StandingCluster processes) throws IOException {
-        return hadoop.tinyJobs(name, inputs.text(4_000), threads, processes);
-    }
-
     BenchmarkRow row(String name) throws IOException, InterruptedException {
         return switch (name) {
             case "csv-query" -> tpch.csvQuery(name);
             case "csv-to-parquet" -> tpch.csvToParquet(name);
-            case "beans" -> new ShapeTable(directory, systems, scale).beans(name);
             case "copy-csv" -> copyCsv(name);
             case "small" -> small();
             case "warm" -> warm();
-            case "dispatch" -> dispatch();
-            case "workers" -> workers();
             case "wordcount" -> wordCount();
             case "wordcount-groups" -> groups();
-            case "sort" -> sort(name, 10_000_000, true);
-            case "sort-100m" -> sort(name, 100_000_000, false);
+            case "sort" -> sort(name);
             case "hadoop-wordcount" -> hadoop.wordCount(name, text());
             case "hadoop-terasort" -> hadoop.teraSort(name, scaled(GIGABYTE / ROW));
             case "hadoop-streaming" -> hadoop.streaming(name, inputs.orders(scaled(300_000_000), 2_000_000));
             case "secondarysort" ->
-                withSpark(
-                        name,
-                        "The latest reading of each station, by a secondary sort",
-                        inputs.readings(scaled(GIGABYTE)));
-            case "invertedindex" ->
-                withSpark(name, "The documents that contain each word", inputs.documents(scaled(GIGABYTE)));
-            case "latest" -> latest();
-            case "join", "join-reduce" -> join(name);
+                secondarySort(name);
+            case "join-reduce" -> join(name);
             case "pagerank" -> pageRank();
             case "files" -> files();
             case "incremental" -> incremental();
-            case "skew-even" -> skew(name, false);
-            case "skew-half" -> skew(name, true);
-            case "skew-partition" -> skewedPartition(name);
-            case "colliding-keys" -> collidingKeys(name);
-            case "store" ->
-                store(name, "none", "Neither side syncs chunks to disk. Rondo syncs its journal, and HDFS does not.");
-            case "store-sync" -> store(name, "seal", "Both sides sync chunks and journals before they acknowledge.");
+            case "store-sync" -> store(name);
             default -> throw new IllegalArgumentException("There is no row " + name + ". The rows are " + NAMES + ".");
         };
     }
@@ -169,33 +133,7 @@ final class BenchmarkTable {
                 "Word count of 1 MB from a long-lived client, after fifty runs on the same cluster.",
                 false,
                 List.of(systems.rondoCluster(
-                        "Rondo, live client", "threads", 1, 100, "WordCount", "put:" + input, "OUTPUT")));
-    }
-
-    private BenchmarkRow dispatch() {
-        long tasks = scaled(40_000);
-        return new BenchmarkRow(
-                "dispatch",
-                String.format(
-                        Locale.ROOT,
-                        "%,d empty tasks on two workers; the slower of a cluster's second and third job.",
-                        tasks),
-                false,
-                List.of(systems.rondoCluster(
-                        "Rondo, two workers", "threads", 2, 3, "Sleep", Long.toString(tasks), "0", "OUTPUT")));
-    }
-
-    private BenchmarkRow workers() throws IOException {
-        Path input = text();
-        return new BenchmarkRow(
-                "workers",
-                "Word count of " + megabytes(input)
-                        + ", embedded and on two worker JVMs that use the store with one replica.",
-                false,
-                List.of(
-                        systems.rondo("Rondo", "wordcount", input),
-                        systems.rondoCluster(
-                                "Rondo, two worker JVMs", "processes", 2, 2, "WordCount", "put:" + input, "OUTPUT")));
+                        "Rondo, live client", 100, "WordCount", "put:" + input, "OUTPUT")));
     }
 
     private BenchmarkRow wordCount() throws IOException {
@@ -222,20 +160,18 @@ final class BenchmarkTable {
                         systems.hadoop("local", "wordcount-groups", input)));
     }
 
-    private BenchmarkRow sort(String name, long rows, boolean peers) throws IOException, InterruptedException {
-        long scaled = scaled(rows);
+    private BenchmarkRow sort(String name) throws IOException, InterruptedException {
+        long scaled = scaled(10_000_000);
         refuseFullDisk(4 * ROW * scaled);
         Path input = rows(scaled);
-        Stream<Contender> all = Stream.of(systems.rondo("Rondo", "terasort", input), systems.gnuSort(input));
-        if (peers) {
-            all = Stream.concat(all, new SqlEngines(directory).sort(input).stream());
-            all = Stream.concat(all, Stream.of(systems.spark("sort", input), systems.hadoop("local", "sort", input)));
-        }
+        List<Contender> all = new ArrayList<>(List.of(systems.rondo("Rondo", "terasort", input), systems.gnuSort(input)));
+all.addAll(new SqlEngines(directory).sort(input));
+all.addAll(List.of(systems.spark("sort", input), systems.hadoop("local", "sort", input)));
         return new BenchmarkRow(
                 name,
                 String.format(Locale.ROOT, "Total-order sort of %,d rows of 100 bytes.", scaled),
                 true,
-                all.toList());
+                all);
     }
 
     private void refuseFullDisk(long bytes) {
@@ -267,39 +203,17 @@ final class BenchmarkTable {
         return file;
     }
 
-    private BenchmarkRow withSpark(String name, String work, Path input) throws IOException {
-        return new BenchmarkRow(
-                name,
-                work + "; " + megabytes(input) + " of input.",
-                false,
-                List.of(systems.rondo("Rondo", name, input), systems.spark(name, input)));
-    }
+    private BenchmarkRow secondarySort(String name) throws IOException {
+Path input = inputs.readings(scaled(GIGABYTE));
+return new BenchmarkRow(name, "The latest reading of each station, by a secondary sort; " + megabytes(input) + " of input.", false,
+List.of(systems.rondo("Rondo", name, input), systems.spark(name, input)));
+}
 
-    private BenchmarkRow latest() throws IOException {
-        Path readings = inputs.readings(scaled(GIGABYTE));
-        List<Contender> all = new ArrayList<>(new SqlEngines(directory).latest(readings));
-        all.add(0, systems.rondo("Rondo", "latest", readings));
-        return new BenchmarkRow(
-                "latest",
-                "The latest reading of each station, by a fold; " + megabytes(readings) + " of input.",
-                false,
-                all);
-    }
-
-    private BenchmarkRow join(String name) throws IOException {
+private BenchmarkRow join(String name) throws IOException {
         long customers = scaled(2_000_000);
         Path known = inputs.customers(customers);
         Path orders = inputs.orders(scaled(GIGABYTE), customers);
         Contender rondo = systems.rondo("Rondo", name, known, orders);
-        if (name.equals("join")) {
-            List<Contender> all = new ArrayList<>(new SqlEngines(directory).join(known, orders));
-            all.add(0, rondo);
-            return new BenchmarkRow(
-                    name,
-                    "Join of " + megabytes(orders) + " of orders with " + megabytes(known) + " of customers.",
-                    false,
-                    all);
-        }
         return new BenchmarkRow(
                 name,
                 "Reduce-side join of " + megabytes(orders) + " of orders with their customers.",
@@ -369,49 +283,11 @@ final class BenchmarkTable {
         return job.afterCopying(saved, position);
     }
 
-    private BenchmarkRow skew(String name, boolean skewed) throws IOException {
-        Path input = inputs.keys(scaled(GIGABYTE), skewed);
+    private BenchmarkRow store(String name) throws IOException, InterruptedException {
+        List<Contender> all = new ArrayList<>(List.of(systems.rondoStore("Rondo", "seal", scale)));
+        all.add(systems.hdfsStore("HDFS 3.4.2", "seal", scale));
         return new BenchmarkRow(
-                name,
-                skewed ? "Count by key, where one key has half of all records." : "Count by key, with uniform keys.",
-                false,
-                List.of(systems.rondo("Rondo", "wordcount", input)));
-    }
-
-    private BenchmarkRow skewedPartition(String name) throws IOException {
-        Path input = inputs.manyKeys(scaled(GIGABYTE / 2));
-        return new BenchmarkRow(
-                name,
-                "Count by key, where one of four partitions has nine tenths of the keys, against an even spread.",
-                false,
-                List.of(
-                        systems.rondoProgram("Rondo, even", SkewedCount.class, "even", input.toString()),
-                        systems.rondoProgram(
-                                "Rondo, nine tenths in one part", SkewedCount.class, "skewed", input.toString())));
-    }
-
-    private BenchmarkRow collidingKeys(String name) throws IOException {
-        long bytes = scaled(GIGABYTE / 5);
-        return new BenchmarkRow(
-                name,
-                "A sum by 131,072 keys of text, joined with its " + bytes / 1_000_000 + " MB of CSV.",
-                false,
-                List.of(
-                        systems.rondoProgram(
-                                "Rondo, ordinary keys",
-                                KeyTotals.class,
-                                inputs.amounts(bytes, false).toString()),
-                        systems.rondoProgram(
-                                "Rondo, one hashCode",
-                                KeyTotals.class,
-                                inputs.amounts(bytes, true).toString())));
-    }
-
-    private BenchmarkRow store(String name, String durability, String how) throws IOException, InterruptedException {
-        List<Contender> all = new ArrayList<>(List.of(systems.rondoStore("Rondo", durability, scale)));
-        all.add(systems.hdfsStore("HDFS 3.4.2", durability, scale));
-        return new BenchmarkRow(
-                name, "Two threads write and read two files of " + (long) (512 * scale) + " MiB.\n" + how, false, all);
+                name, "Two threads write and read two files of " + (long) (512 * scale) + " MiB.\n" + "Both sides sync chunks and journals before they acknowledge.", false, all);
     }
 
     static String megabytes(Path file) throws IOException {

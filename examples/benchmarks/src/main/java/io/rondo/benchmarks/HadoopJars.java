@@ -1,8 +1,6 @@
 package io.rondo.benchmarks;
 
-import io.rondo.benchmarks.cluster.StandingCluster;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -65,25 +63,6 @@ final class HadoopJars {
                 "Hadoop Streaming of " + BenchmarkTable.megabytes(lines) + ", with `cat` as mapper and reducer.",
                 false,
                 List.of(rondo(job), local(job)));
-    }
-
-    /** @param threads a minicluster in one process */
-    BenchmarkRow tinyJobs(String name, Path text, StandingCluster threads, StandingCluster processes)
-            throws IOException {
-        jar(EXAMPLES);
-        Path own;
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(systems.jarsOf("hadoop"), "rondo-peer-*.jar")) {
-            own = jars.iterator().next();
-        }
-        List<String> words = List.of(own.toString(), "io.rondo.peers.TinyJobs", text.toString());
-        return new BenchmarkRow(
-                name,
-                "Six of Hadoop's jobs in a row, on a few lines. The miniclusters are running.",
-                false,
-                List.of(
-                        systems.rondoJar("Rondo, minicluster", threads, words),
-                        systems.rondoJar("Rondo, minicluster of processes", processes, words),
-                        systems.hadoopMain("local", "org.apache.hadoop.util.RunJar", words)));
     }
 
     private Path teraGen(long rows) throws IOException, InterruptedException {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** The rows that load and unload a table in a PostgreSQL of their own, which has its default settings. */
 final class PostgresLoad implements AutoCloseable {
-    static final List<String> NAMES = List.of("postgres", "postgres-key", "copy-postgres");
+    static final List<String> NAMES = List.of("postgres", "copy-postgres");
 
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
     private static final long ROWS = 5_000_000;
@@ -133,11 +133,9 @@ final class PostgresLoad implements AutoCloseable {
     }
 
     private BenchmarkRow load(String name, BenchmarkOptions options, SystemCommands systems) throws IOException {
-        boolean keyed = name.equals("postgres-key");
         long rows = Math.max(1, (long) (ROWS * options.scale()));
         Path input = orders(options.directory(), rows);
-        run(psql("CREATE TABLE orders (id bigint" + (keyed ? " PRIMARY KEY" : "")
-                + ", customer int, day date, amount numeric(10, 2), note text)"));
+        run(psql("CREATE TABLE orders (id bigint, customer int, day date, amount numeric(10, 2), note text)"));
         Contender copy = new Contender(
                 "psql \\copy",
                 false,
@@ -147,9 +145,8 @@ final class PostgresLoad implements AutoCloseable {
                 name,
                 String.format(
                         Locale.ROOT,
-                        "%,d rows of CSV into a table %s a primary key, in PostgreSQL with its default settings.",
-                        rows,
-                        keyed ? "with" : "without"),
+                        "%,d rows of CSV into a table without a primary key, in PostgreSQL with its default settings.",
+                        rows),
                 this::sumUpAndEmpty,
                 List.of(systems.rondoProgram("Rondo", LoadOrders.class, "jdbc:" + uri(), input.toString()), copy));
     }

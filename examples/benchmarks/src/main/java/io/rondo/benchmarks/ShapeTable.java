@@ -3,7 +3,6 @@ package io.rondo.benchmarks;
 import io.rondo.benchmarks.shapes.Chores;
 import io.rondo.benchmarks.shapes.Groupings;
 import io.rondo.benchmarks.shapes.Joins;
-import io.rondo.benchmarks.shapes.RecordsOrBeans;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -51,21 +50,6 @@ final class ShapeTable {
                     Queries 7 and 8 choose a week of a year by a lambda, from directories and from one file.""".formatted(rows(2.1e6), rows(2e7), rows(1e7)));
             default -> throw new IllegalArgumentException("There is no suite " + name + ".");
         };
-    }
-
-    /** One query on the input of the groupings, with records and with beans. */
-    BenchmarkRow beans(String name) throws IOException, InterruptedException {
-        PeerProgram.DUCKDB.require("writes its input and checks its results");
-        String sql = sql("groupings");
-        String input =
-                input("groupings", sql.substring(0, sql.indexOf("-- query"))).toString();
-        return new BenchmarkRow(
-                name,
-                "A filter, a sum and a mean by a text key, of " + rows(1e7) + " in Parquet.",
-                new ParquetComparison(directory, List.of("mean")),
-                List.of(
-                        systems.rondoProgram("Rondo, records", RecordsOrBeans.class, "records", input),
-                        systems.rondoProgram("Rondo, beans", RecordsOrBeans.class, "beans", input)));
     }
 
     private String rows(double unscaled) {

@@ -1,7 +1,6 @@
 package io.rondo.benchmarks;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -9,7 +8,6 @@ import java.util.List;
  * get.
  */
 final class SqlEngines {
-    private static final String CSV = "header = false, auto_detect = false, quote = '', escape = ''";
 
     private static final long MEMORY = 2L << 30;
     private static final int CORES = Runtime.getRuntime().availableProcessors();
@@ -26,28 +24,6 @@ final class SqlEngines {
         this.directory = directory;
     }
 
-    List<Contender> join(Path customers, Path orders) {
-        String duck = "read_csv('%s', columns = {id: 'BIGINT', %s: 'VARCHAR'}, delim = '\\t', " + CSV + ")";
-        String click = "file('%s', TSVRaw, 'id UInt64, %s String')";
-        String query = "SELECT name, item FROM %s AS o JOIN %s AS c USING (id)";
-        return both(
-                query.formatted(duck.formatted(orders, "item"), duck.formatted(customers, "name")),
-                query.formatted(click.formatted(orders, "item"), click.formatted(customers, "name")));
-    }
-
-    /** Both keep the two latest readings of each station in an aggregate. */
-    List<Contender> latest(Path readings) {
-        return both("""
-                SELECT station, concat_ws(' ', two[1].day, two[1].degrees, coalesce(two[1].degrees - two[2].degrees, 0))
-                FROM (SELECT station, max({day: day, degrees: degrees}, 2) AS two
-                      FROM read_csv('%s', columns = {station: 'VARCHAR', day: 'INTEGER', degrees: 'BIGINT'}, %s)
-                      GROUP BY station)""".formatted(readings, CSV), """
-                SELECT station, concat(-two[1].1, ' ', two[1].2, ' ', two[1].2 - two[-1].2)
-                FROM (SELECT station, groupArraySorted(2)((-day, degrees)) AS two
-                      FROM file('%s', CSV, 'station String, day Int32, degrees Int64')
-                      GROUP BY station)""".formatted(readings));
-    }
-
     List<Contender> wordCount(Path text) {
         return clickHouse("""
                 SELECT word, count()
@@ -58,17 +34,6 @@ final class SqlEngines {
     List<Contender> sort(Path rows) {
         String file = "file(" + literal(rows) + ", RowBinary, 'key FixedString(10), rest FixedString(90)')";
         return clickHouse("SELECT * FROM " + file + " ORDER BY key", SPILLING, "RowBinary");
-    }
-
-    private List<Contender> both(String duck, String click) {
-        List<Contender> all = new ArrayList<>();
-        if (PeerProgram.DUCKDB.takesPart()) {
-            String sql = "SET memory_limit = '2GiB'; SET preserve_insertion_order = false; "
-                    + copy(duck, output(), "FORMAT csv, HEADER false, DELIMITER '\\t', QUOTE '', ESCAPE ''");
-            all.add(new Contender(PeerProgram.DUCKDB.system, false, duckDb(sql), output()));
-        }
-        all.addAll(clickHouse(click, "", "TSVRaw"));
-        return all;
     }
 
     private List<Contender> clickHouse(String query, String moreSettings, String format) {

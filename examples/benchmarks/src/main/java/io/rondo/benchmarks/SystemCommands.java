@@ -141,15 +141,6 @@ final class SystemCommands {
         return new Contender(system, false, words(command, List.of(), output), output);
     }
 
-    /** The same on a cluster. */
-    Contender rondoJar(String system, StandingCluster cluster, List<String> arguments) throws IOException {
-        Path output = output(system);
-        List<String> command =
-                new ArrayList<>(List.of(root.resolve("bin/submit").toString(), "--cluster", cluster.addresses()));
-        command.addAll(arguments);
-        return new Contender(system, false, words(command, List.of(), output), output, cluster.processes());
-    }
-
     /** A minicluster without data, which starts when it is first used. */
     StandingCluster cluster(String name, String... options) throws IOException {
         RowRunner.remove(directory.resolve(name));
@@ -157,7 +148,7 @@ final class SystemCommands {
     }
 
     /** A connected client on a running cluster, so that only the job's time is measured. */
-    Contender rondoCluster(String system, String shape, int workers, int runs, String program, String... arguments) {
+    Contender rondoCluster(String system, int runs, String program, String... arguments) {
         Path output = output(system);
         // Starts the JVM like bin/submit, with a larger heap.
         String start = ". \"$0\"; find_java; engine_flags 2048; classpath=\"$root/.rondo/benchmarks/*\"; run \"$@\"";
@@ -167,8 +158,6 @@ final class SystemCommands {
                 start,
                 root.resolve("bin/lib/launch.sh").toString(),
                 "io.rondo.benchmarks.cluster.ClusterRun",
-                shape,
-                Integer.toString(workers),
                 Integer.toString(runs),
                 output.toString(),
                 "io.rondo.examples." + program));

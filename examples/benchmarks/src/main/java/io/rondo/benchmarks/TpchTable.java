@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 final class TpchTable {
     static final List<String> SUITES =
-            List.of("tpch", "tpch-decimals", "tpch-growth", "tpch-heap", "tpch-workers", "tpch-bucket", "tpch-spark");
+            List.of("tpch", "tpch-decimals", "tpch-heap", "tpch-workers", "tpch-bucket", "tpch-spark");
 
     /** A fold and a join, so that the cluster has warm task processes. */
     private static final List<String> WARM_UP_QUERIES = List.of("1", "3");
@@ -33,16 +33,14 @@ final class TpchTable {
     private final SystemCommands systems;
     private final TpchInputs inputs;
     private final double large;
-    private final double small;
     private final double medium;
 
-    /** @param factor for the scales of 10, 1 and 3 */
+    /** @param factor for the scales of 10 and 3 */
     TpchTable(Path directory, SystemCommands systems, double factor) {
         this.directory = directory;
         this.systems = systems;
         this.inputs = new TpchInputs(directory, systems);
         this.large = Math.max(SMALLEST_SCALE, 10 * factor);
-        this.small = Math.max(SMALLEST_SCALE, factor);
         this.medium = Math.max(SMALLEST_SCALE, 3 * factor);
     }
 
@@ -56,7 +54,6 @@ final class TpchTable {
         return switch (name) {
             case "tpch" -> engines(name, work);
             case "tpch-decimals" -> decimals(name, work);
-            case "tpch-growth" -> growth(name, work);
             case "tpch-heap" -> heap(name, work);
             case "tpch-workers" -> workers(name, work, cluster);
             case "tpch-bucket" -> bucket(name, bucket);
@@ -70,7 +67,7 @@ final class TpchTable {
         boolean duckDb = PeerProgram.DUCKDB.takesPart();
         return suite(name, work + ".", TpchQuery.NUMBERS, number -> {
             TpchQuery query = TpchQuery.of(number, large);
-            List<Contender> all = withDuckDb(query, tables, "", duckDb);
+            List<Contender> all = withDuckDb(query, tables, duckDb);
             all.add(systems.sparkSql(query.sql(), tables, query.tables()));
             return List.of(row(query, tables, all));
         });
@@ -81,23 +78,9 @@ final class TpchTable {
         boolean duckDb = PeerProgram.DUCKDB.takesPart();
         return suite(name, work + ", with money as decimals.", List.of(1, 6), number -> {
             TpchQuery query = TpchQuery.of(number, large).withRoundedMeans();
-            List<Contender> all = withDuckDb(query, tables, "", duckDb);
+            List<Contender> all = withDuckDb(query, tables, duckDb);
             all.set(0, all.get(0).withArgument("--decimals"));
             return List.of(row(query, tables, all));
-        });
-    }
-
-    private QuerySuite growth(String name, String work) throws IOException, InterruptedException {
-        Path largeTables = inputs.parquet(large);
-        Path smallTables = inputs.parquet(small);
-        boolean duckDb = PeerProgram.DUCKDB.takesPart();
-        String scale = "scale " + TpchInputs.text(small);
-        return suite(name, work + ", beside " + scale + ".", TpchQuery.NUMBERS, number -> {
-            TpchQuery onLarge = TpchQuery.of(number, large);
-            TpchQuery onSmall = TpchQuery.of(number, small);
-            return List.of(
-                    row(onLarge, largeTables, withDuckDb(onLarge, largeTables, "", duckDb)),
-                    row(onSmall, smallTables, withDuckDb(onSmall, smallTables, ", " + scale, duckDb)));
         });
     }
 
@@ -183,13 +166,13 @@ final class TpchTable {
         return systems.rondo(system, "tpch", List.of(Integer.toString(query), tables.toString()));
     }
 
-    private List<Contender> withDuckDb(TpchQuery query, Path tables, String suffix, boolean duckDb) {
-        List<Contender> all = new ArrayList<>(List.of(rondo("Rondo" + suffix, query.number(), tables)));
+    private List<Contender> withDuckDb(TpchQuery query, Path tables,  boolean duckDb) {
+        List<Contender> all = new ArrayList<>(List.of(rondo("Rondo", query.number(), tables)));
         if (duckDb) {
             String views = query.tables().stream()
                     .map(table -> view(table, SqlEngines.literal(tables.resolve(table + ".parquet"))))
                     .collect(Collectors.joining());
-            all.add(duckDb(DUCKDB + suffix, views, query.sql(), "FORMAT csv"));
+            all.add(duckDb(DUCKDB, views, query.sql(), "FORMAT csv"));
         }
         return all;
     }

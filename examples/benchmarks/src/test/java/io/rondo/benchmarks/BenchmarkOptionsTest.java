@@ -32,7 +32,7 @@ class BenchmarkOptionsTest {
                         .peerRuns());
         assertEquals(
                 ROOT.resolve("docs/internals/benchmarks.md"), options.page().orElseThrow());
-        assertFalse(options.rows().contains("sort-100m"), "it needs much disk space");
+        assertFalse(options.rows().contains("upsert"), "it needs another build");
     }
 
     @Test

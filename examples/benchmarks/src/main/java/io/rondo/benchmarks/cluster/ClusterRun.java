@@ -5,7 +5,6 @@ import io.rondo.base.config.Settings;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.PathStatus;
 import io.rondo.minicluster.MiniClusterSettings;
-import io.rondo.minicluster.ProcessCluster;
 import io.rondo.minicluster.ThreadCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,35 +32,29 @@ final class ClusterRun {
 
     private ClusterRun() {}
 
-    /** @param args threads or processes, number of workers, number of runs, directory for the output, program, its arguments */
+    /** @param args  number of runs, directory for the output, program, its arguments */
     public static void main(String[] args) throws IOException {
         Path scratch = Files.createTempDirectory(Path.of("").toAbsolutePath(), "cluster");
         MiniClusterSettings shape = new MiniClusterSettings(
-                scratch, true, 1, 1, Integer.parseInt(args[1]), Settings.of(Map.of(SettingKey.REPLICATION.key(), "1")));
-        if (args[0].equals("threads")) {
+                scratch, true, 1, 1, 1, Settings.of(Map.of(SettingKey.REPLICATION.key(), "1")));
             try (ThreadCluster cluster = ThreadCluster.start(shape)) {
                 run(cluster.addresses(), args);
             }
-        } else {
-            try (ProcessCluster cluster = ProcessCluster.start(shape)) {
-                run(cluster.addresses(), args);
-            }
-        }
         System.exit(0);
     }
 
     private static void run(String addresses, String[] args) throws IOException {
-        int runs = Integer.parseInt(args[2]);
+        int runs = Integer.parseInt(args[0]);
         try (LiveClient client = new LiveClient(addresses)) {
             List<String> arguments = new ArrayList<>();
-            for (String argument : Arrays.asList(args).subList(5, args.length)) {
+            for (String argument : Arrays.asList(args).subList(3, args.length)) {
                 arguments.add(argument.startsWith(PUT) ? put(client.store(), argument, arguments.size()) : argument);
             }
             double[] seconds = new double[runs];
             for (int i = 0; i < runs; i++) {
                 String output = "rondo:/output-" + i;
                 seconds[i] = client.run(
-                        args[4],
+                        args[2],
                         arguments.stream()
                                 .map(argument -> argument.equals(OUTPUT) ? output : argument)
                                 .toList());
@@ -69,7 +62,7 @@ final class ClusterRun {
             double[] later = Arrays.copyOfRange(seconds, runs / 2, runs);
             Arrays.sort(later);
             System.out.println("seconds " + later[later.length / 2]);
-            copyOutput(client.store(), "/output-" + (runs - 1), Path.of(args[3]));
+            copyOutput(client.store(), "/output-" + (runs - 1), Path.of(args[1]));
         }
     }
 

@@ -26,7 +26,6 @@ import scala.Tuple2;
  */
 public final class SparkJobs {
     private static final String WHITE_SPACE = " \t\n\u000b\f\r";
-    private static final String SEPARATORS = " \t\u000b\f\r.,;:!?()[]{}<>\"'`*/\\|=+-_#&";
     private static final int REDUCERS = 2;
 
     private SparkJobs() {}
@@ -51,7 +50,6 @@ public final class SparkJobs {
                 case "sort" -> sort(spark, in, out);
                 case "secondarysort" -> secondarySort(spark, in, out);
                 case "join" -> join(spark, in, args[2], out);
-                case "invertedindex" -> invertedIndex(spark, in, out);
                 case "pagerank" -> save(SparkPageRank.ranks(pairs(spark, in), Integer.parseInt(args[3]), REDUCERS), args[2]);
                 default -> throw new IllegalArgumentException("no program " + args[0]);
             }
@@ -201,83 +199,5 @@ public final class SparkJobs {
                         .values()
                         .map(row -> row._1 + "\t" + row._2),
                 out);
-    }
-
-    /** A word and a document that contains it. */
-    private record Posting(String word, String document) implements Serializable {}
-
-    /** Orders by word, then by document. */
-    private static final class InOrder implements Comparator<Posting>, Serializable {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public int compare(Posting a, Posting b) {
-            int words = a.word().compareTo(b.word());
-            return words != 0 ? words : a.document().compareTo(b.document());
-        }
-    }
-
-    private static final class ByWord extends HashPartitioner {
-        private static final long serialVersionUID = 1L;
-
-        ByWord() {
-            super(REDUCERS);
-        }
-
-        @Override
-        public int getPartition(Object key) {
-            return super.getPartition(((Posting) key).word());
-        }
-    }
-
-    /**
-     * Sorts by word and document, which Spark can do on disk, instead of collecting a word's documents in memory: with
-     * groupByKey a heap of 2 GB is not enough for an input of 1 GB.
-     */
-    private static void invertedIndex(JavaSparkContext spark, String in, String out) {
-        JavaRDD<String> index = pairs(spark, in)
-                .flatMapToPair(line -> {
-                    List<Tuple2<Posting, Boolean>> postings = new ArrayList<>();
-                    tokens(line._2, SEPARATORS)
-                            .forEachRemaining(word -> postings.add(new Tuple2<>(new Posting(word, line._1), true)));
-                    return postings.iterator();
-                })
-                .repartitionAndSortWithinPartitions(new ByWord(), new InOrder())
-                .mapPartitions(WordLines::new);
-        save(index, out);
-    }
-
-    /** Creates a line for each word on request. */
-    private static final class WordLines implements Iterator<String> {
-        private final Iterator<Tuple2<Posting, Boolean>> postings;
-        private Posting next;
-
-        WordLines(Iterator<Tuple2<Posting, Boolean>> postings) {
-            this.postings = postings;
-            advance();
-        }
-
-        private void advance() {
-            next = postings.hasNext() ? postings.next()._1 : null;
-        }
-
-        @Override
-        public boolean hasNext() {
-            return next != null;
-        }
-
-        @Override
-        public String next() {
-            Posting first = next;
-            StringBuilder line = new StringBuilder(first.word()).append('\t').append(first.document());
-            Posting last = first;
-            for (advance(); next != null && next.word().equals(first.word()); advance()) {
-                if (!next.document().equals(last.document())) {
-                    line.append(' ').append(next.document());
-                    last = next;
-                }
-            }
-            return line.toString();
-        }
     }
 }
