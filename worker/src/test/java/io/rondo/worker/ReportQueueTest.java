@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -84,6 +85,7 @@ class ReportQueueTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aReportThatIsAlwaysRefusedFailsItsAttemptAndDelaysNoOther() throws InterruptedException {
         AttemptId poison = id(3);
         ReportQueue queue = queue(reports -> reports.reports().stream()

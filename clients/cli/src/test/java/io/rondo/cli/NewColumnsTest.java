@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -106,6 +107,7 @@ class NewColumnsTest extends DailyRuns {
 
     @ParameterizedTest
     @ValueSource(strings = {"csv", "json", "avro", "parquet"})
+    @Tag("exhaustive")
     void aColumnThatTheRecordLacksIsMentionedOnce(String format) throws IOException {
         put("all.csv", "id,day,name,coupon\n2,7,b,SALE\n");
         List<String> printed = new ArrayList<>();

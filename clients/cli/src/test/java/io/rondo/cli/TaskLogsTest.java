@@ -228,6 +228,7 @@ class TaskLogsTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void logsLeaveWithTheHistoryButNotWhileTheirJobRuns(@TempDir Path gates) {
         // With room for only two finished jobs, a job goes into the history at once, and not after a minute.
         try (MiniCluster forgetful = start(Map.of("rondo.history", "1s", "rondo.keep-jobs", "2", "rondo.slots", "2"))) {

@@ -149,6 +149,7 @@ class HealingTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void chunksOfALostNodeAreReplicatedAgainAndItsStaleOnesDeleted() throws IOException {
         awaitHealed(4);
         int lost = random.nextInt(4);
@@ -288,6 +289,7 @@ class HealingTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void lostChunksAreReportedUntilTheirFilesAreDeleted() throws IOException {
         List<Path> damaged = replicasOfNewFile();
         for (Path replica : replicasOfNewFile()) {
@@ -309,6 +311,7 @@ class HealingTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void vanishedFilesAndDirectoriesComeBackWithoutARestart() throws IOException {
         awaitHealed(4);
         for (Path replica : files(shape.data().resolve("storage-0"))) {

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -212,6 +213,7 @@ class JobHistoryTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void unusedFilesAreRemoved() throws IOException {
         try (MiniCluster cluster = MiniCluster.start(shape("rondo.history", "1s"))) {
             FileStore store = cluster.store();

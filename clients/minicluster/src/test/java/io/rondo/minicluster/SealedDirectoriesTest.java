@@ -26,6 +26,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -128,6 +129,7 @@ class SealedDirectoriesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aJobAddsToManyFilesInOneChange() throws IOException {
         publish("earlier", "/added", MANY);
         OutputTransactions transactions = store.transactions();

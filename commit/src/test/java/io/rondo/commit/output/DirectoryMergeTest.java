@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,7 @@ class DirectoryMergeTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ALL", "OTHER_PARTITIONS"})
+    @Tag("exhaustive")
     void aCrashAnywhereShowsNoPartAndLosesNothing(Kept mode) throws IOException {
         kept = mode;
         boolean crashed = true;
@@ -125,6 +127,7 @@ class DirectoryMergeTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ALL", "OTHER_PARTITIONS"})
+    @Tag("exhaustive")
     void aPublicationThatPausesAnywhereIsRepeatedAndThenDoesNoHarm(Kept mode) throws IOException {
         kept = mode;
         AtomicBoolean paused = new AtomicBoolean(true);

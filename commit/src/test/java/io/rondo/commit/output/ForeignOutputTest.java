@@ -38,6 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -699,6 +700,7 @@ class ForeignOutputTest {
 
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    @Tag("exhaustive")
     void anOverwriteThatPausesAtAnyCallIsOvertakenAndThenDoesNoHarm(boolean existing, boolean cleaned)
             throws IOException {
         AtomicInteger left = new AtomicInteger(-1);

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -63,6 +64,7 @@ class FullDiskTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aServerOfAnEnsembleIsRestartedWhenThereIsSpace() throws Exception {
         String others = "127.0.0.1:" + ReservedPorts.next() + ":" + ReservedPorts.next();
         EnsembleServer.Place place =

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +80,7 @@ class MemoryEquivalenceTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void memoryBehavesLikeZooKeeper() throws Exception {
         System.out.println("rondo.seed=" + seed);
         try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(directory, 0);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class WaitingForZooKeeperTest {
     Path directory;
 
     @Test
+    @Tag("exhaustive")
     void aDaemonSaysWhyItWaitsAndConnectsToAServerThatStartsLater() throws Exception {
         int port = ReservedPorts.next();
         ZooKeeperSettings settings = ZooKeeperSettings.open("127.0.0.1:" + port, SESSION);

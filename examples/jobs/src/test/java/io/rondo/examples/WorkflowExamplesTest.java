@@ -94,6 +94,7 @@ class WorkflowExamplesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void pageRankRunsTheGivenIterations(Rondo rondo) throws Exception {
         int[][] edges = graph(120);
         assertRanks(edges, 3, runOnGraph(rondo, new PageRank(), edges, "3"));

@@ -286,6 +286,7 @@ class TableCommitTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void anUpsertThatIsOvertakenReplacesTheOtherWritersRowToo() throws Exception {
         append("NL", "DE").run();
         Job<Sale> job = new Job<>(lake.table("t").upsert(Sale.class, "id"), sales("BE")).take(RESERVE, PUBLISH);

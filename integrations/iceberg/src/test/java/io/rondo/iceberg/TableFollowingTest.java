@@ -42,6 +42,7 @@ import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -242,6 +243,7 @@ class TableFollowingTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aReaderThatMissesNoRunOutlivesEachExpiry(MiniCluster cluster) throws Exception {
         Path out = directory.resolve("out");
         TestJob job = TestJob.of(

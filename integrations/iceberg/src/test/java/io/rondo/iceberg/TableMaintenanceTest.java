@@ -149,6 +149,7 @@ class TableMaintenanceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2", "3"})
+    @Tag("exhaustive")
     void smallFilesAndDeletesBecomeOneFileInEachPartition(String format) throws Exception {
         new Job<>(table.append(Row.class).creatingTable(Map.of("format-version", format), "part"), some(1, 3, 5, 2, 4))
                 .run();
@@ -168,6 +169,7 @@ class TableMaintenanceTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aFileOfDeletionVectorsStaysWhileOneOfThemCounts() throws Exception {
         long[] all = LongStream.range(0, 100).toArray();
         new Job<>(table.append(Row.class).creatingTable(Map.of("format-version", "3"), "part"), some(all)).run();
@@ -204,6 +206,7 @@ class TableMaintenanceTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aCompactionGivesWayToAnUpsertAndKeepsEqualityDeletes() throws Exception {
         append(1).run();
         append(2, 3).run();
@@ -282,6 +285,7 @@ class TableMaintenanceTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void eachModeWritesABranchAndLeavesMain() throws Exception {
         new Job<>(table.append(Row.class).creatingTable("part"), some(1, 2)).run();
         new Job<>(table.upsert(Row.class, "id").toBranch("an audit"), some(1, 3)).run();
@@ -417,6 +421,7 @@ class TableMaintenanceTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void filesMoveIntoThePresentPartitioning() throws Exception {
         long[] all = LongStream.range(0, 60).toArray();
         append(all).run();

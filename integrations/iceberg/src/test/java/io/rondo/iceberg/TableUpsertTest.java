@@ -137,6 +137,7 @@ class TableUpsertTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
+    @Tag("exhaustive")
     void aFileKeepsOneDelete(int format) throws Exception {
         create(format);
         append("1 a 0", "2 a 0", "3 a 0");
@@ -222,6 +223,7 @@ class TableUpsertTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void anUpsertComesAfterWhatOthersCommitBeforeItsSnapshot() throws Exception {
         create(3);
         append("1 old 9", "2 old 0", "3 old 0");
@@ -376,6 +378,7 @@ class TableUpsertTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void largeTasksSearchForTheirOwnKeys() throws Exception {
         create(2);
         append("1 old 1", "2 old 5", "3 old 9", "4 old 1", "1000 old 0", "1001 old 0");

@@ -383,6 +383,7 @@ class FaultMatrixTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aFewCasesOfTheMatrixSucceed() throws Exception {
         System.out.println("seed " + SEED);
         List<FaultCase> drawn = new ArrayList<>(cases());

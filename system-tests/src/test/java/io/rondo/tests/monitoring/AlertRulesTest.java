@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class AlertRulesTest {
             """;
 
     @Test
+    @Tag("exhaustive")
     void eachAlertFiresAloneForItsCause(@TempDir Path directory) throws Exception {
         Prometheus.assumeInstalled();
         Path rules = Prometheus.FILES.resolve("alerts.yml");

@@ -61,6 +61,7 @@ class RandomTablesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aFewPrograms() throws Exception {
         run(8, 2);
     }

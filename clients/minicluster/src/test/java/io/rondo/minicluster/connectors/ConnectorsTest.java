@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,6 +141,7 @@ class ConnectorsTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void failedStepsAreRepeatedUnderGrowingNumbersAndTheLastTwoBeyondTheLimit(MiniCluster cluster) {
         SQLException away = new SQLException("away");
         Ledger ledger = new Ledger()

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,7 @@ class RandomGraphsTest {
     /** Programs run side by side, so a worker that dies between two jobs of one dies under the job of another. */
     @Test
     @Timeout(value = 6, unit = TimeUnit.HOURS)
+    @Tag("exhaustive")
     void programsSurviveWorkersThatHaveNoMemoryAndDie() throws Exception {
         Settings starved = Settings.of(Map.of("rondo.durability", "none", "rondo.worker-memory", "1k"));
         Set<Habit> habits = Habit.chosen();
@@ -93,6 +95,7 @@ class RandomGraphsTest {
 
     /** Only a cluster counts the skipped rows. A filter may well skip none, so it draws until programs do. */
     @Test
+    @Tag("exhaustive")
     void filtersOnRangesSkipRowsAndChangeNoResult() throws Exception {
         Set<Long> skipping = new HashSet<>();
         try (MiniCluster cluster = startCluster()) {

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,6 +73,7 @@ class RandomProgramsTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void jobsWithAnyTypesGiveWhatPlainJavaGives(MiniCluster cluster) throws Exception {
         long first = Long.getLong("rondo.seed", new Random().nextInt(1_000_000_000));
         System.out.println("seed " + first);

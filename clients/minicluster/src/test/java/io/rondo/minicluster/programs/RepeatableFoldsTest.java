@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class RepeatableFoldsTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void workersWithOtherMemoryAndSlotsFoldToTheSameBits() throws IOException {
         assertEquals(checksum("8m", "1"), checksum("400m", "3"));
     }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.zip.CRC32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -137,6 +138,7 @@ class SlotPlannerTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void weightsAndRacksAreKeptThroughJoinsAndLeaves() {
         for (int cluster = 0; cluster < CLUSTERS; cluster++) {
             Random random = new Random(SEED + cluster);
@@ -148,6 +150,7 @@ class SlotPlannerTest {
     /** These seeds give six to eight nodes, of which the heaviest own most slots. */
     @ParameterizedTest
     @ValueSource(longs = {261, 489, 2028, 3200})
+    @Tag("exhaustive")
     void aLeaveFromAFewUnequalNodesMovesLittleMoreThanItMust(long seed) {
         Random random = new Random(seed);
         keepsWeightsAndRacks(random, 6 + random.nextInt(115), 1 + random.nextInt(5));

@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,6 +107,7 @@ class NamespaceCopyTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aDamagedOrCutCopyEndsAtTheLastMarkBeforeTheDamage() throws IOException {
         TreeMap<Long, Long> filesBySize = new TreeMap<>(Map.of(0L, -1L));
         for (long files = 1; files <= 3; files++) {
@@ -127,6 +129,7 @@ class NamespaceCopyTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aCopyIsPrivateAndStaysSmall() throws IOException {
         String path = ("/" + "x".repeat(200)).repeat(10);
         for (long journaled = 0; journaled < 2 * CopyShipper.MIN_RECORD_BYTES; journaled += 200L * path.length()) {

@@ -274,6 +274,7 @@ class NamespaceImportTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aSecondExportReleasesFilesThatWereRemovedBeforeIt() throws Exception {
         write("/removed-between");
         ChunkRef chunk =

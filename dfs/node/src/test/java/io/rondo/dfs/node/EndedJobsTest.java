@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class EndedJobsTest {
 
     /** Otherwise the namespace leader would give up a node that is busy with deletions. */
     @Test
+    @Tag("exhaustive")
     void aNodeReportsWhileItLooksForLeftovers() throws Exception {
         CountDownLatch listing = new CountDownLatch(1);
         CountDownLatch released = new CountDownLatch(1);

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class FailingOrdersTest {
 
     /** Otherwise the chunks of lost nodes would not be replicated again. */
     @Test
+    @Tag("exhaustive")
     void theSlotTableIsFetchedThoughOrdersFail() {
         DiskFaults faults = new DiskFaults();
         faults.fail(call -> call.kind().changes() && call.file().toString().contains("orders"), DiskFaults.FULL);

@@ -31,6 +31,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +103,7 @@ class SyncedFileTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void anOpenLogStaysReadableWhenItsChunksAreJoined() throws IOException {
         try (StoreOutput out = store.create("/log", false)) {
             write(out, LINE, 40);
@@ -150,6 +152,7 @@ class SyncedFileTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aLogThatIsSyncedLineByLineHasFewChunksAndStaysReadable() throws IOException {
         int lines = Integer.getInteger("rondo.lines", 1_000);
         try (StoreOutput out = store.create("/log", false)) {

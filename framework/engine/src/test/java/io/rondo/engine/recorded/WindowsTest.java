@@ -25,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class WindowsTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0, 1, 1000", "6, 0, 2, 3", "2, 3, 1500, 1000", "0, 40, 1, 1"})
+    @Tag("exhaustive")
     void manyWindowsInOnePass(int preceding, int following, int distance, int gap) throws Exception {
         List<Result> expected = new ArrayList<>();
         List<Sale> sales = LongStream.range(0, 5_000)

@@ -20,6 +20,7 @@ import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ class KeySearchTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void keysThatDoNotFitAreSearchedInSharesAndKnownFilesAreNotReadAgain(@TempDir Path directory) throws Exception {
         try (OpenCatalog catalog = TestCatalog.sqlite(directory).open();
                 ManifestThreads threads = new ManifestThreads()) {

@@ -23,6 +23,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,7 @@ class CommitEvidenceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("exhaustive")
     void aRenameOrDeletionThatIsAcceptedWithoutEffectLosesNothing(boolean existing) throws Exception {
         AtomicInteger left = new AtomicInteger(-1);
         for (int change = 0; left.get() < 0; change++) {

@@ -11,12 +11,14 @@ import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsPermission;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A Hadoop job that writes to an existing directory of the store. */
 class OutputQuotaTest {
     @Test
+    @Tag("exhaustive")
     void theQuotaIsCheckedBeforeTheTasksAndBeforeTheDecision(@TempDir java.nio.file.Path staging) throws Exception {
         try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small());
                 FileSystem store =

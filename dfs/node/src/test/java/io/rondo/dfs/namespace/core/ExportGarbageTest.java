@@ -123,6 +123,7 @@ class ExportGarbageTest {
 
     /** The chunks of a large directory are looked at in parts, and much may happen between two of them. */
     @Test
+    @Tag("exhaustive")
     void filesOfALargeRemovedDirectoryStayForAnExportThoughTheirSnapshotIsDroppedMeanwhile() {
         ask(new NamespaceRequest.MakeDirectories("d", "/d/large", "me"));
         Set<String> files = new TreeSet<>();

@@ -176,6 +176,7 @@ class LargeTreesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void filesMovedOutOfADirectoryWithThousandsOfSnapshotsStaySmall() {
         int files = 2_000;
         makeDirectories("/kept");

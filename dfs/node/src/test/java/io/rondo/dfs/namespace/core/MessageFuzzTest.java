@@ -13,6 +13,7 @@ import io.rondo.testing.fuzz.DecoderFuzz;
 import io.rondo.testing.fuzz.RandomMessages;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,6 +35,7 @@ class MessageFuzzTest {
                 NamespaceRecord.class,
                 LegacyNamespaceSnapshot.class
             })
+    @Tag("exhaustive")
     void mutatedMessagesAreDecodedOrRefused(Class<?> type) throws Exception {
         fuzz(type);
     }

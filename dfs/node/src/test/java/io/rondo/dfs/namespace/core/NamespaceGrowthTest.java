@@ -10,6 +10,7 @@ import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -92,6 +93,7 @@ class NamespaceGrowthTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theStateDoesNotGrowWithTheNumberOfAppends() {
         ask(new NamespaceRequest.Create(request(), "/log", false, "me", 3, 64 << 20));
         int early = 0;

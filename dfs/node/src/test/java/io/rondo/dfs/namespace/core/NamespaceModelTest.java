@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * Compares the namespace with a plain model under random changes, among them opened outputs of jobs, snapshots, and
@@ -341,6 +342,7 @@ class NamespaceModelTest {
 
     @Property(tries = 150)
     @UsualTries(40)
+    @Tag("exhaustive")
     void theNamespaceMatchesAModelAndDeletesOnlyUnusedChunks(@ForAll long seed) {
         random = new Random(seed);
         core = new NamespaceCore(1, SETTINGS);

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Storage nodes join, fall silent, rejoin and are drained, and slots get other owners. */
@@ -448,6 +449,7 @@ class NodeRulesTest {
 
     /** Nodes report every second, so a report whose records cannot be applied would end each namespace leader. */
     @Test
+    @Tag("exhaustive")
     void slotsHaveTheRightNumberOfOwnersAfterRandomReports() {
         System.out.println("seed " + SEED);
         Random random = new Random(SEED);

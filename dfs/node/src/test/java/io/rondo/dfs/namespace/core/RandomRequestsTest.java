@@ -80,6 +80,7 @@ class RandomRequestsTest {
     /** A read that counts as unchanged is compared with the reply of a core that has none of the later changes. */
     @Property(tries = 200)
     @UsualTries(4)
+    @Tag("exhaustive")
     void anUnchangedReadHasTheReplyOfTheEarlierState(@ForAll long seed) {
         random = new Random(seed);
         core = new NamespaceCore(1, SETTINGS);

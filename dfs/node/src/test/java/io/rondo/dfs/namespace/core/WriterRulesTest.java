@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which client may write a file and until when, files replaced by a rename, and safe mode. */
@@ -283,6 +284,7 @@ class WriterRulesTest {
      * for a snapshot.
      */
     @Test
+    @Tag("exhaustive")
     void theRetryCacheDoesNotGrowWithTheFile() {
         long inode = created("/log");
         for (int i = 0; i < 2_000; i++) {

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any damage to a chunk's file is noticed by readers and by the scrubber, and the file is moved to the quarantine. */
@@ -126,6 +127,7 @@ class ChunkDamageTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void everyChangedBit() throws IOException {
         put(SMALL);
         for (int bit = 0; bit < stored.length * Byte.SIZE; bit++) {

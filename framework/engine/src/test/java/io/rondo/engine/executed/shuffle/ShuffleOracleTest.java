@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -238,6 +239,7 @@ class ShuffleOracleTest {
 
     /** Makes so many runs that the merge needs several passes. */
     @Test
+    @Tag("exhaustive")
     void sortingWithLittleMemoryGivesTheSameRecords() throws Exception {
         Random random = new Random(5);
         try (Both<Long, Long> both =
@@ -248,6 +250,7 @@ class ShuffleOracleTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void foldingWithLittleMemoryGivesTheSameSums() throws Exception {
         Random random = new Random(6);
         try (Both<Long, Long> both =

@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Lines give the same rows, places and refusals with the shortcut as with Jackson alone. Here a char is a byte. */
@@ -80,6 +81,7 @@ class PlainObjectsTest {
     private int taken;
 
     @Test
+    @Tag("exhaustive")
     void randomAndDamagedLines() throws IOException {
         for (int i = 0; i < FILES; i++) {
             List<String> lines = new ArrayList<>();

@@ -42,6 +42,7 @@ import java.util.function.LongFunction;
 import org.apache.parquet.column.ParquetProperties;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.schema.MessageTypeParser;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -232,6 +233,7 @@ class SkippingTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void resultsFailuresRejectsKeysAndCountsStayTheSame() throws Exception {
         long skipped = 0;
         for (long seed = SEED; seed < SEED + Integer.getInteger("rondo.files", 20); seed++) {

@@ -15,10 +15,12 @@ import io.rondo.jobmaster.client.protocol.StageProfile;
 import io.rondo.jobmaster.client.protocol.Timeline;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JobProfilerTest {
     @Test
+    @Tag("exhaustive")
     void theProfileOfALargeJobIsSmallAndStillShowsOneOutlier() {
         JobProfile job = new PlayedJob(64_000, 0)
                 .run(MAP, 60, (task, worker) -> new Cost(task == 7_500 ? 9_000 : 100, task))

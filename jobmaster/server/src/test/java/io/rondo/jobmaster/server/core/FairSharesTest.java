@@ -119,6 +119,7 @@ class FairSharesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 6})
+    @Tag("exhaustive")
     void aLongJobKeepsHalfTheSlotsUnderAFloodOfShortOnes(int slots) {
         start(1, slots);
         Run slow = cluster.submit("ann", "", 10 * slots, 0, 5_000);

@@ -109,6 +109,7 @@ class FinishedJobsTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void jobsThatCannotBeWrittenAreKeptUpToALimit() {
         for (int i = 0; i < 150; i++) {
             finish(i);

@@ -47,6 +47,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JobCoreTest {
@@ -721,6 +722,7 @@ class JobCoreTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void locationsOfManyMapsComeInSeveralReplies() {
         int maps = 10_001;
         String job = driver.submit(maps, 1, "rondo:/out");
@@ -760,6 +762,7 @@ class JobCoreTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void manyLostMapsAreRecordedInSeveralDecisions() {
         int maps = 2 * Results.MAX_LOST + 1;
         String job = mapsDone(maps);

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the master fails a job before the job fills its heap. */
@@ -90,6 +91,7 @@ class JobMemoryTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void aFinishedJobGoesToTheHistoryAtOnceIfItIsLarge() {
         String job = run(0, CoreDriver::prepared);
         driver.send(new JobCommand.StoreDone(job, JobRecord.OutputStep.PREPARED));

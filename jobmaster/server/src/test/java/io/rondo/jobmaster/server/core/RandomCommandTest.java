@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random commands never lead to a state that cannot be undone, journaled, or recovered by the next leader. */
@@ -51,6 +52,7 @@ class RandomCommandTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void randomCommandsAreRefusedOrCanBeUndone() {
         long seed = Long.getLong("rondo.seed", System.nanoTime());
         System.out.println("-Drondo.seed=" + seed);

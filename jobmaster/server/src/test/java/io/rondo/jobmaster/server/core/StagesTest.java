@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Jobs of several stages, step by step. Workers have one slot, and each is on a host of its own. */
@@ -272,6 +273,7 @@ class StagesTest {
     }
 
     @Test
+    @Tag("exhaustive")
     void theManifestsOfTheLongestChainComeInPages() {
         String job = driver.submit(IntStream.range(0, StageSpec.MAX_STAGES)
                 .mapToObj(i -> i == 0

@@ -186,6 +186,7 @@ class GrpcNetworkTest extends RpcContract {
 
     /** A connection may end while a call is being written, which gRPC reports in several ways. */
     @Test
+    @Tag("exhaustive")
     void aCallFailsAsRetryableWhenItsConnectionEnds() throws IOException {
         byte[] emptySettings = {0, 0, 0, 4, 0, 0, 0, 0, 0};
         int connections = 300;
@@ -222,6 +223,7 @@ class GrpcNetworkTest extends RpcContract {
 
     /** gRPC would log errors if its threads ended before its connections. */
     @Test
+    @Tag("exhaustive")
     void closingDuringACallLogsNothing() throws IOException {
         List<LogRecord> logged = new CopyOnWriteArrayList<>();
         Logger grpc = Logger.getLogger("io.grpc");
