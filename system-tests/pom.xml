@@ -264,6 +264,8 @@
                 <configuration>
                   <groups>own-jvm &amp; (${rondo.test.groups})</groups>
                   <reuseForks>false</reuseForks>
+                  <!-- EveryCommandTest mostly waits, and must not be left to finish alone. -->
+                  <runOrder>alphabetical</runOrder>
                 </configuration>
               </execution>
             </executions>
