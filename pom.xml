@@ -91,7 +91,9 @@
     <rondo.test.forksOfClusters>2</rondo.test.forksOfClusters>
     <!-- On two cores, the optimising compiler and parallel collection cost short tests more than they gain. -->
     <rondo.test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms512m -Xmn256m</rondo.test.jvm>
-    <rondo.test.children>-XX:TieredStopAtLevel=1</rondo.test.children>
+    <!-- The JVMs that tests start live for seconds. They compile as late as those of tasks; see JvmFlags. -->
+    <rondo.test.compilation>-XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000 -Dsun.reflect.inflationThreshold=1000</rondo.test.compilation>
+    <rondo.test.children>${rondo.test.compilation}</rondo.test.children>
     <rondo.test.servers>false</rondo.test.servers> <!-- see OnDatabases -->
     <rondo.test.pages/>
     <rondo.test.quiet>true</rondo.test.quiet>

@@ -227,11 +227,7 @@
       <properties>
         <!-- Much of the time goes by in waiting for sessions and leases to end. -->
         <rondo.test.forks>3</rondo.test.forks>
-        <!-- Hundreds of JVMs live for seconds. They compile as late as those of tasks; see JvmFlags. -->
-        <rondo.test.children>
-          -XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000
-          -Dsun.reflect.inflationThreshold=1000 -XX:-UsePerfData ${rondo.test.pages}
-        </rondo.test.children>
+        <rondo.test.children>${rondo.test.compilation} -XX:-UsePerfData ${rondo.test.pages}</rondo.test.children>
       </properties>
       <build>
         <plugins>
