@@ -99,6 +99,7 @@ class HadoopExamplesTest {
 
     @Test
     @Tag("process")
+    @Tag("long")
     void wordCountAndWordMeanOnACluster() throws Exception {
         onCluster(ALL.subList(0, 2), false);
     }

@@ -110,6 +110,7 @@ class LostNodeTest {
     }
 
     @Test
+    @Tag("long")
     void chunksOfALostNodeAreReplicatedAgain() throws IOException {
         int files = Math.max(1, MEBIBYTES * NODES / REPLICAS / FILE_MEBIBYTES);
         for (int i = 0; i < files; i++) {
