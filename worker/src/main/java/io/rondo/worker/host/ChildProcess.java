@@ -147,7 +147,8 @@ final class ChildProcess {
         // A file with the report of a crash would be deleted with the job's other files.
         flags.add("-XX:+ErrorFileToStderr");
         flags.add("-Dslf4j.internal.verbosity=ERROR"); // remarks on the class path are nothing that a task has said
-        if (workspace.kind().isPresent()) {
+        // Libraries unpack native code into the temporary directory. A task user's directory is set below.
+        if (workspace.kind().isPresent() && user.isEmpty() && Workspace.allowsExecution(directory)) {
             flags.add("-Djava.io.tmpdir=" + directory);
         }
         command.addAll(jvm.options(flags));
