@@ -284,10 +284,10 @@ private BenchmarkRow join(String name) throws IOException {
     }
 
     private BenchmarkRow store(String name) throws IOException, InterruptedException {
-        List<Contender> all = new ArrayList<>(List.of(systems.rondoStore("Rondo", "seal", scale)));
-        all.add(systems.hdfsStore("HDFS 3.4.2", "seal", scale));
+        List<Contender> all = new ArrayList<>(List.of(systems.rondoStore("Rondo", scale)));
+        all.add(systems.hdfsStore("HDFS 3.4.2", scale));
         return new BenchmarkRow(
-                name, "Two threads write and read two files of " + (long) (512 * scale) + " MiB.\n" + "Both sides sync chunks and journals before they acknowledge.", false, all);
+                name, "Two threads write and read two files of " + (long) (512 * scale) + " MiB.\nBoth sides sync chunks and journals before they acknowledge.", false, all);
     }
 
     static String megabytes(Path file) throws IOException {

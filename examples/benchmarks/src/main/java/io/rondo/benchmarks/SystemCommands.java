@@ -166,7 +166,7 @@ final class SystemCommands {
     }
 
     /** The store benchmark on Rondo's store. */
-    Contender rondoStore(String system, String durability, double scale) {
+    Contender rondoStore(String system, double scale) {
         Path output = output(system);
         String start = ". \"$0\"; find_java; flags=(-Xmx2g);"
                 + " classpath=\"$root/.rondo/benchmarks/*:$root/.rondo/hadoop/*\"; run \"$@\"";
@@ -176,21 +176,19 @@ final class SystemCommands {
                 start,
                 root.resolve("bin/lib/launch.sh").toString(),
                 "io.rondo.benchmarks.store.StoreRun",
-                durability,
                 Double.toString(scale),
                 output.toString());
         return new Contender(system, false, command, output);
     }
 
     /** The store benchmark on HDFS. */
-    Contender hdfsStore(String system, String durability, double scale) {
+    Contender hdfsStore(String system, double scale) {
         Path output = output(system);
         List<String> command = new ArrayList<>(java("hadoop"));
         int classPath = command.size() - 1;
         command.set(classPath, command.get(classPath) + ":" + root.resolve(".rondo/benchmarks") + "/*");
         command.addAll(List.of(
                 "io.rondo.peers.HdfsRun",
-                durability,
                 "io.rondo.benchmarks.store.StoreWork",
                 Double.toString(scale),
                 output.toString()));

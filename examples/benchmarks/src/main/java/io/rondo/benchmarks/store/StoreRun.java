@@ -15,17 +15,17 @@ import org.apache.hadoop.conf.Configuration;
 final class StoreRun {
     private StoreRun() {}
 
-    /** @param args the durability of chunks ({@code seal} or {@code none}), the scale, and the file for the result */
+    /** @param args the scale and the file for the result */
     public static void main(String[] args) throws IOException, InterruptedException {
         Path scratch = Files.createTempDirectory(Path.of("").toAbsolutePath(), "store");
         MiniClusterSettings shape = new MiniClusterSettings(
-                scratch, true, 1, 3, 1, Settings.of(Map.of(SettingKey.DURABILITY.key(), args[0])));
+                scratch, true, 1, 3, 1, Settings.of(Map.of(SettingKey.DURABILITY.key(), "seal")));
         try (ThreadCluster cluster = ThreadCluster.start(shape)) {
             StoreWork.run(
                     URI.create("rondo://" + cluster.addresses() + "/"),
                     new Configuration(),
-                    Double.parseDouble(args[1]),
-                    Path.of(args[2]));
+                    Double.parseDouble(args[0]),
+                    Path.of(args[1]));
         }
         System.exit(0);
     }

@@ -11,9 +11,8 @@ import org.apache.log4j.Level;
 import org.apache.log4j.Logger;
 
 /**
- * {@code seal|none MAIN SCALE RESULT}: starts HDFS with three data nodes in this JVM and runs another main class with
- * its address. With {@code seal} data nodes force each complete block to disk, and the name node forces its journal, as
- * in production. With {@code none} nothing is forced, which is the mini cluster's default.
+ * {@code MAIN SCALE RESULT}: starts HDFS with three data nodes in this JVM and runs another main class with its address.
+ * Data nodes force each complete block to disk, and the name node forces its journal.
  */
 public final class HdfsRun {
     private HdfsRun() {}
@@ -21,17 +20,16 @@ public final class HdfsRun {
     public static void main(String[] args) throws Exception {
         Logger.getRootLogger().setLevel(Level.WARN); // a log line for each file would distort the measurement
         Configuration conf = new Configuration();
-        boolean forced = args[0].equals("seal");
-        conf.setBoolean(DFSConfigKeys.DFS_DATANODE_SYNCONCLOSE_KEY, forced);
+        conf.setBoolean(DFSConfigKeys.DFS_DATANODE_SYNCONCLOSE_KEY, true);
         File scratch = Files.createTempDirectory(Path.of("").toAbsolutePath(), "hdfs").toFile();
         try (MiniDFSCluster cluster =
                 new MiniDFSCluster.Builder(conf, scratch).numDataNodes(3).build()) {
             cluster.waitActive();
-            EditLogFileOutputStream.setShouldSkipFsyncForTesting(!forced); // the mini cluster turns forcing off
+            EditLogFileOutputStream.setShouldSkipFsyncForTesting(false); // the mini cluster turns forcing off
             String address = cluster.getURI().toString();
-            Class.forName(args[1])
+            Class.forName(args[0])
                     .getMethod("main", String[].class)
-                    .invoke(null, (Object) new String[] {address, args[2], args[3]});
+                    .invoke(null, (Object) new String[] {address, args[1], args[2]});
         }
         System.exit(0);
     }
