@@ -13,7 +13,6 @@ import io.rondo.command.InheritedDescriptor;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.worker.child.FromChild;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -59,7 +58,7 @@ public final class PipeBlockingJob implements Program {
                 .filter(thread -> thread.getName().equals("main"))
                 .forEach(Thread::suspend);
         PrintStream worker =
-                new PrintStream(new FileOutputStream(InheritedDescriptor.of(3)), true, StandardCharsets.UTF_8);
+                new PrintStream(InheritedDescriptor.output(3), true, StandardCharsets.UTF_8);
         boolean taken = true;
         while (taken) {
             taken = CompletableFuture.runAsync(() -> worker.writeBytes(questions.array()))

@@ -23,7 +23,7 @@ import javax.tools.ToolProvider;
 
 /**
  * Compiles a program's sources with the JDK's compiler, in this process. They may use all of the running Java, but are
- * compiled for an older one if that accepts them, so that they also run on older workers and keep their meaning.
+ * compiled for an older one if that accepts them, so that they also run on older workers.
  */
 final class SourceCompiler {
     /** The oldest Java that a cluster may run. */

@@ -10,7 +10,6 @@ import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.ShellWords;
 import io.rondo.base.text.SpellingSuggestion;
 import io.rondo.base.text.Terminal;
-import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -94,7 +93,7 @@ public abstract class Command {
         if (results != null) {
             // bin/submit has moved standard output there.
             System.setOut(new PrintStream(
-                    new FileOutputStream(InheritedDescriptor.of(results)), true, StandardCharsets.UTF_8));
+                    InheritedDescriptor.output(results), true, StandardCharsets.UTF_8));
         }
         Terminal.guard();
         System.exit(execute(args).number());

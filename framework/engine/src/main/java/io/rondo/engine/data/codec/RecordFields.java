@@ -8,7 +8,6 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /**
@@ -37,7 +36,7 @@ record RecordFields(Constructor<?> blank, List<MethodHandle> setters) {
                 return new RecordFields(unchecked(type, Object.class.getConstructor()), setters);
             } catch (ReflectiveOperationException | RuntimeException denied) {
                 throw new IllegalPlan("The constructor of " + type.getName()
- + " changes a component whenever the record is copied or moved, and this JVM keeps Rondo from undoing that."
+ + " changes or refuses a component whenever the record is copied or moved, and this JVM keeps Rondo from undoing that."
  + " Compute the value in a static factory method, and let the constructor store it."
  + " Or add the module jdk.unsupported, if this JVM lacks it.", denied);
             }
