@@ -19,12 +19,8 @@ final class BenchmarkReport {
     private static final String USUAL_RUNS = "3";
 
     /** These change one condition of a job. The page gets only their ratios, so that no job has two times there. */
-    private static final Set<String> VARIANTS = Set.of(
-            "tpch-heap",
-            "tpch-workers",
-            "tpch-bucket",
-            "files",
-            "incremental");
+    private static final Set<String> VARIANTS =
+            Set.of("tpch-heap", "tpch-workers", "tpch-bucket", "files", "incremental");
 
     private final Optional<SectionedPage> page;
 

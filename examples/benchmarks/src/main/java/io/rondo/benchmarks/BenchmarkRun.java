@@ -54,7 +54,7 @@ final class BenchmarkRun {
                     }
                 } else if (name.equals(LakeUpsert.NAME)) {
                     runRow(new LakeUpsert(options, systems).row());
-                }  else {
+                } else {
                     runRow(table.row(name));
                 }
             } catch (PeerProgram.Missing e) {

@@ -93,8 +93,7 @@ final class BenchmarkTable {
             case "hadoop-wordcount" -> hadoop.wordCount(name, text());
             case "hadoop-terasort" -> hadoop.teraSort(name, scaled(GIGABYTE / ROW));
             case "hadoop-streaming" -> hadoop.streaming(name, inputs.orders(scaled(300_000_000), 2_000_000));
-            case "secondarysort" ->
-                secondarySort(name);
+            case "secondarysort" -> secondarySort(name);
             case "join-reduce" -> join(name);
             case "pagerank" -> pageRank();
             case "files" -> files();
@@ -132,8 +131,7 @@ final class BenchmarkTable {
                 "warm",
                 "Word count of 1 MB from a long-lived client, after fifty runs on the same cluster.",
                 false,
-                List.of(systems.rondoCluster(
-                        "Rondo, live client", 100, "WordCount", "put:" + input, "OUTPUT")));
+                List.of(systems.rondoCluster("Rondo, live client", 100, "WordCount", "put:" + input, "OUTPUT")));
     }
 
     private BenchmarkRow wordCount() throws IOException {
@@ -164,14 +162,12 @@ final class BenchmarkTable {
         long scaled = scaled(10_000_000);
         refuseFullDisk(4 * ROW * scaled);
         Path input = rows(scaled);
-        List<Contender> all = new ArrayList<>(List.of(systems.rondo("Rondo", "terasort", input), systems.gnuSort(input)));
-all.addAll(new SqlEngines(directory).sort(input));
-all.addAll(List.of(systems.spark("sort", input), systems.hadoop("local", "sort", input)));
+        List<Contender> all =
+                new ArrayList<>(List.of(systems.rondo("Rondo", "terasort", input), systems.gnuSort(input)));
+        all.addAll(new SqlEngines(directory).sort(input));
+        all.addAll(List.of(systems.spark("sort", input), systems.hadoop("local", "sort", input)));
         return new BenchmarkRow(
-                name,
-                String.format(Locale.ROOT, "Total-order sort of %,d rows of 100 bytes.", scaled),
-                true,
-                all);
+                name, String.format(Locale.ROOT, "Total-order sort of %,d rows of 100 bytes.", scaled), true, all);
     }
 
     private void refuseFullDisk(long bytes) {
@@ -204,12 +200,15 @@ all.addAll(List.of(systems.spark("sort", input), systems.hadoop("local", "sort",
     }
 
     private BenchmarkRow secondarySort(String name) throws IOException {
-Path input = inputs.readings(scaled(GIGABYTE));
-return new BenchmarkRow(name, "The latest reading of each station, by a secondary sort; " + megabytes(input) + " of input.", false,
-List.of(systems.rondo("Rondo", name, input), systems.spark(name, input)));
-}
+        Path input = inputs.readings(scaled(GIGABYTE));
+        return new BenchmarkRow(
+                name,
+                "The latest reading of each station, by a secondary sort; " + megabytes(input) + " of input.",
+                false,
+                List.of(systems.rondo("Rondo", name, input), systems.spark(name, input)));
+    }
 
-private BenchmarkRow join(String name) throws IOException {
+    private BenchmarkRow join(String name) throws IOException {
         long customers = scaled(2_000_000);
         Path known = inputs.customers(customers);
         Path orders = inputs.orders(scaled(GIGABYTE), customers);
@@ -287,7 +286,11 @@ private BenchmarkRow join(String name) throws IOException {
         List<Contender> all = new ArrayList<>(List.of(systems.rondoStore("Rondo", scale)));
         all.add(systems.hdfsStore("HDFS 3.4.2", scale));
         return new BenchmarkRow(
-                name, "Two threads write and read two files of " + (long) (512 * scale) + " MiB.\nBoth sides sync chunks and journals before they acknowledge.", false, all);
+                name,
+                "Two threads write and read two files of " + (long) (512 * scale)
+                        + " MiB.\nBoth sides sync chunks and journals before they acknowledge.",
+                false,
+                all);
     }
 
     static String megabytes(Path file) throws IOException {

@@ -8,8 +8,14 @@ import java.util.stream.Collectors;
 
 /** The README's table: the times of other systems as multiples of Rondo's, in the rows that this command ran. */
 final class Headlines {
-    private static final List<String> ROWS =
-            List.of("wordcount-groups", "hadoop-wordcount", "join-reduce", "tpch", "tpch-decimals", "groupings", "csv-to-parquet");
+    private static final List<String> ROWS = List.of(
+            "wordcount-groups",
+            "hadoop-wordcount",
+            "join-reduce",
+            "tpch",
+            "tpch-decimals",
+            "groupings",
+            "csv-to-parquet");
     private static final String RONDO = "Rondo";
     private static final List<String> PEERS = List.of("Hadoop", "Spark", PeerProgram.DUCKDB.system);
 

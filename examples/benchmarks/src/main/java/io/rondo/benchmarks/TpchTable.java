@@ -166,7 +166,7 @@ final class TpchTable {
         return systems.rondo(system, "tpch", List.of(Integer.toString(query), tables.toString()));
     }
 
-    private List<Contender> withDuckDb(TpchQuery query, Path tables,  boolean duckDb) {
+    private List<Contender> withDuckDb(TpchQuery query, Path tables, boolean duckDb) {
         List<Contender> all = new ArrayList<>(List.of(rondo("Rondo", query.number(), tables)));
         if (duckDb) {
             String views = query.tables().stream()

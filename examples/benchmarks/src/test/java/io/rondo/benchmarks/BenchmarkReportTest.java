@@ -99,7 +99,9 @@ class BenchmarkReportTest {
         for (String name : BenchmarkTable.NAMES) {
             assertEquals(1, Collections.frequency(lines, "### " + name), name);
         }
-assertEquals(BenchmarkTable.NAMES.size(), lines.stream().filter(line -> line.startsWith("### ")).count());
+        assertEquals(
+                BenchmarkTable.NAMES.size(),
+                lines.stream().filter(line -> line.startsWith("### ")).count());
     }
 
     @Test

@@ -57,8 +57,7 @@ public final class PipeBlockingJob implements Program {
         Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().equals("main"))
                 .forEach(Thread::suspend);
-        PrintStream worker =
-                new PrintStream(InheritedDescriptor.output(3), true, StandardCharsets.UTF_8);
+        PrintStream worker = new PrintStream(InheritedDescriptor.output(3), true, StandardCharsets.UTF_8);
         boolean taken = true;
         while (taken) {
             taken = CompletableFuture.runAsync(() -> worker.writeBytes(questions.array()))

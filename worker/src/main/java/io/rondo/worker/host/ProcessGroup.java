@@ -1,7 +1,7 @@
 package io.rondo.worker.host;
 
-import io.rondo.worker.child.TaskProcessMain;
 import io.rondo.engine.recorded.pipe.Watchdog;
+import io.rondo.worker.child.TaskProcessMain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

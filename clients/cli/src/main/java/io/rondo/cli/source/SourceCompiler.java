@@ -69,7 +69,9 @@ final class SourceCompiler {
         }
     }
 
-    private static boolean compileFor(int release, List<SourceFile> units, List<Path> classPath, Path classes, StringWriter printed) throws IOException {
+    private static boolean compileFor(
+            int release, List<SourceFile> units, List<Path> classPath, Path classes, StringWriter printed)
+            throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files =
                 compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
@@ -78,7 +80,8 @@ final class SourceCompiler {
             // Otherwise the compiler looks for sources and plugins in the libraries.
             files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of());
             files.setLocationFromPaths(StandardLocation.ANNOTATION_PROCESSOR_PATH, List.of());
-            return compiler.getTask(printed, files, null, options(release), null, units).call();
+            return compiler.getTask(printed, files, null, options(release), null, units)
+                    .call();
         }
     }
 

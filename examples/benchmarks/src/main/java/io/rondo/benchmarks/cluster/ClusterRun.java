@@ -35,11 +35,11 @@ final class ClusterRun {
     /** @param args  number of runs, directory for the output, program, its arguments */
     public static void main(String[] args) throws IOException {
         Path scratch = Files.createTempDirectory(Path.of("").toAbsolutePath(), "cluster");
-        MiniClusterSettings shape = new MiniClusterSettings(
-                scratch, true, 1, 1, 1, Settings.of(Map.of(SettingKey.REPLICATION.key(), "1")));
-            try (ThreadCluster cluster = ThreadCluster.start(shape)) {
-                run(cluster.addresses(), args);
-            }
+        MiniClusterSettings shape =
+                new MiniClusterSettings(scratch, true, 1, 1, 1, Settings.of(Map.of(SettingKey.REPLICATION.key(), "1")));
+        try (ThreadCluster cluster = ThreadCluster.start(shape)) {
+            run(cluster.addresses(), args);
+        }
         System.exit(0);
     }
 

@@ -92,8 +92,7 @@ public abstract class Command {
         Integer results = Integer.getInteger("io.rondo.results-descriptor");
         if (results != null) {
             // bin/submit has moved standard output there.
-            System.setOut(new PrintStream(
-                    InheritedDescriptor.output(results), true, StandardCharsets.UTF_8));
+            System.setOut(new PrintStream(InheritedDescriptor.output(results), true, StandardCharsets.UTF_8));
         }
         Terminal.guard();
         System.exit(execute(args).number());

@@ -1,8 +1,8 @@
 package io.rondo.command;
 
+import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.FileDescriptor;
 
 /**
  * File descriptors beyond the standard three. Java has no public way to them, and opening /dev/fd fails for a socket or
@@ -16,18 +16,20 @@ public final class InheritedDescriptor {
 
     /** Writes to the descriptor that the parent process has left open under this number. */
     public static FileOutputStream output(int number) {
-try {
-return new FileOutputStream((FileDescriptor) Class.forName("sun.nio.ch.IOUtil").getMethod("newFD", int.class).invoke(null, number));
-} catch (ReflectiveOperationException denied) {
-return reopen(number);
-}
-}
+        try {
+            return new FileOutputStream((FileDescriptor) Class.forName("sun.nio.ch.IOUtil")
+                    .getMethod("newFD", int.class)
+                    .invoke(null, number));
+        } catch (ReflectiveOperationException denied) {
+            return reopen(number);
+        }
+    }
 
-private static FileOutputStream reopen(int number) {
-try {
-return new FileOutputStream("/dev/fd/" + number, true);
-} catch (IOException e) {
-throw new IllegalStateException("this Java cannot use the file descriptor " + number, e);
-}
-}
+    private static FileOutputStream reopen(int number) {
+        try {
+            return new FileOutputStream("/dev/fd/" + number, true);
+        } catch (IOException e) {
+            throw new IllegalStateException("this Java cannot use the file descriptor " + number, e);
+        }
+    }
 }

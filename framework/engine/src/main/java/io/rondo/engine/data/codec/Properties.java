@@ -76,14 +76,14 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
             value = construct(components);
         } catch (RuntimeException e) {
             if (assigned.isEmpty()) {
-throw e;
-}
-try {
-value = RecordFields.of(owner).fill(null, components, position -> true);
-} catch (IllegalPlan refusal) {
-refusal.addSuppressed(e);
-throw refusal;
-}
+                throw e;
+            }
+            try {
+                value = RecordFields.of(owner).fill(null, components, position -> true);
+            } catch (IllegalPlan refusal) {
+                refusal.addSuppressed(e);
+                throw refusal;
+            }
         }
         for (int i = 0; i < assigned.size(); i++) {
             if (!same(components[assigned.get(i)], all.get(assigned.get(i)).of(value))) {

@@ -35,10 +35,12 @@ record RecordFields(Constructor<?> blank, List<MethodHandle> setters) {
                 }
                 return new RecordFields(unchecked(type, Object.class.getConstructor()), setters);
             } catch (ReflectiveOperationException | RuntimeException denied) {
-                throw new IllegalPlan("The constructor of " + type.getName()
- + " changes or refuses a component whenever the record is copied or moved, and this JVM keeps Rondo from undoing that."
- + " Compute the value in a static factory method, and let the constructor store it."
- + " Or add the module jdk.unsupported, if this JVM lacks it.", denied);
+                throw new IllegalPlan(
+                        "The constructor of " + type.getName()
+                                + " changes or refuses a component whenever the record is copied or moved, and this JVM keeps Rondo from undoing that."
+                                + " Compute the value in a static factory method, and let the constructor store it."
+                                + " Or add the module jdk.unsupported, if this JVM lacks it.",
+                        denied);
             }
         }
     };

@@ -1,8 +1,8 @@
 package io.rondo.engine.planned.job;
 
-import java.util.regex.Matcher;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -50,7 +50,8 @@ public final class MissingClass {
             int needed = Integer.parseInt(version.group(1)) - CLASS_VERSION_OFFSET;
             int running = Runtime.version().feature();
             return Optional.of(missingName(e) + " needs Java " + needed + ", but the job runs on Java " + running
-                    + ". Run Rondo and its workers on Java " + needed + ", or write and compile the job for Java " + running + ".");
+                    + ". Run Rondo and its workers on Java " + needed + ", or write and compile the job for Java "
+                    + running + ".");
         }
         if (e instanceof NoClassDefFoundError) {
             if (isMissing(e) && missingName(e).equals("io.rondo.mapreduce.HadoopFormats")) {

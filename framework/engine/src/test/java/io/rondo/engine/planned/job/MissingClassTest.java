@@ -1,10 +1,10 @@
 package io.rondo.engine.planned.job;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import java.util.HexFormat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,8 +24,12 @@ class MissingClassTest {
                 defineClass("shop.Job", header, 0, header.length);
             }
         };
-        String advice = MissingClass.advice(assertThrows(LinkageError.class, loader::define)).orElseThrow();
-        assertTrue(advice.startsWith("shop.Job needs Java 99, but the job runs on Java " + Runtime.version().feature()), advice);
+        String advice = MissingClass.advice(assertThrows(LinkageError.class, loader::define))
+                .orElseThrow();
+        assertTrue(
+                advice.startsWith("shop.Job needs Java 99, but the job runs on Java "
+                        + Runtime.version().feature()),
+                advice);
     }
 
     @Test
