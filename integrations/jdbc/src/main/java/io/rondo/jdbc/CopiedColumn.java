@@ -114,22 +114,47 @@ final class CopiedColumn {
                 && (whole ? form == Form.BITS : form != Form.PRINTED || type == String.class);
     }
 
-    /** Finds the field at these offsets of the tuples, and moves them to the next. */
-    void locate(byte[][] tuples, int[] offsets, int count) {
-        for (int i = 0; i < count; i++) {
-            starts[i] = offsets[i] + Integer.BYTES;
-            offsets[i] = starts[i] + Math.max(0, length(tuples[i], starts[i]));
+    /** Finds the field at these offsets of the tuples, and moves them to the next. Decodes it if no value needs an object. */
+    void scan(byte[][] tuples, int[] offsets, int count) {
+        Column numbers = form == Form.BITS ? plain : compact;
+        if (form == Form.TEXT) {
+            numbers.packed.position = 0;
         }
+        for (int i = 0; i < count; i++) {
+            byte[] tuple = tuples[i];
+            int start = offsets[i] + Integer.BYTES;
+            int length = length(tuple, start);
+            starts[i] = start;
+            offsets[i] = start + Math.max(0, length);
+            if (numbers == null) {
+                continue;
+            } else if (length == NULL_LENGTH) {
+                numbers.setNull(i);
+                continue;
+            }
+            long number =
+                    switch (form) {
+                        case TEXT -> span(tuple, start, length, numbers.packed);
+                        case DECIMAL -> compactDecimal(tuple, start);
+                        case TIMESTAMP -> compactTime((long) LONGS.get(tuple, start));
+                        default -> bits(tuple, start, length);
+                    };
+            if (number == Compact.UNFIT) {
+                numbers = null;
+            } else {
+                numbers.setNumber(i, number);
+            }
+        }
+        decoded = numbers;
     }
 
     private static int length(byte[] tuple, int start) {
         return (int) INTS.get(tuple, start - Integer.BYTES);
     }
 
-    /** Throws a {@link BadValue} for the {@link #badRow}; the rows before it are decoded. */
+    /** Decodes what the scan has left. Throws a {@link BadValue} for the {@link #badRow}; the rows before it are decoded. */
     void decode(byte[][] tuples, int count) {
-        decoded = form == Form.BITS ? plain : compact;
-        if (decoded == null || !decodeNumbers(tuples, count)) {
+        if (decoded == null) {
             decoded = plain;
             for (row = 0; row < count; row++) {
                 plain.set(row, value(tuples[row], row));
@@ -143,34 +168,6 @@ final class CopiedColumn {
 
     Column decoded() {
         return decoded;
-    }
-
-    /** Returns false if a value needs an object. */
-    private boolean decodeNumbers(byte[][] tuples, int count) {
-        Column column = decoded;
-        if (form == Form.TEXT) {
-            column.packed.position = 0;
-        }
-        for (int i = 0; i < count; i++) {
-            byte[] tuple = tuples[i];
-            int length = length(tuple, starts[i]);
-            if (length == NULL_LENGTH) {
-                column.setNull(i);
-                continue;
-            }
-            long number =
-                    switch (form) {
-                        case TEXT -> span(tuple, starts[i], length, column.packed);
-                        case DECIMAL -> compactDecimal(tuple, starts[i]);
-                        case TIMESTAMP -> compactTime((long) LONGS.get(tuple, starts[i]));
-                        default -> bits(tuple, starts[i], length);
-                    };
-            if (number == Compact.UNFIT) {
-                return false;
-            }
-            column.setNumber(i, number);
-        }
-        return true;
     }
 
     Object value(byte[] tuple, int itsRow) {

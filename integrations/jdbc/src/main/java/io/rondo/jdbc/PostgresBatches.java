@@ -111,7 +111,7 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader {
         }
         Arrays.fill(tuples, count, tuples.length, null);
         Arrays.fill(offsets, Short.BYTES);
-        columns.forEach(column -> column.locate(tuples, offsets, count));
+        columns.forEach(column -> column.scan(tuples, offsets, count));
         for (int i = 0; i < columns.size(); i++) {
             decode(i);
         }
