@@ -56,7 +56,7 @@ public final class Recovery {
     /** The committed runs whose success nobody has reported. Their logs stay until {@link #forgetFinished}. */
     private final Map<RunPlace, Recovered> unreported = new LinkedHashMap<>();
 
-    private BlockedPublication blocked = BlockedPublication.LOGGED;
+    private boolean patient = true;
 
     /** Gives the sinks of a run, or throws why it cannot. They are closed after use. */
     public interface Programs {
@@ -96,7 +96,7 @@ public final class Recovery {
 
     /** Recovers some of this user's runs that write only to sinks, and does not wait for a blocked publication. */
     void tryOnce(Predicate<RunRecord> wanted, Programs programs) throws IOException {
-        blocked = (note, millis) -> false;
+        patient = false;
         recoverAndForget(RunSearch.ofSinks(sites, wanted), programs);
     }
 
@@ -116,6 +116,14 @@ public final class Recovery {
                 recovered.ifPresent(all::add);
                 recovered.ifPresent(listener);
             } catch (IOException | RondoException | ConnectorFailure e) {
+                if (search.canWait(place)) {
+                    NOTICES.warn(
+                            "{}",
+                            ControlCharacters.escaped("The dead run " + readable(place.uri())
+                                    + " is left for later, since this job only appends beside it: "
+                                    + RunOutputs.reason(e) + "."));
+                    continue;
+                }
                 throw new RondoException(
                         ErrorKind.RESOURCE,
                         "recovery-failed",
@@ -158,8 +166,10 @@ public final class Recovery {
             return Optional.empty();
         }
         boolean own = place.isPrivate();
-        Optional<Recovered> concluded =
-                conclude(run, log, decision.get(), number, of -> programs.of(of, own), search.onlyOverlaps(place));
+        BlockedPublication blocked =
+                patient && !search.canWait(place) ? BlockedPublication.LOGGED : (note, millis) -> false;
+        Optional<Recovered> concluded = conclude(
+                run, log, decision.get(), number, of -> programs.of(of, own), search.onlyOverlaps(place), blocked);
         if (concluded.isEmpty()) {
             return concluded;
         }
@@ -189,7 +199,8 @@ public final class Recovery {
             Decision decision,
             int number,
             Function<RunRecord, Sinks> programs,
-            boolean partly)
+            boolean partly,
+            BlockedPublication blocked)
             throws IOException {
         Optional<Sinks> sinks = Optional.empty();
         String lack =
@@ -220,7 +231,7 @@ public final class Recovery {
                             + String.join("; ", leftovers) + "."));
                     return Optional.empty();
                 }
-                outcome = publish(outputs, decision, log);
+                outcome = publish(outputs, decision, log, blocked);
             }
             leftovers.addAll(outputs.cleanSinks(decision));
             leftovers.addAll(outputs.cleanDirectories());
@@ -230,7 +241,8 @@ public final class Recovery {
         }
     }
 
-    private Recovered.Outcome publish(RunOutputs outputs, Decision decision, RunLog log) throws IOException {
+    private static Recovered.Outcome publish(
+            RunOutputs outputs, Decision decision, RunLog log, BlockedPublication blocked) throws IOException {
         try {
             outputs.publish(decision, log, blocked);
             return Recovered.Outcome.FINISHED;

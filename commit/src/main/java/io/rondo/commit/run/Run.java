@@ -25,8 +25,10 @@ final class Run {
 
     private final RunSites sites;
     private final JobSubmission submission;
+    private final List<OutputTarget> homes;
     private final String work;
     private final Map<Integer, RunRecord.SinkGroup> sinks;
+    private final List<String> rewritten;
     private final Executor lastStep;
     private RunPlace place;
     private RunLog log;
@@ -35,16 +37,20 @@ final class Run {
     /** Whether its COMMIT may stand, or may have stood until a recovery removed the log. */
     private boolean mayHaveCommitted;
 
+    /** @param homes the outputs beside which its place may lie */
     Run(
             RunSites sites,
             JobSubmission submission,
+            List<OutputTarget> homes,
             String work,
-            Map<Integer, RunRecord.SinkGroup> sinks,
+            Sinks sinks,
             Executor lastStep) {
         this.sites = sites;
         this.submission = submission;
         this.work = work;
-        this.sinks = sinks;
+        this.homes = homes;
+        this.sinks = sinks.groups();
+        this.rewritten = sinks.rewritten();
         this.lastStep = lastStep;
     }
 
@@ -54,7 +60,7 @@ final class Run {
      */
     void reserve(String job) throws IOException {
         if (place == null) {
-            place = sites.make(submission.outputs());
+            place = sites.make(homes);
             log = new RunLog(place);
             FaultPoint.RUN_PLACED.reached();
         }
@@ -91,7 +97,8 @@ final class Run {
                 sinks.isEmpty()
                         ? null
                         : new ProgramCode(code.programClass(), withheld ? List.of() : code.arguments(), code.jars()),
-                withheld);
+                withheld,
+                rewritten);
     }
 
     JobSubmission submission() {

@@ -15,6 +15,7 @@ import java.util.Map;
  * @param sinks each group of sinks that share a committer, by its first output
  * @param program makes the committers; null without sinks
  * @param argumentsWithheld whether the program's arguments are left out, since they may hold a secret
+ * @param rewritten the tables in which it replaces or deletes rows
  */
 public record RunRecord(
         String place,
@@ -25,7 +26,21 @@ public record RunRecord(
         List<OutputTarget> outputs,
         Map<Integer, SinkGroup> sinks,
         ProgramCode program,
-        boolean argumentsWithheld) {
+        boolean argumentsWithheld,
+        List<String> rewritten) {
+    public RunRecord(
+            String place,
+            String job,
+            String submission,
+            String name,
+            String work,
+            List<OutputTarget> outputs,
+            Map<Integer, SinkGroup> sinks,
+            ProgramCode program,
+            boolean argumentsWithheld) {
+        this(place, job, submission, name, work, outputs, sinks, program, argumentsWithheld, List.of());
+    }
+
     /** @param identity a digest of {@link io.rondo.engine.planned.io.Participant#identity} */
     public record SinkGroup(String name, String identity) {}
 

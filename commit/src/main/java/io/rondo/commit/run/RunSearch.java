@@ -51,6 +51,9 @@ final class RunSearch {
     /** The ids of those that were found only because they write one of the job's tables. */
     private final Set<String> overlapping = new HashSet<>();
 
+    /** Of those, the ones that may as well be published after the job. */
+    private final Set<String> commuting = new HashSet<>();
+
     private RunSearch(RunSites sites, List<String> named) {
         this.sites = sites;
         this.named = named;
@@ -166,6 +169,9 @@ final class RunSearch {
             Optional<RunRecord> run = log.recordIfReadable().filter(sinks::overlap);
             if (run.isPresent() && place.isAt(run.get().place()) && !log.isCleaned()) {
                 overlapping.add(place.id());
+                if (sinks.commuteWith(run.get())) {
+                    commuting.add(place.id());
+                }
                 addNearby(place);
             }
         }
@@ -174,6 +180,11 @@ final class RunSearch {
     /** Whether the run may well be that of another job, which shares a table. */
     boolean onlyOverlaps(RunPlace place) {
         return overlapping.contains(place.id());
+    }
+
+    /** Whether the job can run although this run is not recovered. */
+    boolean canWait(RunPlace place) {
+        return onlyOverlaps(place) && commuting.contains(place.id());
     }
 
     /** Also true without a record, since such a place has only to be removed. */

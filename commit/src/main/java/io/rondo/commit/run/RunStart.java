@@ -3,12 +3,17 @@ package io.rondo.commit.run;
 import io.rondo.api.io.FileSlice;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.base.text.ShellWords;
 import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StoreUri;
+import io.rondo.engine.planned.io.SinkFinder;
+import io.rondo.engine.planned.io.SourceSplits;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.PlanningListener;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.OutputPlan;
+import io.rondo.engine.recorded.reject.RejectLines;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
@@ -16,10 +21,10 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +35,12 @@ public final class RunStart implements PlanningListener {
     private final RunSites sites;
     private final Executor lastStep;
     private final Recovery recovery;
-    private Map<Integer, RunRecord.SinkGroup> sinks;
+    private JobPlan plan;
+    private Sinks sinks;
     private List<Recovered> finished;
+
+    /** The committed runs that were recovered, also those of other jobs. */
+    private final List<RunRecord> published = new ArrayList<>();
     /** Without the files in the job's own outputs, which its commit changes: a run that repeats it finds others. */
     private List<InputSplit> splits;
 
@@ -48,15 +57,18 @@ public final class RunStart implements PlanningListener {
             if (recovered.outcome() != Recovered.Outcome.RUNNING) {
                 LOG.warn("{}", recovered.text());
             }
+            if (recovered.outcome() == Recovered.Outcome.FINISHED) {
+                published.add(recovered.run());
+            }
         });
     }
 
     @Override
     public boolean defined(JobPlan plan, List<String> directories) {
-        Sinks own = Sinks.of(plan);
-        sinks = own.groups();
-        finished = recovery.before(directories, own);
-        mirrors = !finished.isEmpty() && own.areMirrors();
+        this.plan = plan;
+        sinks = Sinks.of(plan);
+        finished = recovery.before(directories, sinks);
+        mirrors = !finished.isEmpty() && sinks.areMirrors();
         return !finished.isEmpty();
     }
 
@@ -87,9 +99,17 @@ public final class RunStart implements PlanningListener {
                     .filter(slice -> !inOutputs.test(slice.uri()))
                     .toList();
             boolean whole = others.size() == split.slices().size();
-            splits.add(whole ? split : new InputSplit(split.input(), others));
+            splits.add(whole ? withoutSession(split) : new InputSplit(split.input(), others));
             readsOutput |= !whole;
         }
+    }
+
+    private InputSplit withoutSession(InputSplit split) {
+        return split.ofSource()
+                .flatMap(any -> plan.inputs().get(split.input()).source())
+                .filter(SinkFinder.class::isInstance)
+                .map(table -> SourceSplits.withoutSession(split, table))
+                .orElse(split);
     }
 
     /**
@@ -104,6 +124,9 @@ public final class RunStart implements PlanningListener {
         if (done.isPresent()) {
             lastStep.execute(recovery::forgetFinished);
         } else {
+            if (!incremental) {
+                mindAppendedRows(submission);
+            }
             recovery.forgetFinished();
         }
         return done;
@@ -118,18 +141,60 @@ public final class RunStart implements PlanningListener {
                 || !readsOutput && submission.outputs().stream().allMatch(RunStart::replaces)) {
             return Optional.empty();
         }
-        if (sinks.isEmpty() && !sites.allExist(submission.outputs())) {
+        if (sinks.groups().isEmpty() && !sites.allExist(submission.outputs())) {
             return Optional.empty(); // what was removed since is wanted anew, as after any success
         }
-        // In 0.4.0, a job that reads no files of rows has no output of rejects.
-        List<OutputTarget> others = submission.outputs().stream()
-                .filter(output -> !output.name().equals("rejects"))
-                .toList();
-        List<String> work = List.of(WorkDigest.of(submission, splits), WorkDigest.of(submission, splits, others));
         return finished.stream()
-                .filter(recovered -> work.contains(recovered.run().work()))
+                .filter(recovered -> repeats(submission, recovered.run()))
                 .findFirst()
                 .map(recovered -> succeeded(recovered, submission));
+    }
+
+    /** Rejects may go elsewhere in each try, as a log does. */
+    private boolean repeats(JobSubmission submission, RunRecord run) {
+        List<OutputTarget> outputs = Stream.concat(
+                        results(submission).stream(), run.outputs().stream().filter(isRejects()))
+                .toList();
+        return WorkDigest.of(submission, splits, outputs).equals(run.work());
+    }
+
+    private Predicate<OutputTarget> isRejects() {
+        List<String> names = plan.outputs().stream()
+                .filter(output -> output.files()
+                        .filter(files -> files.format() instanceof RejectLines)
+                        .isPresent())
+                .map(OutputPlan::name)
+                .toList();
+        return output -> names.contains(output.name());
+    }
+
+    private List<OutputTarget> results(JobSubmission submission) {
+        return submission.outputs().stream().filter(isRejects().negate()).toList();
+    }
+
+    /** Only the user knows whether a run with another input is a second try, or has rows of its own. */
+    private void mindAppendedRows(JobSubmission submission) {
+        for (Recovered recovered : finished) {
+            if (plan.fixed().containsKey(JobPlan.APPENDS_ONCE) && appendsAfter(recovered.run(), submission)) {
+                throw RondoException.user(
+                        "output-exists",
+                        "A run that died after its commit has now appended its rows. This run's source or options differ,"
+                                + " but it may read the same rows, so it has appended nothing. Before you append again, remove its record, the directory "
+                                + ShellWords.path(
+                                        Recovery.readable(recovered.run().place())) + ".");
+            }
+        }
+        if (published.stream().anyMatch(run -> appendsAfter(run, submission))) {
+            LOG.warn(
+                    "This run is not the same job as the recovered one, so it appends too. Rows that both have read will be there twice.");
+        }
+    }
+
+    private boolean appendsAfter(RunRecord run, JobSubmission submission) {
+        List<String> written = run.outputs().stream().map(OutputTarget::uri).toList();
+        return sinks.appendToTableOf(run)
+                || results(submission).stream()
+                        .anyMatch(output -> output.kept() == Kept.ALL && written.contains(output.uri()));
     }
 
     private static boolean replaces(OutputTarget output) {
@@ -160,6 +225,20 @@ public final class RunStart implements PlanningListener {
     }
 
     Run run(JobSubmission submission) {
-        return new Run(sites, submission, WorkDigest.of(submission, splits), sinks, lastStep);
+        return new Run(sites, submission, homes(submission), WorkDigest.of(submission, splits), sinks, lastStep);
+    }
+
+    /**
+     * The outputs beside which the record may lie. The next run must find it, and its rejects may go elsewhere. But a
+     * container that loads files may have no lasting place other than the bucket of its rejects.
+     */
+    private List<OutputTarget> homes(JobSubmission submission) {
+        boolean readsFiles =
+                plan.inputs().stream().anyMatch(input -> input.files().isPresent());
+        return sinks.groups().isEmpty()
+                ? submission.outputs()
+                : submission.outputs().stream()
+                        .filter(isRejects().negate().or(rejects -> readsFiles && sites.isInBucket(rejects.uri())))
+                        .toList();
     }
 }

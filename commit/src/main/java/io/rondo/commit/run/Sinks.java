@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The sinks of a program, whose committers run in this process. They can act for another run that has the same
@@ -142,12 +143,39 @@ public final class Sinks implements AutoCloseable {
 
     /** Whether the run writes one of the same tables. */
     boolean overlap(RunRecord run) {
-        Set<String> own =
-                Participant.of(plan, "").stream().flatMap(Participant::targets).collect(Collectors.toSet());
-        return run.sinks().values().stream()
+        return sharedWith(run).findAny().isPresent();
+    }
+
+    boolean appendToTableOf(RunRecord run) {
+        return sharedWith(run).anyMatch(table -> table.effect() == TrackedSink.Effect.ADDS);
+    }
+
+    /** Whether both only add to the tables that they share, so that either may be published first. */
+    boolean commuteWith(RunRecord run) {
+        return sharedWith(run)
+                .allMatch(table -> table.effect() == TrackedSink.Effect.ADDS
+                        && !run.rewritten().contains(table.target()));
+    }
+
+    private Stream<TrackedSink> sharedWith(RunRecord run) {
+        Set<String> written = run.sinks().values().stream()
                 .flatMap(group -> standIn(run, group).stream())
-                .flatMap(Participant::targets)
-                .anyMatch(own::contains);
+                .flatMap(Participant::tables)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        return tables().filter(table -> written.contains(table.getKey())).map(Map.Entry::getValue);
+    }
+
+    /** As {@link RunRecord#rewritten}. */
+    List<String> rewritten() {
+        return tables().map(Map.Entry::getValue)
+                .filter(table -> table.effect() != TrackedSink.Effect.ADDS)
+                .map(TrackedSink::target)
+                .toList();
+    }
+
+    private Stream<Map.Entry<String, TrackedSink>> tables() {
+        return Participant.of(plan, "").stream().flatMap(Participant::tables);
     }
 
     /** Whether all outputs are tables that equal their sources after any number of runs. */

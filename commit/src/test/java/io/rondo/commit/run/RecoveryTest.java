@@ -283,6 +283,27 @@ class RecoveryTest {
         assertEquals(List.of(), world.hidden());
     }
 
+    @ParameterizedTest
+    @CsvSource({"ledger, 1", "ledger tuesday, 2"})
+    void aRunIsFoundThoughRejectsGoElsewhereEachDay(String next, int booked) throws IOException {
+        world.jobSettings = Map.of("rondo.rejects", "mem:/logs/monday/bad");
+        dieAfterDecision("ledger");
+        world.jobSettings = Map.of("rondo.rejects", "mem:/logs/tuesday/bad");
+        world.process().run(next, false);
+        assertEquals(booked, world.booked.size());
+        assertTrue(world.files.containsKey("mem:/logs/monday/bad"));
+        assertEquals(List.of(), world.hidden());
+    }
+
+    /** In 0.4.0, a job that reads no files of rows has no such output. */
+    @Test
+    void aRunWithoutAnOutputOfRejectsIsTheSameJob() throws IOException {
+        dieAfterDecision("ledger");
+        world.jobSettings = Map.of("rondo.rejects", "mem:/bad");
+        assertFalse(world.process().prepare("ledger", false));
+        assertOnce(world, "ledger", "");
+    }
+
     @Test
     void anotherJobFinishesTheRunAndThenFindsItsOutputTaken() throws IOException {
         dieAfterDecision("mem:/x/a,mem:/y/b");

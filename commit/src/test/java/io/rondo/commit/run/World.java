@@ -24,6 +24,7 @@ import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -76,6 +77,8 @@ final class World implements Clock {
     /** What the job reads beside its numbers. */
     Optional<String> input = Optional.empty();
 
+    Map<String, String> jobSettings = Map.of();
+
     private final Map<String, Long> latestCalls = new HashMap<>();
     private long millis = Heartbeat.DEAD_AFTER.toMillis();
 
@@ -110,7 +113,7 @@ final class World implements Clock {
         }
     }
 
-    private record Ledger(Runner process) implements Sink<Long, Long> {
+    private record Ledger(Runner process) implements Sink<Long, Long>, RefusingSink {
         @Override
         public String name() {
             return "ledger";
@@ -249,7 +252,7 @@ final class World implements Clock {
                         program,
                         List.of(outputs.split(" ")),
                         List.of(),
-                        Map.of(),
+                        jobSettings,
                         SETTINGS,
                         overwrite ? SaveMode.OVERWRITE : mode);
                 RunStart start = new RunStart(sites, lastStep);

@@ -57,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CopyDaysTest {
     private static final long SEED = Long.getLong("rondo.seed", 1);
     private static final int DAYS = Integer.getInteger("rondo.days", Rounds.of(3, 60));
+    private static final int TABLES = 300;
     private static final List<String> DEATHS = List.of(
             "SINK_RESERVED",
             "ATTEMPT_SEALED",
@@ -137,6 +138,65 @@ class CopyDaysTest {
         assertEquals(content(source, "t"), copyOf("t"));
     }
 
+    @Test
+    void anAppendThatWasKilledAfterItsDecisionIsNotRepeated() throws Exception {
+        try (Postgres source = Postgres.withDefaults()) {
+            target = "jdbc:sqlite:" + directory.resolve("target.db");
+            copy = source.url() + " " + target + " --append -D rondo.run-directory=" + directory.resolve("runs")
+                    + " --rejects " + directory;
+            Clients.sql(source.url(), "CREATE TABLE t AS SELECT 1 AS id");
+            assertTrue(kill("RUN_DECIDED", copy + "/first/bad"));
+            Clients.sql(source.url(), "INSERT INTO t VALUES (2)");
+            assertTrue(refusalOf(copy + "/second/bad").orElseThrow().contains("has appended nothing"));
+            Clients.sql(source.url(), "DELETE FROM t WHERE id = 2");
+            for (int rows : List.of(1, 2)) { // the second is a new job
+                assertEquals(Optional.empty(), refusalOf(copy + "/third/bad"));
+                assertEquals(rows, copyOf("t").rows().size());
+            }
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void threeHundredTablesNeedEightConnectionsAndASmallHeap() throws Exception {
+        try (Postgres source = Postgres.withDefaults();
+                Connection watcher = DriverManager.getConnection(source.url())) {
+            for (int table = 0; table < TABLES; table++) {
+                Clients.sql(
+                        watcher,
+                        "CREATE TABLE t" + table + " (id int PRIMARY KEY, changed int); INSERT INTO t" + table
+                                + " SELECT n, n + " + table + " FROM generate_series(1, 100) n");
+            }
+            target = "iceberg:" + catalog() + " --to-schema shop --warehouse " + directory.resolve("lake");
+            copy = source.url() + " " + target + " --quiet";
+            List<String> command = ChildJvm.command("-Xmx512m", CopyCommand.class.getName());
+            command.addAll(List.of(daily().split(" ")));
+            Path log = directory.resolve("log");
+            Process run = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(log.toFile())
+                    .start();
+            int most = 0;
+            try (Statement statement = watcher.createStatement()) {
+                while (!run.waitFor(20, TimeUnit.MILLISECONDS)) {
+                    try (ResultSet others =
+                            statement.executeQuery("SELECT count(*) - 1 FROM pg_stat_activity WHERE usename = user")) {
+                        others.next();
+                        most = Math.max(most, others.getInt(1));
+                    }
+                }
+            } finally {
+                run.destroyForcibly();
+            }
+            System.out.printf("%d tables, %d connections at once%n", TABLES, most);
+            assertEquals(0, run.exitValue(), Files.readString(log));
+            assertTrue(most > 0 && most <= 8, most + " connections");
+            for (int table = 0; table < TABLES; table++) {
+                assertEquals(content(source.url(), "t" + table), copyOf("t" + table));
+            }
+        }
+    }
+
     private String catalog() {
         return "jdbc:sqlite:" + directory.resolve("catalog.db");
     }
@@ -174,8 +234,12 @@ class CopyDaysTest {
 
     /** Returns false if the run ends before its fault point. */
     private boolean kill(String point) throws Exception {
+        return kill(point, daily());
+    }
+
+    private boolean kill(String point, String words) throws Exception {
         List<String> command = ChildJvm.command(Doomed.class.getName(), point);
-        command.addAll(List.of(daily().split(" ")));
+        command.addAll(List.of(words.split(" ")));
         Process doomed = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();

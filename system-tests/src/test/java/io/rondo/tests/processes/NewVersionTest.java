@@ -7,13 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rondo.api.Args;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
+import io.rondo.base.log.ProcessLog;
 import io.rondo.client.Rondo;
 import io.rondo.iceberg.Iceberg;
 import io.rondo.jdbc.Jdbc;
+import io.rondo.jdbc.WriteMode;
 import io.rondo.testing.fault.Faults;
 import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.jdbc.Databases;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +28,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs that write only to tables are killed, and a version with another record and fewer tables runs next. */
 @Tag("process")
 @Timeout(120)
+@Isolated("diverts the log")
 class NewVersionTest {
+    private static final WriteMode SKIPPING = WriteMode.append().allowingSkippedRows();
+
     @TempDir
     static Path directory;
 
@@ -49,15 +56,20 @@ class NewVersionTest {
             if (version == 1) {
                 plan.createDataset(List.of(new Order(1)), Order.class)
                         .write(shop.table("dropped", Order.class))
-                        .write(shop.table("kept", Order.class))
+                        .write(shop.table("kept", Order.class, SKIPPING))
                         .write(lake.table("db.dropped").append(Order.class).creatingTable())
                         .write(lake.table("db.kept").overwrite(Order.class).creatingTable());
+                return;
+            } else if (version >= 4) {
+                plan.createDataset(List.of(new Order(version)), Order.class)
+                        .write(lake.table(version == 4 ? "db.dropped" : "db.kept")
+                                .append(Order.class));
                 return;
             }
             var purchases = plan.createDataset(List.of(new Purchase(version)), Purchase.class)
                     .write(lake.table("db.kept").overwrite(Purchase.class).creatingTable());
             if (version == 2) {
-                purchases.write(shop.table("kept", Purchase.class));
+                purchases.write(shop.table("kept", Purchase.class, SKIPPING));
             }
         }
 
@@ -93,14 +105,28 @@ class NewVersionTest {
     @BeforeAll
     static void killFirstVersion() throws Exception {
         postgres = new Postgres();
-        Map<String, String> points =
-                Map.of("decided", "RUN_DECIDED", "prepared", "RUN_DECIDING", "partly", "RUN_DECIDED");
+        Map<String, String> points = Map.of(
+                "decided",
+                "RUN_DECIDED",
+                "prepared",
+                "RUN_DECIDING",
+                "partly",
+                "RUN_DECIDED",
+                "blocked",
+                "RUN_DECIDED",
+                "skipping",
+                "RUN_DECIDED");
         List<String> command = ChildJvm.command(Load.class.getName());
         points.forEach(
                 (name, point) -> command.addAll(List.of(point, directory + "/" + name, postgres.newSchema(name))));
         points.keySet()
                 .forEach(name ->
                         Postgres.sql(url(name), "CREATE TABLE dropped (id bigint); CREATE TABLE kept (id bigint)"));
+        // A transaction that notifies cannot be prepared, so the rows are copied after the decision.
+        Postgres.sql(
+                url("skipping"),
+                "CREATE FUNCTION skips() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN NOTIFY skipped; RETURN NULL; END$$;"
+                        + " CREATE TRIGGER skips BEFORE INSERT ON kept FOR EACH ROW WHEN (NEW.id = 1) EXECUTE FUNCTION skips()");
         Process doomed = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -159,5 +185,31 @@ class NewVersionTest {
         run("partly", 1);
         assertEquals(List.of("1"), inDatabase("partly", "kept"));
         assertEquals(List.of(3L), inLake("partly", "db.kept"));
+    }
+
+    @Test
+    void aTableMayStillSkipRows() {
+        run("skipping", 2);
+        assertEquals(List.of("1"), inDatabase("skipping", "dropped"));
+        assertEquals(List.of("2"), inDatabase("skipping", "kept"));
+    }
+
+    @Test
+    void anAppendWaitsForABlockedRunOnlyIfThatWouldOverwriteIt() throws Exception {
+        Path files = directory.resolve("blocked/lake/db/kept/data");
+        Path aside = Files.move(files, directory.resolve("aside"));
+        run("blocked", 4);
+        assertEquals(
+                List.of(1L, 4L),
+                inLake("blocked", "db.dropped").stream().sorted().toList());
+        ProcessLog.divert(event -> event.message().contains("publication is blocked")
+                && aside.toFile().renameTo(files.toFile()));
+        try {
+            run("blocked", 5);
+        } finally {
+            ProcessLog.divert(event -> false);
+        }
+        assertEquals(
+                List.of(1L, 5L), inLake("blocked", "db.kept").stream().sorted().toList());
     }
 }

@@ -42,6 +42,9 @@ public final class Copy implements Program {
         if (transfers.stream().noneMatch(transfer -> transfer.action().isIncremental())) {
             given.one("incremental").ifPresent(path -> Plans.unusedPosition(plan, path));
         }
+        if (steps.source().isPresent() && given.has("append")) {
+            Plans.appendOnce(plan);
+        }
         for (Transfer transfer : transfers) {
             steps.add(transfer, Integer.toString(number++));
         }

@@ -98,6 +98,13 @@ public final class Plans {
         return plan instanceof PlanRecorder recorder ? recorder.fixed(key, finder) : finder.apply(Map.of());
     }
 
+    /** See {@link JobPlan#APPENDS_ONCE}. */
+    public static void appendOnce(Plan plan) {
+        if (plan instanceof PlanRecorder recorder) {
+            recorder.fixed(JobPlan.APPENDS_ONCE, settings -> "true");
+        }
+    }
+
     /** See {@link JobPlan#UNUSED_POSITION}. */
     public static void unusedPosition(Plan plan, String path) {
         if (plan instanceof PlanRecorder recorder) {

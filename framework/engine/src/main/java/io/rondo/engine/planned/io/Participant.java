@@ -122,10 +122,13 @@ public final class Participant {
         return sink instanceof JointSink<?, ?> joint && joint.group() instanceof String text ? text : "";
     }
 
-    /** Tells apart the tables that it writes. They may hold secrets. */
-    public Stream<String> targets() {
+    /** The tables that it writes, by texts that tell them apart and may hold secrets. */
+    public Stream<Map.Entry<String, TrackedSink>> tables() {
         return sinks.stream()
-                .flatMap(sink -> TrackedSink.of(sink).map(table -> table.target() + "\n" + groupOf(sink)).stream());
+                .flatMap(sink ->
+                        TrackedSink.of(sink)
+                                .map(table -> Map.entry(table.target() + "\n" + groupOf(sink), table))
+                                .stream());
     }
 
     public void reserve(long call) {

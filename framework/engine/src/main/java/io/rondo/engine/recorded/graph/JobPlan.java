@@ -30,6 +30,9 @@ public record JobPlan(
     /** The fixed setting with the path of a position that other runs of the job use, and whose dead runs this one recovers. */
     public static final String UNUSED_POSITION = "rondo.unused-position";
 
+    /** The fixed setting of a job that is refused if it could append the rows of a recovered run again. */
+    public static final String APPENDS_ONCE = "rondo.appends-once";
+
     public JobPlan {
         inputs = List.copyOf(inputs);
         steps = List.copyOf(steps);
