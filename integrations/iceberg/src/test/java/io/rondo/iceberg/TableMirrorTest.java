@@ -111,12 +111,47 @@ class TableMirrorTest {
     @Test
     void aRewriteDoesNotHideThatOldRowsLackTheKey() throws Exception {
         upsert(2);
-        new Job<>(table.overwrite(Wide.class).mirroring(), List.of(new Wide(1, 11, "a")))
+        var failing = new Job<>(table.overwrite(Wide.class).mirroring(), List.of(new Wide(1, 11, "a")))
+                .take(Job.RESERVE, Job.PUBLISH);
+        lake.load("t").rewriteManifests().clusterBy(file -> 0).commit();
+        failing.abort();
+        assertEquals(List.of("id", "amount", "old", "added"), columns());
+        for (long expired : List.of(0L, Long.MAX_VALUE)) {
+            lake.load("t").expireSnapshots().expireOlderThan(expired).commit();
+            TableReadingTest.refused(
+                    "Overwrite the table once",
+                    () -> table.upsert(Wide.class, "added").mirroring().check(List.of()));
+        }
+    }
+
+    record Nested(int id, String amount, List<Narrow> parts) {}
+
+    @Test
+    void aFailedJobTakesItsColumnsBack() throws Exception {
+        new Job<>(table.overwrite(Nested.class).mirroring(), List.of(new Nested(1, "ten", List.of())))
                 .take(Job.RESERVE, Job.PUBLISH)
                 .abort();
+        assertEquals(List.of("id", "amount", "old"), columns());
+        lake.assertTidy("t", "afterwards");
+    }
+
+    @Test
+    void aFailedJobLeavesTheColumnsThatAnotherWrites() throws Exception {
+        List<Wide> rows = List.of(new Wide(1, 11, "a"));
+        IcebergSink<Wide> sink = table.upsert(Wide.class, "id").mirroring();
+        var failing = new Job<>(sink, rows).take(Job.RESERVE, Job.WRITE);
+        var other = new Job<>(sink, rows).take(Job.RESERVE, Job.PREPARE);
+        failing.abort();
+        other.take(Job.PREPARE, Job.END);
+        assertEquals(rows, TableReadingTest.rows(table.read(Wide.class)));
+    }
+
+    @Test
+    void aKeyWithValuesOutlastsExpiry() throws Exception {
+        IcebergSink<Wide> sink = table.upsert(Wide.class, "added").mirroring();
+        new Job<>(table.overwrite(Wide.class).mirroring(), List.of(new Wide(1, 11, "a"))).run();
         lake.load("t").rewriteManifests().clusterBy(file -> 0).commit();
-        TableReadingTest.refused(
-                "Overwrite the table once",
-                () -> table.upsert(Wide.class, "added").mirroring().check(List.of()));
+        lake.load("t").expireSnapshots().expireOlderThan(Long.MAX_VALUE).commit();
+        sink.check(List.of());
     }
 }

@@ -92,11 +92,11 @@ final class Evolution {
     }
 
     /** An overwrite that has failed may have added the key's column, in which the old rows have no value. */
-    void requireKeyIn(Schema ofRows, List<Integer> key) {
+    void requireKeyIn(OldValues rows, List<Integer> key) {
         for (int component : key) {
             NestedField column = columns.get(component);
             requireThat(
-                    column == null || ofRows.findField(column.fieldId()) != null,
+                    column == null || !rows.lack(column),
                     "The table's rows have no " + row.fields().get(component).name() + " for the upsert's key.");
         }
     }

@@ -134,7 +134,12 @@ public final class TableCommitter implements Committer {
         Optional<TableTarget> creator =
                 sinks.stream().filter(sink -> sink.creation().isPresent()).findFirst();
         step(creator.orElse(first), () -> {
-            reserve(withColumns(creator.isPresent() ? creator.get().findOrCreate(catalog) : load()));
+            Table table = withColumns(creator.isPresent() ? creator.get().findOrCreate(catalog) : load());
+            if (AddedColumns.of(table).filter(added -> !added.job().equals(job)).isPresent()) {
+                removeProperties(AddedColumns.PROPERTY::equals);
+                table = load();
+            }
+            reserve(table);
             return "";
         });
     }
@@ -146,7 +151,7 @@ public final class TableCommitter implements Committer {
         }
         sinks.forEach(sink -> sink.fit(sink.grown(table)));
         for (TableTarget sink : sinks) {
-            untilNotOvertaken(() -> sink.addColumns(load()));
+            untilNotOvertaken(() -> AddedColumns.add(load(), sink, job));
         }
         return load();
     }
@@ -386,10 +391,20 @@ public final class TableCommitter implements Committer {
         step(first, () -> {
             Optional<Table> table = first.find(catalog); // without it, the place of the files is not known
             if (table.isPresent()) {
+                if (published.isEmpty() && addedTo(table.get()).isPresent()) {
+                    untilNotOvertaken(() -> {
+                        Table now = load();
+                        addedTo(now).ifPresent(added -> added.takeBack(now));
+                    });
+                }
                 clean(table.get(), prepared);
             }
             return "";
         });
+    }
+
+    private Optional<AddedColumns> addedTo(Table table) {
+        return AddedColumns.of(table).filter(added -> added.job().equals(job));
     }
 
     private void clean(Table table, Optional<Prepared> published) throws Exception {
@@ -404,7 +419,8 @@ public final class TableCommitter implements Committer {
         } else {
             manifests.removeProbes();
         }
-        removeProperties(key -> key.startsWith(JOB + "." + job + "."));
+        removeProperties(key -> key.startsWith(JOB + "." + job + ".")
+                || (key.equals(AddedColumns.PROPERTY) && addedTo(table).isPresent()));
         files.abortUploads(location -> true);
         Set<String> unwanted = new HashSet<>(files.names());
         if (published.isEmpty()) {

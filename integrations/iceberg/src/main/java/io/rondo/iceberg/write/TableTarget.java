@@ -26,7 +26,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.iceberg.BaseTable;
-import org.apache.iceberg.DataOperations;
 import org.apache.iceberg.HasTableOperations;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
@@ -43,7 +42,6 @@ import org.apache.iceberg.jdbc.JdbcCatalog;
 import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
-import org.apache.iceberg.util.SnapshotUtil;
 
 /**
  * What one sink writes, and where.
@@ -122,9 +120,7 @@ public record TableTarget(
             Evolution evolution = new Evolution(written(), table.schema());
             List<Integer> key = upsert.map(Upsert::key).orElse(List.of());
             Optional.ofNullable(branch.head(table))
-                    .map(head -> lastWrite(table, head).schemaId())
-                    .map(table.schemas()::get)
-                    .ifPresent(ofRows -> evolution.requireKeyIn(ofRows, key));
+                    .ifPresent(head -> evolution.requireKeyIn(new OldValues(table, head), key));
             evolution.widen(update, key, mode == Mode.OVERWRITE);
         } else if (addsColumns()) {
             NewTable.addMissing(written(), table.schema(), update);
@@ -132,16 +128,6 @@ public record TableTarget(
         if (!update.apply().sameSchema(table.schema())) {
             update.commit();
         }
-    }
-
-    /** A compaction bears the schema of its time, though its rows may lack the newer columns. */
-    private static Snapshot lastWrite(Table table, Snapshot head) {
-        for (Snapshot snapshot : SnapshotUtil.ancestorsOf(head.snapshotId(), table::snapshot)) {
-            if (!DataOperations.REPLACE.equals(snapshot.operation())) {
-                return snapshot;
-            }
-        }
-        return head;
     }
 
     /** The columns that the job's commit leaves. */
@@ -152,9 +138,7 @@ public record TableTarget(
     /** The ids of the others. Throws {@link IllegalPlan} if the table needs one. */
     List<Integer> dropped(Table table) {
         List<NestedField> dropped = mirrors() ? new Evolution(written(), table.schema()).dropped() : List.of();
-        Set<Integer> needed = new HashSet<>(table.schema().identifierFieldIds());
-        table.specs().values().forEach(spec -> spec.fields().forEach(field -> needed.add(field.sourceId())));
-        table.sortOrder().fields().forEach(field -> needed.add(field.sourceId()));
+        Set<Integer> needed = neededIds(table);
         for (NestedField column : dropped) {
             if (!branch.equals(TargetBranch.MAIN)) {
                 throw new IllegalPlan("All branches share their columns, so only a job on main can drop or replace "
@@ -166,6 +150,14 @@ public record TableTarget(
             }
         }
         return dropped.stream().map(NestedField::fieldId).toList();
+    }
+
+    /** Those of the columns that partition, sort or identify rows. */
+    static Set<Integer> neededIds(Table table) {
+        Set<Integer> needed = new HashSet<>(table.schema().identifierFieldIds());
+        table.specs().values().forEach(spec -> spec.fields().forEach(field -> needed.add(field.sourceId())));
+        table.sortOrder().fields().forEach(field -> needed.add(field.sourceId()));
+        return needed;
     }
 
     @Override
