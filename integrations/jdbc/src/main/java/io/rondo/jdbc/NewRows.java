@@ -161,18 +161,42 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         JobSnapshots snapshots = JobSnapshots.of(all.database());
         String first = snapshots.forEnds(all.database());
         Optional<End> end = call(session -> settle(session, first, snapshots, last, repeatable));
-        if (end.isEmpty()) {
+        if (end.isEmpty() && !repeatable) {
             return () -> nothing;
         }
         return () -> {
             String snapshot = snapshots.forTasks(all.database());
             return call(session -> {
-                Increment<Split> increment = cut(key(session, snapshot), last, end.get(), length, snapshot)
-                        .orElse(nothing);
+                Key key = key(session, snapshot);
+                Increment<Split> increment = end.isEmpty()
+                        ? nothing
+                        : cut(key, last, end.get(), length, snapshot).orElse(nothing);
+                List<Split> splits = new ArrayList<>(increment.splits());
+                if (repeatable && !snapshot.equals(first)) {
+                    beyond(key, last, end, splits.size(), snapshot).ifPresent(splits::add);
+                }
                 Rewrites.check(session, !snapshot.isEmpty()); // a function locks its tables only when it runs
-                return end.get().settled() ? increment : new Increment<>(increment.splits(), nothing.position());
+                return new Increment<>(splits, (end.filter(End::settled).isPresent() ? increment : nothing).position());
             });
         };
+    }
+
+    /**
+     * The rows that have passed the end before the snapshot was taken anew, to which those of other tables may refer. The
+     * position stays below them, since nobody has waited for the writers among them.
+     */
+    private Optional<RowRange> beyond(Key key, Optional<Watermark> last, Optional<End> end, int number, String snapshot)
+            throws SQLException {
+        Clause later = above(key, last)
+                .and(end.map(at -> key.compared(">", at.greatest())).orElse(Clause.ALWAYS));
+        Optional<List<String>> newest =
+                key.greatest(later.and(DatabaseClock.of(key, zone).reached()), 0);
+        if (newest.isEmpty()) {
+            return Optional.empty();
+        }
+        Clause rows = later.and(key.compared("<=", newest.get()));
+        RowRange.Order order = TableSource.order(key, List.of(column), rows);
+        return Optional.of(new RowRange(number, rows, key.relation().count(rows), order, snapshot, Optional.empty()));
     }
 
     private <T> T call(Link.Work<T> work) throws Exception {

@@ -13,6 +13,7 @@ import io.rondo.tests.jdbc.Databases.Kind;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -499,6 +500,32 @@ class ReadIncrementsTest extends ReadDatabases {
         assertOpenTransactionIsAwaited(
                 Kind.POSTGRES, "serial", "SELECT nextval('events_k_seq')", "INSERT INTO events VALUES (1, lastval())");
         assertOpenTransactionIsAwaited(Kind.POSTGRES, "timestamptz DEFAULT now()", insert, "SELECT 1");
+    }
+
+    @OnDatabases({"POSTGRES", "MARIADB"})
+    void aCrowdedSecondIsNotOverBeforeItIsInUtc(Kind kind) throws Exception {
+        inDatabaseZone(kind, 9, () -> {
+            Runs runs = orders(kind, timeType(kind), "SELECT n, n, " + inHours(1) + " FROM " + numbers(kind, 1001));
+            assertEquals(List.of(), runs.runs.next(() -> null));
+            assertTrue(runs.runs.warnings.toString().contains("more than 1000"), runs.runs.warnings::toString);
+            return null;
+        });
+    }
+
+    @OnDatabases
+    void aCrowdedYesterdayMayGetLateRows(Kind kind) throws Exception {
+        LocalDate today = LocalDate.now(ZoneOffset.UTC);
+        String yesterday = "'" + today.minusDays(1) + "'";
+        Runs runs = orders(kind, "date", "SELECT n, n, " + yesterday + " FROM " + numbers(kind, 1001));
+        inDatabaseZone(kind, 0, () -> {
+            assertEquals(List.of(), runs.nextWarning("more than 1000"));
+            sql(
+                    kind,
+                    "INSERT INTO orders (id, n, k) VALUES (1002, 1002, " + yesterday + "), (1003, 1003, '" + today
+                            + "')");
+            assertEquals(upTo(1003), runs.next());
+            return null;
+        });
     }
 
     @OnDatabases
