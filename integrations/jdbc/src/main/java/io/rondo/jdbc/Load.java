@@ -124,12 +124,22 @@ final class Load {
             server.requireTransactional(table());
             Map<String, SqlType> present = server.columns(table());
             types.forEach((column, type) -> {
-                if (present.containsKey(column) && !type.holdsAs(present.get(column))) {
+                if (present.containsKey(column)
+                        && !type.holdsAs(present.get(column))
+                        && !isMeasured(present.get(column), type)) {
                     throw new ConnectorRefusal("The column " + column + " of " + table() + " has changed from " + type
                             + " to " + present.get(column) + " while the job ran. Run it again.");
                 }
             });
         }
+    }
+
+    /** Whether a mirror's {@link Migration} has found that the staged values fit the column. */
+    private boolean isMeasured(SqlType column, SqlType type) {
+        return staging.mode().mirrors()
+                && SizeLimit.of(server.session.dialect(), column, type)
+                        .filter(limit -> limit.roomy().holdsAs(type))
+                        .isPresent();
     }
 
     /** Checks what the mode demands of the rows, and no constraint would notice. */

@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Writes to MariaDB or MySQL. A statement that creates or drops a table commits the transaction, and with that frees the
@@ -86,12 +87,17 @@ final class MariaDbServer extends Server {
     /** Asks the catalog, since the driver would log a query that fails. */
     @Override
     boolean exists(String table) throws SQLException {
+        return isListed("tables WHERE table_schema = ? AND table_name = ?", table);
+    }
+
+    /** @param rows a table of the catalog, with a condition that takes a schema and a name */
+    private boolean isListed(String rows, String table) throws SQLException {
         Matcher name = NAME.matcher(table);
         if (!name.matches()) {
             throw new IllegalPlan(table + " is not the name of a table. Pass it through Jdbc.quoted.");
         }
         return !session.texts(
-                        "SELECT 1 FROM information_schema.tables WHERE table_schema = ? AND table_name = ?",
+                        "SELECT 1 FROM information_schema." + rows,
                         name.group(1) == null
                                 ? session.texts("SELECT DATABASE()").get(0)
                                 : SqlWords.name(name.group(1)),
@@ -118,6 +124,29 @@ final class MariaDbServer extends Server {
         return rows("SHOW COLUMNS FROM " + table + " WHERE `Null` = 'NO' AND `Key` <> 'PRI'").stream()
                 .map(row -> row.get(0))
                 .toList();
+    }
+
+    /** A TIMESTAMP may take a null for the current time. */
+    @Override
+    List<String> refusingNull(String table) throws SQLException {
+        if (isListed(
+                "triggers WHERE action_timing = 'BEFORE' AND event_object_schema = ? AND event_object_table = ?",
+                table)) {
+            return List.of();
+        }
+        return rows("SHOW COLUMNS FROM " + table
+                        + " WHERE `Null` = 'NO' AND Extra NOT LIKE '%auto_increment%' AND Type NOT LIKE 'timestamp%'")
+                .stream()
+                .map(row -> row.get(0))
+                .toList();
+    }
+
+    @Override
+    String collation(String table, String column) throws SQLException {
+        return rows("SHOW FULL COLUMNS FROM " + table).stream()
+                .filter(row -> row.get(0).equals(column) && row.get(2) != null)
+                .map(row -> " COLLATE " + row.get(2))
+                .collect(Collectors.joining());
     }
 
     /** MODIFY drops what it does not repeat, such as a default or a collation. */

@@ -33,6 +33,7 @@ final class Migration {
     private final Map<String, String> added = new LinkedHashMap<>();
 
     private final Map<String, String> widened = new LinkedHashMap<>();
+    private final Map<String, SizeLimit> limited = new LinkedHashMap<>();
 
     /**
      * @param row its components with a default need no column
@@ -54,11 +55,20 @@ final class Migration {
                             .findFirst();
             if (column.isPresent()) {
                 dropped.remove(column.get());
-                wider(present.get(column.get()), declared)
-                        .ifPresentOrElse(type -> widened.put(column.get(), type), () -> kept.add(column.get()));
+                compare(column.get(), present.get(column.get()), declared);
             } else if (!row.hasDefault(i)) {
                 added.put(field.name(), declared);
             }
+        }
+    }
+
+    private void compare(String name, SqlType column, String declared) {
+        Optional<String> wider = wider(column, declared);
+        if (wider.isPresent()) {
+            widened.put(name, wider.get());
+        } else {
+            SizeLimit.of(server.session.dialect(), column, SqlType.of(declared, false))
+                    .ifPresentOrElse(limit -> limited.put(name, limit), () -> kept.add(name));
         }
     }
 
@@ -126,10 +136,13 @@ final class Migration {
         return added.isEmpty() && widened.isEmpty() && dropped.isEmpty();
     }
 
-    /** The types of the columns that are added or widened. */
-    Map<String, String> changed() {
+    /** The staged types of the columns that are added, or are or may be widened. */
+    Map<String, String> changed() throws SQLException {
         Map<String, String> all = new LinkedHashMap<>(widened);
         all.putAll(added);
+        for (var column : limited.entrySet()) {
+            all.put(column.getKey(), column.getValue().roomy() + server.collation(table, column.getKey()) + " NULL");
+        }
         return all;
     }
 
@@ -159,11 +172,17 @@ final class Migration {
                 relaxed.add(column);
             }
         }
+        Map<String, String> types = new LinkedHashMap<>(widened);
+        for (var column : limited.entrySet()) {
+            column.getValue()
+                    .needed(server, server.quoted(column.getKey()), staged)
+                    .ifPresent(type -> types.put(column.getKey(), type));
+        }
         Set<String> altered = new TreeSet<>(relaxed);
-        altered.addAll(widened.keySet());
+        altered.addAll(types.keySet());
         for (String column : altered) {
-            statements.add(server.alteration(
-                    table, column, Optional.ofNullable(widened.get(column)), relaxed.contains(column)));
+            statements.add(
+                    server.alteration(table, column, Optional.ofNullable(types.get(column)), relaxed.contains(column)));
         }
         return statements;
     }

@@ -52,6 +52,13 @@ final class PostgresServer extends Server {
                OR EXISTS (SELECT FROM pg_trigger WHERE tgrelid = c.oid AND NOT tgisinternal)
              FROM pg_class c WHERE oid = %s::regclass)""";
 
+    /** The bits 7 of a trigger's type mean BEFORE INSERT FOR EACH ROW, and 19 the same for UPDATE. */
+    private static final String REFUSING_NULL = """
+            SELECT attname FROM pg_attribute JOIN pg_class c ON c.oid = attrelid
+            WHERE c.oid = to_regclass(?) AND attnum > 0 AND attnotnull AND NOT relhasrules
+              AND NOT EXISTS (SELECT FROM pg_trigger WHERE (tgtype & 7 = 7 OR tgtype & 19 = 19)
+                AND (tgrelid = c.oid OR tgrelid IN (SELECT relid FROM pg_partition_tree(c.oid))))""";
+
     private static final String ROWS_CHANGED = """
             SELECT coalesce(sum(pg_stat_get_xact_tuples_inserted(oid) + pg_stat_get_xact_tuples_updated(oid)
               + pg_stat_get_xact_tuples_deleted(oid)), 0)
@@ -161,6 +168,21 @@ final class PostgresServer extends Server {
                 "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass(?) AND attnum > 0 AND attnotnull AND attidentity = ''"
                         + " AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = attrelid AND indisprimary AND attnum = ANY (indkey))",
                 table);
+    }
+
+    @Override
+    List<String> refusingNull(String table) throws SQLException {
+        return session.texts(REFUSING_NULL, table);
+    }
+
+    @Override
+    String collation(String table, String column) throws SQLException {
+        return String.join(
+                "",
+                session.texts(
+                        "SELECT format(' COLLATE %s.%I', collnamespace::regnamespace, collname) FROM pg_attribute"
+                                + " JOIN pg_collation c ON c.oid = attcollation WHERE attrelid = to_regclass(?) AND attname = ? AND collname <> 'default'",
+                        table, column));
     }
 
     @Override

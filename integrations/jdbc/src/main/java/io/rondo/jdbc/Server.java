@@ -161,11 +161,21 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
         return List.of();
     }
 
+    /** The columns in which a null is certain to be refused, since no trigger or counter puts a value in its place. */
+    abstract List<String> refusingNull(String table) throws SQLException;
+
+    /** The clause that gives another column this one's collation, with a space before it; empty if it needs none. */
+    String collation(String table, String column) throws SQLException {
+        return "";
+    }
+
     /** The statement that gives a column another type, lets it be null, or both. */
     String alteration(String table, String column, Optional<String> type, boolean relaxed) throws SQLException {
         String alter = " ALTER COLUMN " + quoted(column);
         StringJoiner actions = new StringJoiner(",", "ALTER TABLE " + table, "");
-        type.ifPresent(wider -> actions.add(alter + " TYPE " + wider));
+        if (type.isPresent()) {
+            actions.add(alter + " TYPE " + type.get() + collation(table, column));
+        }
         return (relaxed ? actions.add(alter + " DROP NOT NULL") : actions).toString();
     }
 

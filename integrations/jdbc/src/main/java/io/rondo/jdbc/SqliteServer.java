@@ -109,6 +109,17 @@ final class SqliteServer extends Server {
         return columns;
     }
 
+    /** An INTEGER PRIMARY KEY takes a null for the next number, and a conflict clause may take it for the default. */
+    @Override
+    List<String> refusingNull(String table) throws SQLException {
+        List<String> words = SqlWords.of(table);
+        String name = SqlWords.name(words.get(words.size() - 1));
+        return session.texts(
+                "SELECT name FROM pragma_table_info(?) WHERE [notnull] AND NOT (pk AND type LIKE 'integer') AND NOT EXISTS"
+                        + " (SELECT 1 FROM sqlite_master WHERE tbl_name = ? COLLATE NOCASE AND (type = 'trigger' OR sql LIKE '%ON CONFLICT%'))",
+                name, name);
+    }
+
     @Override
     String declare(ColumnType type, int keyColumns) {
         return SqliteValues.declare(type);

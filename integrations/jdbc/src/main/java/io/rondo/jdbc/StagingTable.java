@@ -172,6 +172,20 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
         return columns;
     }
 
+    /** The quoted columns in which the target will refuse a row's null. An upsert that adds a null keeps the old sum. */
+    List<String> required(Server server, List<Column> columns) throws SQLException {
+        if (!server.exists(table)) {
+            return List.of();
+        }
+        List<String> relaxed = mode.mirrors() ? server.requiredColumns(table) : List.of();
+        List<String> sums = quoted(columns, mode.added());
+        return server.refusingNull(table).stream()
+                .filter(column -> !relaxed.contains(column))
+                .map(server::quoted)
+                .filter(column -> !sums.contains(column))
+                .toList();
+    }
+
     /** The record, whose mark has a default, and so needs no column. */
     private RowType<?> written() {
         return type.withDefaults(fields(type, mode.mark()).stream()

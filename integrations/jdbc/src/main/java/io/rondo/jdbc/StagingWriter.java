@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 /** Sends an attempt's rows to a staging table. Each batch is committed, so no transaction lasts as long as a task. */
 final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judge {
     private record EncodedColumn(
-            int field, String quoted, SqlType type, boolean inKey, UnaryOperator<Object> encoder) {}
+            int field, String quoted, SqlType type, boolean inKey, boolean required, UnaryOperator<Object> encoder) {}
 
     /** What the staging table asks of the rows. */
     private record Layout(List<EncodedColumn> columns, Batch batch) {}
@@ -65,6 +65,7 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
         List<EncodedColumn> columns = new ArrayList<>();
         List<Integer> key = StagingTable.fields(staging.type(), staging.mode().key());
         List<StagingTable.Column> staged = staging.columns(server);
+        List<String> required = staging.required(server, staged);
         for (StagingTable.Column column : staged) {
             RowType.Field field = staging.type().fields().get(column.field());
             columns.add(new EncodedColumn(
@@ -72,6 +73,7 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
                     column.quoted(),
                     column.type(),
                     key.contains(column.field()),
+                    required.contains(column.quoted()),
                     server.encoder(column.type(), field.type())));
         }
         return new Layout(columns, server.newBatch(staging.name(), staged));
@@ -108,7 +110,7 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
         }
         for (EncodedColumn column : columns) {
             try {
-                check(column, type.get(row, column.field()));
+                check(column, row);
             } catch (BadValue e) {
                 return Optional.of(new RefusingSink.Refusal(
                         type.fields().get(column.field()).name(), e.getMessage()));
@@ -118,12 +120,20 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
     }
 
     /** Also finds what writing leaves to the server, which would refuse the whole batch. */
-    private void check(EncodedColumn column, Object value) {
+    private void check(EncodedColumn column, Object row) {
+        Object value = type.get(row, column.field());
         if (value == null && column.inKey()) {
             throw new BadValue("it has a null in its key");
+        } else if (value == null && column.required() && !isMarked(row)) {
+            throw new BadValue("it is null, and the column is NOT NULL");
         } else if (value != null && column.encoder().apply(value) instanceof Number number && hasRanges) {
             ExactValues.requireInRange(number, column.type());
         }
+    }
+
+    private boolean isMarked(Object row) {
+        EncodedColumn last = columns[columns.length - 1];
+        return last.quoted().equals(StagingTable.MARKED) && Boolean.TRUE.equals(type.get(row, last.field()));
     }
 
     /** Evidence: the database's count of the rows that it has added. The committer counts them once more. */

@@ -50,6 +50,9 @@ final class TableCommitter implements Committer {
         void run(Server server, Marker marker) throws SQLException;
     }
 
+    private static final String CONSTRAINT_STATES = "23";
+    private static final int SQLITE_CONSTRAINT = 19;
+
     private final Database database;
     private final List<StagingTable> tables;
     private final String job;
@@ -120,7 +123,12 @@ final class TableCommitter implements Committer {
             server.takeOver(marker, call);
             List<Load> loads = check(server, marker, written);
             String digest = digest(loads.stream().map(Load::change).toList());
-            boolean prepared = tryOut(server, marker, loads);
+            boolean prepared;
+            try {
+                prepared = tryOut(server, marker, loads);
+            } catch (ConnectorRefusal e) {
+                throw withAdvice(e);
+            }
             if (!prepared) {
                 marker.require(Marker.CHECKED);
             } else if (!server.isPrepared(new Branch(marker.id, call))) {
@@ -129,6 +137,19 @@ final class TableCommitter implements Committer {
             vote = new Vote(prepared ? call : Vote.UNPREPARED, digest);
         });
         return vote.text();
+    }
+
+    private ConnectorRefusal withAdvice(ConnectorRefusal refusal) {
+        if (refusal.getCause() instanceof SQLException cause
+                && (String.valueOf(cause.getSQLState()).startsWith(CONSTRAINT_STATES)
+                        || (database.dialect() == Dialect.SQLITE && cause.getErrorCode() == SQLITE_CONSTRAINT))) {
+            return new ConnectorRefusal(
+                    refusal.getMessage()
+                            + "\nFilter such rows out, or change the constraint. --rejects takes nulls for a plain NOT NULL column,"
+                            + " but no rows that break other constraints.",
+                    cause);
+        }
+        return refusal;
     }
 
     /** Stores what publishing needs, and checks what the database would not. */

@@ -15,6 +15,7 @@ import io.rondo.base.log.ProcessLog;
 import io.rondo.client.JobFailed;
 import io.rondo.client.JobResult;
 import io.rondo.client.Rondo;
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.formats.row.Column;
 import io.rondo.iceberg.Iceberg;
 import io.rondo.iceberg.IcebergTable;
@@ -28,6 +29,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -444,5 +446,105 @@ class MirrorTest extends ReadDatabases {
                             none.write(lake.table("db.t" + i).append(Id.class).creatingTable()));
         });
         assertTrue(most.get() > 0 && most.get() < 8, most::toString);
+    }
+
+    record Sized(String code, String name, LocalDateTime seen) {}
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRES", "MARIADB"})
+    void lengthsAndFractionsGrowWhenAValueNeedsIt(Kind kind) throws Exception {
+        createItems(kind);
+        boolean postgres = kind == Kind.POSTGRES;
+        String collation = postgres ? "C" : "latin1_german1_ci";
+        sql(
+                kind,
+                "CREATE TABLE twin (code varchar(2) COLLATE " + shop.quoted(collation)
+                        + " PRIMARY KEY, name varchar(2) DEFAULT 'x', seen "
+                        + (postgres ? "timestamp(0))" : "timestamp DEFAULT now() ON UPDATE now())"));
+        LocalDateTime noon = LocalDateTime.of(2024, 5, 1, 12, 0);
+        List<Sized> all = List.of(new Sized("aé", "b", noon), new Sized("long", "c".repeat(300), noon.withNano(1000)));
+        for (int count : List.of(1, 2)) {
+            try (var job = new Job<>(
+                    shop.table("twin", Sized.class, WriteMode.upsert("code").mirroring()))) {
+                job.prepare(all.subList(0, count)).publish();
+            }
+            assertEquals(all.subList(0, count), rows(shop.rows("twin", Sized.class)));
+            assertEquals(
+                    List.of(collation + (count == 1 ? 2 : 255)),
+                    databases.client(
+                            kind,
+                            "SELECT concat(collation_name, character_maximum_length) FROM information_schema.columns"
+                                    + " WHERE table_name = 'twin' AND column_name = 'code';"));
+        }
+    }
+
+    @Test
+    void aLateCleaningKeepsTheColumnsOfANewerVersion() throws Exception {
+        createItems(Kind.SQLITE);
+        WriteMode mirror = WriteMode.upsert("id").mirroring();
+        List<Tiered> rows = List.of(new Tiered(1, "gold"));
+        try (var older = new Job<>(shop.table("twin", Id.class, mirror));
+                var newer = new Job<>(shop.table("twin", Tiered.class, mirror))) {
+            older.prepare(List.of(new Id(1))).publish();
+            newer.prepare(rows).publish();
+        }
+        assertEquals(rows, rows(shop.rows("twin", Tiered.class)));
+    }
+
+    /** The snapshot is always taken anew for a query, and one row is updated at each connection. */
+    @Test
+    void aFirstLoadHasTheRowsThatChangeBetweenItsSnapshots() throws Exception {
+        createItems(Kind.POSTGRES);
+        Jdbc target = Jdbc.database("jdbc:sqlite:" + directory.resolve("target.db"));
+        try (Connection writer = DriverManager.getConnection(databases.url(Kind.POSTGRES))) {
+            Jdbc busy = shop.password(() -> {
+                Clients.sql(writer, "UPDATE items SET amount = amount + 1 WHERE id = 2");
+                return null;
+            });
+            run(plan -> plan.read(busy.incrementalRows("(TABLE items) q", "amount", Id.class, directory + "/position"))
+                    .write(target.table("twin", Id.class, WriteMode.upsert("id").mirroring())));
+        }
+        assertEquals(List.of(new Id(1), new Id(2)), rows(target.rows("twin", Id.class)));
+    }
+
+    record Entry(Integer id, String name, boolean gone) {}
+
+    private long rejectsOf(WriteMode mode, Entry... entries) throws Exception {
+        program =
+                plan -> plan.createDataset(List.of(entries), Entry.class).write(shop.table("twin", Entry.class, mode));
+        return rondo.job(Current.class)
+                .setting("rondo.rejects", directory + "/bad")
+                .submit()
+                .await()
+                .counters()
+                .getOrDefault(CounterNames.REJECTED_ROWS, 0L);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aNullThatTheTargetRefusesIsAReject(Kind kind) throws Exception {
+        createItems(kind);
+        sql(
+                kind,
+                "CREATE TABLE twin (id integer NOT NULL PRIMARY KEY" + (kind == Kind.MARIADB ? " AUTO_INCREMENT" : "")
+                        + ", name text NOT NULL CHECK (name <> 'bad'), gone boolean); INSERT INTO twin VALUES (1, 'a', false)");
+        assertEquals(
+                1,
+                rejectsOf(
+                        WriteMode.upsert("id").deletingMarked("gone"),
+                        new Entry(1, null, true),
+                        new Entry(2, null, false),
+                        new Entry(3, "c", false)));
+        assertEquals(List.of(new Id(3)), rows(shop.rows("twin", Id.class)));
+        assertSays(
+                "no rows that break other constraints",
+                assertThrows(JobFailed.class, () -> rejectsOf(WriteMode.append(), new Entry(4, "bad", false))));
+        if (kind == Kind.POSTGRES) {
+            sql(
+                    kind,
+                    "CREATE FUNCTION fills() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN NEW.id = 9; RETURN NEW; END$$;"
+                            + " CREATE TRIGGER fills BEFORE INSERT ON twin FOR EACH ROW EXECUTE FUNCTION fills()");
+        }
+        assertEquals(0, rejectsOf(WriteMode.append(), new Entry(null, "numbered", false)));
     }
 }
