@@ -56,6 +56,7 @@ public final class Recovery {
     /** The committed runs whose success nobody has reported. Their logs stay until {@link #forgetFinished}. */
     private final Map<RunPlace, Recovered> unreported = new LinkedHashMap<>();
 
+    private final List<RunRecord> published = new ArrayList<>();
     private boolean patient = true;
 
     /** Gives the sinks of a run, or throws why it cannot. They are closed after use. */
@@ -81,6 +82,11 @@ public final class Recovery {
         search.refuseForeign();
         recoverAll(search, (run, own) -> sinks);
         return List.copyOf(unreported.values());
+    }
+
+    /** The runs of {@link #before}, and the unreported ones of jobs that share only some tables. */
+    List<RunRecord> published() {
+        return published;
     }
 
     /** Recovers the runs of an output and those that have their places in it, or the run whose place this is. */
@@ -116,11 +122,11 @@ public final class Recovery {
                 recovered.ifPresent(all::add);
                 recovered.ifPresent(listener);
             } catch (IOException | RondoException | ConnectorFailure e) {
-                if (search.canWait(place)) {
+                if (search.canBeDeferred(place)) {
                     NOTICES.warn(
                             "{}",
                             ControlCharacters.escaped("The dead run " + readable(place.uri())
-                                    + " is left for later, since this job only appends beside it: "
+                                    + " is left for later, since both jobs only append to the tables that they share: "
                                     + RunOutputs.reason(e) + "."));
                     continue;
                 }
@@ -167,7 +173,7 @@ public final class Recovery {
         }
         boolean own = place.isPrivate();
         BlockedPublication blocked =
-                patient && !search.canWait(place) ? BlockedPublication.LOGGED : (note, millis) -> false;
+                patient && !search.canBeDeferred(place) ? BlockedPublication.LOGGED : (note, millis) -> false;
         Optional<Recovered> concluded = conclude(
                 run, log, decision.get(), number, of -> programs.of(of, own), search.onlyOverlaps(place), blocked);
         if (concluded.isEmpty()) {
@@ -175,10 +181,12 @@ public final class Recovery {
         }
         Recovered recovered = concluded.get();
         if (recovered.outcome() == Recovered.Outcome.FINISHED && !log.isReported()) {
+            published.add(run);
+            if (recovered.leftovers().isEmpty()) {
+                log.markCleaned(); // without the log, its own job would add the rows again
+            }
             if (!search.onlyOverlaps(place)) {
                 unreported.put(place, recovered);
-            } else if (recovered.leftovers().isEmpty()) {
-                log.markCleaned(); // without the log, its own job would add the rows again
             }
         } else if (recovered.leftovers().isEmpty()) {
             FaultPoint.RUN_ENDING.reached();
@@ -202,6 +210,9 @@ public final class Recovery {
             boolean partly,
             BlockedPublication blocked)
             throws IOException {
+        if (log.isCleaned()) {
+            return Optional.of(new Recovered(run, Recovered.Outcome.FINISHED, decision.counters(), List.of()));
+        }
         Optional<Sinks> sinks = Optional.empty();
         String lack =
                 "the program does not write to it, and any transaction that is prepared there blocks other writers: with the"
@@ -275,12 +286,17 @@ public final class Recovery {
 
     /** The command that recovers a run. */
     static String command(RunRecord run) {
-        String path = run.outputs().stream()
+        String parent = run.place().substring(0, run.place().lastIndexOf('/'));
+        return commandAt(run.outputs().stream()
                 .filter(RunRecord::isDirectory)
+                .filter(output -> !output.name().equals("rejects"))
                 .map(OutputTarget::uri)
                 .findFirst()
-                .orElse(run.place().substring(0, run.place().lastIndexOf('/')));
-        return "bin/rondo recover " + ShellWords.path(readable(path));
+                .orElse(parent));
+    }
+
+    static String commandAt(String uri) {
+        return "bin/rondo recover " + ShellWords.path(readable(uri));
     }
 
     static String readable(String uri) {

@@ -25,10 +25,10 @@ final class Run {
 
     private final RunSites sites;
     private final JobSubmission submission;
-    private final List<OutputTarget> homes;
+    private final List<OutputTarget> recordSites;
     private final String work;
     private final Map<Integer, RunRecord.SinkGroup> sinks;
-    private final List<String> rewritten;
+    private final List<String> appended;
     private final Executor lastStep;
     private RunPlace place;
     private RunLog log;
@@ -37,20 +37,20 @@ final class Run {
     /** Whether its COMMIT may stand, or may have stood until a recovery removed the log. */
     private boolean mayHaveCommitted;
 
-    /** @param homes the outputs beside which its place may lie */
+    /** @param recordSites the outputs beside which its place may lie */
     Run(
             RunSites sites,
             JobSubmission submission,
-            List<OutputTarget> homes,
+            List<OutputTarget> recordSites,
             String work,
             Sinks sinks,
             Executor lastStep) {
         this.sites = sites;
         this.submission = submission;
         this.work = work;
-        this.homes = homes;
+        this.recordSites = recordSites;
         this.sinks = sinks.groups();
-        this.rewritten = sinks.rewritten();
+        this.appended = sinks.appended();
         this.lastStep = lastStep;
     }
 
@@ -60,7 +60,7 @@ final class Run {
      */
     void reserve(String job) throws IOException {
         if (place == null) {
-            place = sites.make(homes);
+            place = sites.make(recordSites);
             log = new RunLog(place);
             FaultPoint.RUN_PLACED.reached();
         }
@@ -98,7 +98,7 @@ final class Run {
                         ? null
                         : new ProgramCode(code.programClass(), withheld ? List.of() : code.arguments(), code.jars()),
                 withheld,
-                rewritten);
+                appended);
     }
 
     JobSubmission submission() {

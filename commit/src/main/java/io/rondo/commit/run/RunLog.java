@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  * record      the {@link RunRecord}, before anything is reserved
  * decision    the {@link Decision}: COMMIT by the run, or ABORT by whoever finds it dead; the point of no return
  * published   all outputs are published, and cleaning may have begun
- * cleaned     by a job that shares only some tables, and leaves the success to be reported by the run's own job
+ * cleaned     by a recovery, which leaves the success to be reported by the run's own job
  * reported    the success is made known, and the log stays only for cleaning: the same job is now a new one
  * recovery-N  at any time: somebody has begun the N-th recovery
  * </pre>

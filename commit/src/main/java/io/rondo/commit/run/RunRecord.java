@@ -15,7 +15,7 @@ import java.util.Map;
  * @param sinks each group of sinks that share a committer, by its first output
  * @param program makes the committers; null without sinks
  * @param argumentsWithheld whether the program's arguments are left out, since they may hold a secret
- * @param rewritten the tables in which it replaces or deletes rows
+ * @param appended the tables to which it only appends
  */
 public record RunRecord(
         String place,
@@ -27,7 +27,7 @@ public record RunRecord(
         Map<Integer, SinkGroup> sinks,
         ProgramCode program,
         boolean argumentsWithheld,
-        List<String> rewritten) {
+        List<String> appended) {
     public RunRecord(
             String place,
             String job,

@@ -183,7 +183,7 @@ final class RunSearch {
     }
 
     /** Whether the job can run although this run is not recovered. */
-    boolean canWait(RunPlace place) {
+    boolean canBeDeferred(RunPlace place) {
         return onlyOverlaps(place) && commuting.contains(place.id());
     }
 

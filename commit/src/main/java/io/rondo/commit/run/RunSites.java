@@ -46,12 +46,16 @@ public final class RunSites {
 
     /** The URI of the directory for runs that write only to sinks. A container may have no home to write to. */
     public String runDirectory() {
-        if (settings.has(SettingKey.RUN_DIRECTORY)) {
+        if (namesRunDirectory()) {
             return new PathResolution(true).uri(settings.text(SettingKey.RUN_DIRECTORY));
         }
         Path own = UserHome.directory();
         boolean writable = Files.isWritable(Files.exists(own) ? own : own.getParent());
         return new PathResolution(true).uri((writable ? own.resolve("runs") : ScratchDirectories.root()).toString());
+    }
+
+    boolean namesRunDirectory() {
+        return settings.has(SettingKey.RUN_DIRECTORY);
     }
 
     /** Whether the directory of runs is that of all users' temporary files. */

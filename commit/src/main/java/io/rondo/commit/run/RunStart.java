@@ -3,17 +3,13 @@ package io.rondo.commit.run;
 import io.rondo.api.io.FileSlice;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.ProcessLog;
-import io.rondo.base.text.ShellWords;
 import io.rondo.dfs.model.Kept;
 import io.rondo.dfs.model.StoreUri;
-import io.rondo.engine.planned.io.SinkFinder;
-import io.rondo.engine.planned.io.SourceSplits;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.PlanningListener;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.JobPlan;
-import io.rondo.engine.recorded.graph.OutputPlan;
-import io.rondo.engine.recorded.reject.RejectLines;
+import io.rondo.engine.recorded.reject.RejectingFormat;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.StageProgress;
@@ -39,8 +35,6 @@ public final class RunStart implements PlanningListener {
     private Sinks sinks;
     private List<Recovered> finished;
 
-    /** The committed runs that were recovered, also those of other jobs. */
-    private final List<RunRecord> published = new ArrayList<>();
     /** Without the files in the job's own outputs, which its commit changes: a run that repeats it finds others. */
     private List<InputSplit> splits;
 
@@ -56,9 +50,6 @@ public final class RunStart implements PlanningListener {
         this.recovery = new Recovery(sites, recovered -> {
             if (recovered.outcome() != Recovered.Outcome.RUNNING) {
                 LOG.warn("{}", recovered.text());
-            }
-            if (recovered.outcome() == Recovered.Outcome.FINISHED) {
-                published.add(recovered.run());
             }
         });
     }
@@ -99,17 +90,9 @@ public final class RunStart implements PlanningListener {
                     .filter(slice -> !inOutputs.test(slice.uri()))
                     .toList();
             boolean whole = others.size() == split.slices().size();
-            splits.add(whole ? withoutSession(split) : new InputSplit(split.input(), others));
+            splits.add(whole ? split : new InputSplit(split.input(), others));
             readsOutput |= !whole;
         }
-    }
-
-    private InputSplit withoutSession(InputSplit split) {
-        return split.ofSource()
-                .flatMap(any -> plan.inputs().get(split.input()).source())
-                .filter(SinkFinder.class::isInstance)
-                .map(table -> SourceSplits.withoutSession(split, table))
-                .orElse(split);
     }
 
     /**
@@ -125,7 +108,7 @@ public final class RunStart implements PlanningListener {
             lastStep.execute(recovery::forgetFinished);
         } else {
             if (!incremental) {
-                mindAppendedRows(submission);
+                checkRepeatedAppend(submission);
             }
             recovery.forgetFinished();
         }
@@ -158,14 +141,11 @@ public final class RunStart implements PlanningListener {
         return WorkDigest.of(submission, splits, outputs).equals(run.work());
     }
 
+    /** The output of {@code --rejects} has the longer name if the program has taken the shorter. */
     private Predicate<OutputTarget> isRejects() {
-        List<String> names = plan.outputs().stream()
-                .filter(output -> output.files()
-                        .filter(files -> files.format() instanceof RejectLines)
-                        .isPresent())
-                .map(OutputPlan::name)
-                .toList();
-        return output -> names.contains(output.name());
+        boolean taken = plan.outputs().stream()
+                .anyMatch(output -> !output.main() && output.name().equals("rejects"));
+        return output -> output.name().equals(taken ? "main-rejects" : "rejects");
     }
 
     private List<OutputTarget> results(JobSubmission submission) {
@@ -173,20 +153,21 @@ public final class RunStart implements PlanningListener {
     }
 
     /** Only the user knows whether a run with another input is a second try, or has rows of its own. */
-    private void mindAppendedRows(JobSubmission submission) {
-        for (Recovered recovered : finished) {
-            if (plan.fixed().containsKey(JobPlan.APPENDS_ONCE) && appendsAfter(recovered.run(), submission)) {
+    private void checkRepeatedAppend(JobSubmission submission) {
+        for (RunRecord run : recovery.published()) {
+            if (!appendsAfter(run, submission)) {
+                continue;
+            }
+            if (submission.settings().containsKey(JobPlan.APPENDS_ONCE)
+                    && run.name().equals(submission.name())) {
                 throw RondoException.user(
                         "output-exists",
-                        "A run that died after its commit has now appended its rows. This run's source or options differ,"
-                                + " but it may read the same rows, so it has appended nothing. Before you append again, remove its record, the directory "
-                                + ShellWords.path(
-                                        Recovery.readable(recovered.run().place())) + ".");
+                        "The rows of a run that died after its commit are now in the target. This run may read the same"
+                                + " rows, so it has appended nothing. Before you append all rows once more, run "
+                                + Recovery.commandAt(run.place()) + ".");
             }
-        }
-        if (published.stream().anyMatch(run -> appendsAfter(run, submission))) {
-            LOG.warn(
-                    "This run is not the same job as the recovered one, so it appends too. Rows that both have read will be there twice.");
+            LOG.warn("This run counts as another job than the recovered one, so it appends too."
+                    + " Rows that both have read will be there twice.");
         }
     }
 
@@ -225,20 +206,19 @@ public final class RunStart implements PlanningListener {
     }
 
     Run run(JobSubmission submission) {
-        return new Run(sites, submission, homes(submission), WorkDigest.of(submission, splits), sinks, lastStep);
+        return new Run(sites, submission, recordSites(submission), WorkDigest.of(submission, splits), sinks, lastStep);
     }
 
     /**
      * The outputs beside which the record may lie. The next run must find it, and its rejects may go elsewhere. But a
-     * container that loads files may have no lasting place other than the bucket of its rejects.
+     * container that loads files of rows may have no other lasting place, unless it names a run directory.
      */
-    private List<OutputTarget> homes(JobSubmission submission) {
-        boolean readsFiles =
-                plan.inputs().stream().anyMatch(input -> input.files().isPresent());
-        return sinks.groups().isEmpty()
+    private List<OutputTarget> recordSites(JobSubmission submission) {
+        boolean loadsFiles = plan.inputs().stream()
+                .flatMap(input -> input.files().stream())
+                .anyMatch(files -> files.format() instanceof RejectingFormat);
+        return sinks.groups().isEmpty() || (loadsFiles && !sites.namesRunDirectory())
                 ? submission.outputs()
-                : submission.outputs().stream()
-                        .filter(isRejects().negate().or(rejects -> readsFiles && sites.isInBucket(rejects.uri())))
-                        .toList();
+                : results(submission);
     }
 }

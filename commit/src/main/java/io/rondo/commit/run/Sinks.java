@@ -153,8 +153,12 @@ public final class Sinks implements AutoCloseable {
     /** Whether both only add to the tables that they share, so that either may be published first. */
     boolean commuteWith(RunRecord run) {
         return sharedWith(run)
-                .allMatch(table -> table.effect() == TrackedSink.Effect.ADDS
-                        && !run.rewritten().contains(table.target()));
+                .allMatch(table -> appends(table) && run.appended().contains(table.target()));
+    }
+
+    /** An upsert that adds to some columns overwrites the others. */
+    private static boolean appends(TrackedSink table) {
+        return table.effect() == TrackedSink.Effect.ADDS && table.keyColumns().isEmpty();
     }
 
     private Stream<TrackedSink> sharedWith(RunRecord run) {
@@ -166,10 +170,10 @@ public final class Sinks implements AutoCloseable {
         return tables().filter(table -> written.contains(table.getKey())).map(Map.Entry::getValue);
     }
 
-    /** As {@link RunRecord#rewritten}. */
-    List<String> rewritten() {
+    /** As {@link RunRecord#appended}. */
+    List<String> appended() {
         return tables().map(Map.Entry::getValue)
-                .filter(table -> table.effect() != TrackedSink.Effect.ADDS)
+                .filter(Sinks::appends)
                 .map(TrackedSink::target)
                 .toList();
     }

@@ -126,7 +126,7 @@ final class Load {
             types.forEach((column, type) -> {
                 if (present.containsKey(column)
                         && !type.holdsAs(present.get(column))
-                        && !isMeasured(present.get(column), type)) {
+                        && !wasCheckedToFit(present.get(column), type)) {
                     throw new ConnectorRefusal("The column " + column + " of " + table() + " has changed from " + type
                             + " to " + present.get(column) + " while the job ran. Run it again.");
                 }
@@ -135,7 +135,7 @@ final class Load {
     }
 
     /** Whether a mirror's {@link Migration} has found that the staged values fit the column. */
-    private boolean isMeasured(SqlType column, SqlType type) {
+    private boolean wasCheckedToFit(SqlType column, SqlType type) {
         return staging.mode().mirrors()
                 && SizeLimit.of(server.session.dialect(), column, type)
                         .filter(limit -> limit.roomy().holdsAs(type))

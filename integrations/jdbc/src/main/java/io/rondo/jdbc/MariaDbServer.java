@@ -39,6 +39,13 @@ final class MariaDbServer extends Server {
     /** Some servers demand a primary key of every table. */
     private static final String OWN_COLUMNS = "rondo_row BIGINT AUTO_INCREMENT PRIMARY KEY, rondo_attempt BIGINT";
 
+    /** A server may hide a table's triggers from a user without that privilege. */
+    private static final String SHOWS_TRIGGERS = """
+            tables t, (SELECT grantee, privilege_type, '%' AS pattern FROM information_schema.user_privileges
+              UNION ALL SELECT grantee, privilege_type, table_schema FROM information_schema.schema_privileges) p
+            WHERE privilege_type = 'TRIGGER' AND REPLACE(grantee, '''', '') = CURRENT_USER()
+              AND t.table_schema LIKE pattern AND t.table_schema = ? AND t.table_name = ?""";
+
     private final boolean isMariaDb;
     private String lock;
     private boolean hadSnapshotIsolation;
@@ -129,9 +136,10 @@ final class MariaDbServer extends Server {
     /** A TIMESTAMP may take a null for the current time. */
     @Override
     List<String> refusingNull(String table) throws SQLException {
-        if (isListed(
-                "triggers WHERE action_timing = 'BEFORE' AND event_object_schema = ? AND event_object_table = ?",
-                table)) {
+        if (!isListed(SHOWS_TRIGGERS, table)
+                || isListed(
+                        "triggers WHERE action_timing = 'BEFORE' AND event_object_schema = ? AND event_object_table = ?",
+                        table)) {
             return List.of();
         }
         return rows("SHOW COLUMNS FROM " + table

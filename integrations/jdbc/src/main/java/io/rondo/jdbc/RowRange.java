@@ -1,7 +1,6 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.io.Split;
-import io.rondo.engine.planned.io.SessionSplit;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +12,7 @@ import java.util.Optional;
  * @param snapshot the id of the snapshot to read, or the empty string
  */
 record RowRange(int number, Clause where, long rows, Order order, String snapshot, Optional<Edges> edges)
-        implements SessionSplit {
+        implements Split {
     /** The assumed size of a row. */
     static final long ROW_BYTES = 100;
 
@@ -32,11 +31,6 @@ record RowRange(int number, Clause where, long rows, Order order, String snapsho
      * @param taken the rows with the last value that this run reads; later ones are left to the next
      */
     record Edges(List<String> identity, Clause first, List<Long> seen, Clause last, List<Long> taken) {}
-
-    @Override
-    public Split withoutSession() {
-        return new RowRange(number, where, rows, order, "", edges);
-    }
 
     @Override
     public long length() {

@@ -144,9 +144,8 @@ final class TableCommitter implements Committer {
                 && (String.valueOf(cause.getSQLState()).startsWith(CONSTRAINT_STATES)
                         || (database.dialect() == Dialect.SQLITE && cause.getErrorCode() == SQLITE_CONSTRAINT))) {
             return new ConnectorRefusal(
-                    refusal.getMessage()
-                            + "\nFilter such rows out, or change the constraint. --rejects takes nulls for a plain NOT NULL column,"
-                            + " but no rows that break other constraints.",
+                    refusal.getMessage() + "\nFilter such rows out, or change the constraint. "
+                            + "Only the server can check it, so --rejects does not take them.",
                     cause);
         }
         return refusal;

@@ -537,7 +537,7 @@ class MirrorTest extends ReadDatabases {
                         new Entry(3, "c", false)));
         assertEquals(List.of(new Id(3)), rows(shop.rows("twin", Id.class)));
         assertSays(
-                "no rows that break other constraints",
+                "--rejects does not take them",
                 assertThrows(JobFailed.class, () -> rejectsOf(WriteMode.append(), new Entry(4, "bad", false))));
         if (kind == Kind.POSTGRES) {
             sql(

@@ -16,6 +16,7 @@ import io.rondo.testing.database.Clients;
 import io.rondo.testing.database.MariaDb;
 import io.rondo.testing.fault.Faults;
 import io.rondo.testing.postgres.Postgres;
+import io.rondo.tests.commands.Commands;
 import io.rondo.tests.jdbc.Databases;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -146,13 +147,12 @@ class CopyDaysTest {
                     + " --rejects " + directory;
             Clients.sql(source.url(), "CREATE TABLE t AS SELECT 1 AS id");
             assertTrue(kill("RUN_DECIDED", copy + "/first/bad"));
-            Clients.sql(source.url(), "INSERT INTO t VALUES (2)");
-            assertTrue(refusalOf(copy + "/second/bad").orElseThrow().contains("has appended nothing"));
-            Clients.sql(source.url(), "DELETE FROM t WHERE id = 2");
-            for (int rows : List.of(1, 2)) { // the second is a new job
-                assertEquals(Optional.empty(), refusalOf(copy + "/third/bad"));
-                assertEquals(rows, copyOf("t").rows().size());
-            }
+            String refusal = refusalOf(copy + "/second/bad").orElseThrow();
+            assertTrue(refusalOf(copy + "/third/bad").orElseThrow().contains("has appended nothing"));
+            assertEquals(1, copyOf("t").rows().size());
+            Commands.run(0, refusal.replaceFirst("(?s).*run bin/rondo (recover \\S+)\\..*", "$1"));
+            assertEquals(Optional.empty(), refusalOf(copy + "/third/bad"));
+            assertEquals(2, copyOf("t").rows().size());
         }
     }
 

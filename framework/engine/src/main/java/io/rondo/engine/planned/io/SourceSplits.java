@@ -53,17 +53,6 @@ public final class SourceSplits {
         return all.isEmpty() ? List.of(new InputSplit(input, List.of())) : all;
     }
 
-    /** As {@link SessionSplit#withoutSession}; any other split stays as it is. */
-    public static InputSplit withoutSession(InputSplit split, Source<?, ?, ?> source) {
-        Optional<EncodedSplit> lasting = split.ofSource()
-                .map(encoded -> ConnectorFailure.calling(
-                        source.name(),
-                        () -> decode(encoded, source) instanceof SessionSplit own
-                                ? encode(own.withoutSession(), codec(own.getClass()))
-                                : encoded));
-        return new InputSplit(split.input(), split.slices(), lasting);
-    }
-
     private static EncodedSplit encode(Split split, Codec<Object> codec) {
         return new EncodedSplit(
                 split.getClass().getName(),
