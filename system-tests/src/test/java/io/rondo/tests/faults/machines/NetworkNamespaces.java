@@ -23,23 +23,18 @@ import java.util.stream.Stream;
 public final class NetworkNamespaces implements Machines, AutoCloseable {
     private static final String UNUSED_MAC = "02:00:00:00:00:01";
     private static final String BRIDGE = "bridge";
+    private static final String SUBNET = Subnets.reserve(ProcessHandle.current().pid());
 
     /** Distinguishes this run from others on the same machine. */
     private final String tag = Long.toString(ProcessHandle.current().pid(), Character.MAX_RADIX);
 
     private final String hub = "rondo-" + tag;
     private final String ownWire = "rondo" + tag;
-    /** Part of 198.18.0.0/15, which is reserved for network tests (RFC 2544). */
-    private final String subnet;
-
     private final Map<String, Integer> numbers = new LinkedHashMap<>();
     private final Set<String> isolated = new TreeSet<>();
     private final Map<String, Set<String>> cuts = new LinkedHashMap<>();
 
-    private NetworkNamespaces() {
-        long pid = ProcessHandle.current().pid();
-        subnet = "198." + (18 + (pid >> 8) % 2) + "." + pid % 256 + ".";
-    }
+    private NetworkNamespaces() {}
 
     /**
      * Creates the networks. Returns empty without {@code ip}, without the right to use it, or with {@code
@@ -56,7 +51,7 @@ public final class NetworkNamespaces implements Machines, AutoCloseable {
             made.ip("-n " + made.hub + " link set " + BRIDGE + " up");
             made.ip("link add " + made.ownWire + " type veth peer name self netns " + made.hub);
             made.ip("-n " + made.hub + " link set self master " + BRIDGE + " up");
-            made.ip("addr add " + made.subnet + "254/24 dev " + made.ownWire);
+            made.ip("addr add " + SUBNET + "254/24 dev " + made.ownWire);
             made.ip("link set " + made.ownWire + " up");
             return Optional.of(made);
         } catch (IOException e) {
@@ -101,7 +96,7 @@ public final class NetworkNamespaces implements Machines, AutoCloseable {
     }
 
     private String own(String daemon) {
-        return subnet + numbers.get(daemon);
+        return SUBNET + numbers.get(daemon);
     }
 
     private String space(String daemon) {
