@@ -67,6 +67,15 @@ class FullStoreTest {
         return new ProcessBuilder(words).inheritIO().start().waitFor() == 0;
     }
 
+    /**
+     * ZooKeeper's log is a sparse file, and this test also takes the space that ZooKeeper releases for it. The log would
+     * then last only to the end of its page. {@code FullDiskTest} covers a server whose log cannot grow.
+     */
+    private void allocateZooKeepersLog() throws IOException, InterruptedException {
+        Path log = disk.resolve("cluster/zookeeper/version-2/log.1");
+        assertTrue(run("fallocate", "--length", Long.toString(Files.size(log)), log.toString()));
+    }
+
     /** Writes until the disk has no byte left. */
     private void fill(String name) {
         assertThrows(IOException.class, () -> {
@@ -110,12 +119,13 @@ class FullStoreTest {
         new Random(1).nextBytes(content);
         write("/kept", content);
         write("/gone", content);
+        allocateZooKeepersLog();
         fill("others");
         assertEquals(
                 "no-space",
                 assertThrows(RondoException.class, () -> write("/refused", content))
                         .code());
-        fill("more-of-others"); // ZooKeeper's log has freed some space in the meantime
+        fill("more-of-others"); // the daemons have released reserves in the meantime
         assertEquals(4, replicaBytes() / content.length, "two replicas of each file");
         store.delete("/gone", false);
         long timeout = System.nanoTime() + TIMEOUT;

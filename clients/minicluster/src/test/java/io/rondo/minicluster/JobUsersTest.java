@@ -107,15 +107,22 @@ class JobUsersTest {
         }
     }
 
+    /** A name that differs from that of the account which runs the tests, since that account is the superuser. */
+    private static String named(String name) {
+        return name.equals(System.getProperty("user.name")) ? name + "2" : name;
+    }
+
     @BeforeAll
     static void start() throws IOException {
         cluster = ThreadCluster.start(MiniClusterSettings.small());
         superuser = User.of(System.getProperty("user.name"));
-        ann = User.of("ann", "staff");
-        bob = User.of("bob", "staff");
+        ann = User.of(named("ann"), "staff");
+        bob = User.of(named("bob"), "staff");
         for (String name : List.of("ann", "bob")) {
             superuser.store().mkdirs("/home/" + name, 0755);
-            superuser.store().setAttributes("/home/" + name, new FileStore.AttributeChanges(-1, name, "staff", -1, -1));
+            superuser
+                    .store()
+                    .setAttributes("/home/" + name, new FileStore.AttributeChanges(-1, named(name), "staff", -1, -1));
         }
         ann.write("/home/ann/in", 0644);
     }
@@ -136,8 +143,9 @@ class JobUsersTest {
         JobStatus end = ann.copies("/home/ann/in", "/home/ann/out", false);
         assertEquals(JobState.SUCCEEDED, end.state(), () -> String.valueOf(end.failure()));
         assertEquals(
-                "ann", superuser.store().status("/home/ann/out").orElseThrow().owner());
-        assertEquals(Map.of("_SUCCESS", "ann", "part-m-00000", "ann"), ownersIn("/home/ann/out"));
+                ann.name(),
+                superuser.store().status("/home/ann/out").orElseThrow().owner());
+        assertEquals(Map.of("_SUCCESS", ann.name(), "part-m-00000", ann.name()), ownersIn("/home/ann/out"));
     }
 
     @Test
@@ -159,10 +167,10 @@ class JobUsersTest {
         ann.write("/home/ann/groups", 0640);
         JobStatus end = bob.copies("/home/ann/groups", "/home/bob/copy", false);
         assertEquals(JobState.SUCCEEDED, end.state(), () -> String.valueOf(end.failure()));
-        User eve = User.of("eve");
+        User eve = User.of(named("eve"));
         try {
             superuser.store().mkdirs("/home/eve", 0755);
-            superuser.store().setAttributes("/home/eve", new FileStore.AttributeChanges(-1, "eve", "", -1, -1));
+            superuser.store().setAttributes("/home/eve", new FileStore.AttributeChanges(-1, eve.name(), "", -1, -1));
             eve.isRefused("/home/ann/groups", "/home/eve/copy", false);
         } finally {
             eve.remote().close();
@@ -180,7 +188,7 @@ class JobUsersTest {
     void anOutputInADirectoryOfAnotherUserCannotBeReplacedByItsOwner() throws IOException {
         superuser.store().mkdirs("/kept", 0755);
         superuser.write("/kept/out/part", 0666);
-        superuser.store().setAttributes("/kept/out", new FileStore.AttributeChanges(0777, "ann", "staff", -1, -1));
+        superuser.store().setAttributes("/kept/out", new FileStore.AttributeChanges(0777, ann.name(), "staff", -1, -1));
         ann.isRefused("/home/ann/in", "/kept/out", true);
         assertArrayEquals(LINES, superuser.store().readAll("/kept/out/part"));
     }
