@@ -42,6 +42,12 @@ class DailyLoadTest {
     /** The commit is a short stretch near the end of a run, so half of the kills fall into this last part. */
     private static final double LAST_PART = 0.3;
 
+    /** The days that may be added while all kills have come too late. */
+    private static final int SPARE_DAYS = 20;
+
+    private static final String HITS = "killed runs";
+    private static final int EXIT_BY_SIGKILL = 137;
+
     /** How often a run may be refused while a cluster finishes the job of a killed command. */
     private static final int MAX_REFUSALS = 100;
 
@@ -162,25 +168,26 @@ class DailyLoadTest {
     }
 
     private void live(int days, Engine engine, Shop shop) throws Exception {
-        int[] kills = new int[days];
+        int[] kills = new int[days + SPARE_DAYS + 1];
         for (int i = 0; i < days; i++) {
             kills[random.nextInt(days)]++;
         }
         ArrivingOrders files = new ArrivingOrders(random, shop.inbox());
         List<String> load = new ArrayList<>(List.of("examples", "load", shop.directory()));
         Collections.addAll(load, shop.options());
-        for (int day = 0; day < days; day++) {
+        for (int day = 0; day < days || !tally.containsKey(HITS); day++) {
             String when = "day " + (day + 1) + ", seed " + SEED;
+            assertTrue(day < days + SPARE_DAYS, "no kill has hit a run by " + when);
             files.deliverLate(0.3);
             files.nextDay();
             for (int left = kills[day]; left > 0; left--) {
                 if (!runAndKill(engine, load, when)) { // nothing is left to load today
-                    kills[Math.min(day + 1, days - 1)] += left;
+                    kills[day + 1] += left;
                     break;
                 }
                 files.deliverLate(0.2);
             }
-            if (day == days - 1) {
+            if (day >= days - 1) {
                 files.deliverLate(1);
             }
             runToTheEnd(engine, load, when);
@@ -200,7 +207,8 @@ class DailyLoadTest {
         boolean all = random.nextBoolean();
         long began = System.nanoTime();
         Process run = start(engine, load);
-        boolean ended = run.waitFor((long) (moment * runMillis), TimeUnit.MILLISECONDS);
+        run.waitFor((long) (moment * runMillis), TimeUnit.MILLISECONDS);
+        boolean ended = run.destroyForcibly().waitFor() != EXIT_BY_SIGKILL;
         if (ended) {
             assertTrue(run.exitValue() == 0 || wasRefused(engine), when + "\n" + log());
             if (run.exitValue() == 0) {
@@ -208,8 +216,7 @@ class DailyLoadTest {
             }
             count("runs that ended before their kill");
         } else {
-            run.destroyForcibly().waitFor();
-            count("killed runs");
+            count(HITS);
         }
         countRecoveries();
         if (all && engine.outlivesCommands()) {

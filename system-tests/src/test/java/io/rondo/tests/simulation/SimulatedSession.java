@@ -102,7 +102,8 @@ final class SimulatedSession {
         heardBack(world.simulation.now(), false);
     }
 
-    private void expire() {
+    /** Ends the session, and does not tell its owner. */
+    void expire() {
         if (!expired) {
             expired = true;
             twin.expireUnnoticed();

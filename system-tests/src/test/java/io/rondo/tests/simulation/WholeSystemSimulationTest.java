@@ -2,8 +2,10 @@ package io.rondo.tests.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.tests.faults.FaultsPage;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -100,6 +102,18 @@ class WholeSystemSimulationTest {
                 totals.faults().values().stream().mapToInt(Integer::intValue).sum();
         String size = String.format(Locale.ROOT, "%,d histories, %,d faults", totals.histories(), faults);
         FaultsPage.publish("simulation", size, violations + " violations", report);
+    }
+
+    /** Few histories get there, and which ones changes with the product. The journal has no term that it could write to. */
+    @Test
+    void theSnapshotOfAnExpiredSessionDoesNotReachTheService() {
+        SimulatedSession session = new SimulatedSession(new SimulatedCluster(1, Set.of()).masters.get(0));
+        RemoteJournal journal = new RemoteJournal(session, null, () -> true);
+        session.expire();
+        assertEquals(
+                "not-leader",
+                assertThrows(RondoException.class, () -> journal.compact(null, 0))
+                        .code());
     }
 
     @Test
