@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 
@@ -65,7 +66,8 @@ final class RunOutputs {
     void reserveSinks() {
         unreserved.addAll(sinks.keySet());
         sinks.forEach((output, sink) -> {
-            run(sink::reserve);
+            AtomicLong tries = new AtomicLong(); // from 1, as a master counts, so that a sink knows a repeated call
+            run(unused -> sink.reserve(tries.incrementAndGet()));
             unreserved.remove(output);
         });
     }

@@ -57,8 +57,8 @@ public final class AttemptCommit {
         notes = new Notes(job, conf);
         conf.setInt(MRJobConfig.APPLICATION_ATTEMPT_ID, 0);
         if (!plan.isolatesAttempts()) {
-            for (int earlier = 0; earlier < id.getId(); earlier++) {
-                notes.add(replaced(earlier));
+            for (String note : ReplacedAttempts.before(id)) {
+                notes.add(note);
             }
         }
         if (plan.isHidden()) {
@@ -87,14 +87,18 @@ public final class AttemptCommit {
         return settings;
     }
 
-    private String replaced(int attempt) {
-        return "replaced-" + new TaskAttemptID(id.getTaskID(), attempt);
+    private boolean isReplaced() throws IOException {
+        for (String note : ReplacedAttempts.covering(id)) {
+            if (notes.has(note)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Throws if the attempt was taken for dead, and must not call {@code commitTask}. */
     public void beforeCommitTask() throws IOException {
-        if (!plan.isolatesAttempts()
-                && (notes.has(replaced(id.getId())) || notes.has(Notes.COMMITTING) || notes.has(ended))) {
+        if (!plan.isolatesAttempts() && (isReplaced() || notes.has(Notes.COMMITTING) || notes.has(ended))) {
             throw new IOException(id + " may not commit: it has been replaced, or its job is over.");
         }
         if (files != null) {
