@@ -86,7 +86,7 @@ run_on_spark() { # arguments
     flags=("-Xmx${RONDO_HEAP_MB:-$(heap_megabytes)}m") heap_is_chosen=${RONDO_HEAP_MB:-}
   fi
   flags+=("${quiet_flags[@]}" -Dio.rondo.spark.own-process=true -Dlog4j2.configurationFile="$root/bin/lib/spark-logging.properties")
-  [ -z "${spark_command:-}" ] || flags+=("-Dio.rondo.spark.command=$spark_command")
+  [ -z "${spark_command:-}" ] || spark_options+=(--class "$spark_command")
   if has_option --json "$@"; then reserve_standard_output; fi
   yield_to_user_options
   set -- "${spark_options[@]}" "$jars/spark/rondo-spark.jar" "$@"

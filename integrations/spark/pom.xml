@@ -48,6 +48,34 @@
     </dependency>
     <dependency>
       <groupId>io.rondo</groupId>
+      <artifactId>rondo-excel</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-orc</artifactId>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.hadoop</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- For HadoopFormats, which runs on Spark's Hadoop. -->
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-mapreduce</artifactId>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
       <artifactId>rondo-examples</artifactId>
       <scope>runtime</scope>
     </dependency>
@@ -179,6 +207,9 @@
                     <exclude>**/module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/services/org.apache.hadoop.*</exclude>
+                    <!-- They would become the XML parser and the calendars of all programs. -->
+                    <exclude>META-INF/services/javax.xml.*</exclude>
+                    <exclude>META-INF/services/java.time.*</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -187,8 +218,16 @@
                     <exclude>META-INF/services/io.rondo.engine.data.storage.Storage</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <!-- Hadoop's own jobs need the Hadoop of Rondo's workers. -->
+                  <artifact>io.rondo:rondo-mapreduce</artifact>
+                  <excludes>
+                    <exclude>META-INF/services/*.MainLauncher</exclude>
+                    <exclude>META-INF/services/*.HadoopJobs</exclude>
+                  </excludes>
+                </filter>
               </filters>
-              <!-- Rondo's libraries load first. A program that uses the SDK or Iceberg in Spark's jars must not get half of ours. -->
+              <!-- Rondo's libraries load first. A program that uses the SDK, Iceberg or ORC in Spark's jars must not get half of ours. -->
               <relocations>
                 <relocation>
                   <pattern>software.amazon</pattern>
@@ -201,6 +240,30 @@
                 <relocation>
                   <pattern>org.apache.iceberg</pattern>
                   <shadedPattern>io.rondo.shaded.org.apache.iceberg</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.orc</pattern>
+                  <shadedPattern>io.rondo.shaded.org.apache.orc</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.hadoop.hive</pattern>
+                  <shadedPattern>io.rondo.shaded.org.apache.hadoop.hive</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.hive</pattern>
+                  <shadedPattern>io.rondo.shaded.org.apache.hive</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.threeten.extra</pattern>
+                  <shadedPattern>io.rondo.shaded.org.threeten.extra</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.codehaus.stax2</pattern>
+                  <shadedPattern>io.rondo.shaded.org.codehaus.stax2</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.fasterxml.aalto</pattern>
+                  <shadedPattern>io.rondo.shaded.com.fasterxml.aalto</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.roaringbitmap</pattern>

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
@@ -52,15 +53,28 @@ public final class CopyCommand extends Command {
             "fail-on-warning",
             "quiet");
 
+    private final UnaryOperator<String> located;
+
     public CopyCommand() {
+        this(UnaryOperator.identity());
+    }
+
+    private CopyCommand(UnaryOperator<String> located) {
         super("copy", "FROM TO", """
                 Copies files, a table or all tables of a schema, under one decision. FROM and TO are each a path, a JDBC URL, \
                 or iceberg: followed by a catalog's URI. A path with a suffix such as .csv becomes one file.""");
+        this.located = located;
     }
 
     public static void main(String[] args) {
         HeadStart.begin(args);
         new CopyCommand().start(args);
+    }
+
+    /** As {@link SubmitCommand#executeWith}. */
+    public static ExitCode executeWith(UnaryOperator<String> located, String[] args) {
+        HeadStart.begin(args);
+        return new CopyCommand(located).execute(args);
     }
 
     @Override
@@ -98,7 +112,7 @@ public final class CopyCommand extends Command {
         ClassLoader usual = thread.getContextClassLoader();
         try (JobShutdownHook interruption =
                         JobShutdownHook.guard(json ? this::print : document -> {}, "The copy was interrupted.");
-                FetchedFiles fetched = new FetchedFiles()) {
+                FetchedFiles fetched = new FetchedFiles(located)) {
             interruption.cleansUp(fetched::close);
             List<Path> jars = fetched.of(line, "libjars");
             Engine engine = new IdleRuns(

@@ -44,7 +44,11 @@ final class Explanation {
     /** For a job in this process or on Spark. */
     static Printout withoutCluster(JobRequest request) {
         Storages storages = Storages.withoutStore();
-        return printout(uri -> outsideStore(uri, storages), new PathResolution(true), request);
+        return withStorages(uri -> outsideStore(uri, storages), request);
+    }
+
+    static Printout withStorages(Function<String, Storage> storages, JobRequest request) {
+        return printout(storages, new PathResolution(true), request);
     }
 
     private static Storage outsideStore(String uri, Storages storages) {

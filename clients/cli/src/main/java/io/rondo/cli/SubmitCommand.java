@@ -252,9 +252,16 @@ public final class SubmitCommand extends Command {
                         job,
                         settings,
                         SaveMode.ERROR_IF_EXISTS);
+                // The script starts no driver for --explain. In a driver, only Spark reaches Hadoop's file systems.
+                boolean inDriver = onSpark(line) && System.getProperty("spark.master") != null;
                 if (line.hasOption("mark-read")) {
-                    boolean local = !settings.has(SettingKey.CLUSTER) || onSpark(line);
+                    boolean local = onSpark(line) ? !inDriver : !settings.has(SettingKey.CLUSTER);
                     return print(markRead(request, local ? () -> EmbeddedEngine.start(settings) : engine, line));
+                }
+                if (inDriver) {
+                    try (Engine spark = engine.get()) {
+                        return print(Explanation.withStorages(spark::storage, request));
+                    }
                 }
                 return print(onSpark(line) ? Explanation.withoutCluster(request) : Explanation.of(request, settings));
             }

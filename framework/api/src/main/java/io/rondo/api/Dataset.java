@@ -427,8 +427,8 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     /**
      * Prints a few records as a table: the first ones of sorted records, as {@link #limit} finds them, and any of others.
      * A program that shows records needs no output. The table goes to the terminal of {@code bin/submit}, and to a task's
-     * log. With {@code --detach}, with a Java client on a cluster, and on Spark, it is only in the log. The key of a group
-     * or a join appears in a column named {@code (key)}.
+     * log. With {@code --detach}, and with a Java client on a cluster, it is only in the log. On Spark, only the driver
+     * prints it. The key of a group or a join appears in a column named {@code (key)}.
      *
      * <p>Each task stops the steps that lead only here when it has this many records, and stops reading if no other step
      * needs its input. Those steps then do not count, check or call a service for the other records. A shuffle, a join or

@@ -24,8 +24,11 @@ final class ChosenAttempts {
 
     private final Map<String, Long> counters = new TreeMap<>();
 
-    /** Throws if the task has given other records before, since later stages may have read parts of both. */
-    void add(TaskResult result) {
+    /**
+     * Returns whether the attempt is chosen. Throws if the task has given other records before, since later stages may
+     * have read parts of both.
+     */
+    boolean add(TaskResult result) {
         AttemptId id = result.report().attempt();
         TaskResult first =
                 chosen.computeIfAbsent(id.stage(), stage -> new TreeMap<>()).putIfAbsent(id.task(), result);
@@ -39,6 +42,7 @@ final class ChosenAttempts {
                             + " output for the same input: look for random numbers,"
                             + " the time, or the order of a HashMap.");
         }
+        return first == null;
     }
 
     int done(int stage) {

@@ -7,6 +7,7 @@ import io.rondo.base.lifecycle.BoundedExecutor;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.client.engine.LocalDirectory;
+import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
@@ -55,13 +56,14 @@ final class SparkDriver implements AutoCloseable {
         this.spark = parts.add(spark);
         this.hadoop = spark.broadcast(new SerializableConfiguration(spark.hadoopConfiguration()));
         this.storages = SparkStorages.of(spark::hadoopConfiguration);
+        JobFileSystems.hostedBy(spark.hadoopConfiguration());
     }
 
     /** Starts Spark with the settings of {@code spark-submit}. */
     static SparkDriver start() {
         SparkConf conf = new SparkConf();
         String master = conf.get("spark.master");
-        if (conf.get("spark.app.name").equals(SparkMain.class.getName())) {
+        if (conf.get("spark.app.name").startsWith(SparkMain.class.getPackageName())) {
             conf.setAppName("Rondo");
         }
         if (onOneMachine(master)) { // as all of Rondo, it then listens to no other machine

@@ -143,10 +143,16 @@ final class StageRun {
         }
     }
 
+    @SuppressWarnings("SystemOut") // where show prints on every engine
     private void takeResults() {
         List<byte[]> all = results.value();
         if (all.size() > resultsTaken) {
-            all.subList(resultsTaken, all.size()).forEach(result -> attempts.add(TaskResult.WIRE.decode(result)));
+            for (byte[] encoded : all.subList(resultsTaken, all.size())) {
+                TaskResult result = TaskResult.WIRE.decode(encoded);
+                if (attempts.add(result)) {
+                    System.out.print(result.shown());
+                }
+            }
             resultsTaken = all.size();
             watch.show(JobState.RUNNING, attempts, null);
         }

@@ -1,7 +1,9 @@
 package io.rondo.spark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.AttemptId;
@@ -16,14 +18,15 @@ class ChosenAttemptsTest {
         return new TaskResult(
                 new Report.MapDone(
                         new AttemptId("job", StageKind.MAP.stage(), 0, attempt), digest, Map.of("my.records", 5L)),
-                null);
+                null,
+                "");
     }
 
     @Test
     void aTaskThatRunsAgainMustGiveTheSameRecords() {
         ChosenAttempts attempts = new ChosenAttempts();
-        attempts.add(result(0, 42));
-        attempts.add(result(1, 42));
+        assertTrue(attempts.add(result(0, 42)));
+        assertFalse(attempts.add(result(1, 42)));
 
         assertEquals(Map.of("my.records", 5L), attempts.counters());
         assertEquals(

@@ -25,14 +25,37 @@ public final class JobFileSystems {
     /** The latest comes first. */
     private static final Deque<Lent> LENT = new ConcurrentLinkedDeque<>();
 
+    /** The settings of the system that owns this process and its Hadoop, such as Spark. Null if Rondo does. */
+    private static volatile Configuration host;
+
     /** @param addresses by which paths name the store of these storages */
     private record Lent(Function<String, Storage> storages, List<String> addresses) {}
 
     private JobFileSystems() {}
 
-    /** Makes buckets known to all configurations of this process, unless it has Hadoop's own client for them. */
+    /** For a process of another system, whose settings jobs inherit, and whose own file systems must stay as they are. */
+    public static void hostedBy(Configuration settings) {
+        host = settings;
+    }
+
+    /** Copies the settings of the {@linkplain #hostedBy host}, if there is one. */
+    public static void inherit(Configuration conf) {
+        if (host != null) {
+            host.forEach(setting -> {
+                if (!setting.getKey().startsWith("fs.s3a.")) { // the job's storages have those that count
+                    conf.set(setting.getKey(), setting.getValue());
+                }
+            });
+            // Hadoop's cache would give the host's client to the job, or the job's to the host.
+            BUCKET_SCHEMES.forEach(scheme -> conf.setBoolean("fs." + scheme + ".impl.disable.cache", true));
+        }
+    }
+
+    /** Makes buckets known to all configurations of this process, unless it has a host or Hadoop's own client for them. */
     public static void addBuckets() {
-        if (JobFileSystems.class.getClassLoader().getResource("org/apache/hadoop/fs/s3a/S3AFileSystem.class") == null) {
+        if (host == null
+                && JobFileSystems.class.getClassLoader().getResource("org/apache/hadoop/fs/s3a/S3AFileSystem.class")
+                        == null) {
             Configuration.addDefaultResource("rondo-buckets.xml");
         }
     }

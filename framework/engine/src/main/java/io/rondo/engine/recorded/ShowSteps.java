@@ -15,6 +15,8 @@ import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Records the steps that print a few records. Each task sends its first ones as text, so their types need no codec, and
@@ -26,7 +28,21 @@ public final class ShowSteps {
 
     private static final String VERB = "show";
 
+    @SuppressWarnings("SystemOut") // which is the task's log
+    private static final ThreadLocal<Consumer<String>> PRINTER =
+            ThreadLocal.withInitial(() -> table -> System.out.print(table));
+
     private ShowSteps() {}
+
+    /** Runs a task on this thread and gives its table to the printer, for an engine whose client gets no logs. */
+    public static <T> T printingTo(Consumer<String> printer, Supplier<T> task) {
+        PRINTER.set(printer);
+        try {
+            return task.get();
+        } finally {
+            PRINTER.remove();
+        }
+    }
 
     /** @param last the shuffle that the records come straight from; null if there is none */
     static void add(Flow flow, LastShuffle last, int count) {
@@ -92,9 +108,8 @@ public final class ShowSteps {
         }
 
         @Override
-        @SuppressWarnings("SystemOut") // which is the task's log
         public void cleanup(Emitter<Object, Object> out) {
-            System.out.print("\n" + title + "\n" + ShownRow.table(rows)); // the line may have a bar of progress
+            PRINTER.get().accept("\n" + title + "\n" + ShownRow.table(rows)); // the line may have a bar of progress
         }
     }
 }

@@ -46,6 +46,7 @@ public record FormatSetup(String path, Class<?> format, Map<String, String> sett
         JobFileSystems.useThoseOfThread(null);
         JobConf conf = new JobConf();
         conf.setClassLoader(Thread.currentThread().getContextClassLoader());
+        JobFileSystems.inherit(conf);
         settings.forEach(conf::set);
         JobFileSystems.adapt(conf);
         return conf;

@@ -1,6 +1,7 @@
 package io.rondo.mapreduce.writable;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.dfs.hadoop.JobFileSystems;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.util.Optional;
@@ -30,6 +31,7 @@ public final class Writables {
         }
         constructor.setAccessible(true);
         Configuration conf = new Configuration();
+        JobFileSystems.inherit(conf);
         return Optional.of(() -> make(constructor, conf));
     }
 

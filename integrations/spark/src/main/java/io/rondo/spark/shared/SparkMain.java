@@ -12,19 +12,21 @@ public final class SparkMain {
     /** Set by {@code bin/submit}, which ends as with every engine, whatever threads a program has left. */
     private static final String OWN_PROCESS = "io.rondo.spark.own-process";
 
-    /** Set by {@code bin/copy}: the class of the command. */
-    private static final String COMMAND = "io.rondo.spark.command";
-
     private SparkMain() {}
 
     public static void main(String[] args) throws Exception {
+        run("io.rondo.cli.SubmitCommand", "submit", args);
+    }
+
+    /** @param hosted the method of {@code DriverCommand} that runs the command without ending the process */
+    static void run(String command, String hosted, String[] args) throws Exception {
         Thread.currentThread().setContextClassLoader(EngineLoader.INSTANCE);
         String[] all =
                 Stream.concat(Stream.of("--engine", "spark"), Stream.of(args)).toArray(String[]::new);
         if (Boolean.getBoolean(OWN_PROCESS)) {
-            call(System.getProperty(COMMAND, "io.rondo.cli.SubmitCommand"), "main", all);
+            call(command, "main", all);
         } else {
-            int exitCode = (Integer) call("io.rondo.spark.DriverCommand", "run", all);
+            int exitCode = (Integer) call("io.rondo.spark.DriverCommand", hosted, all);
             if (exitCode != 0) {
                 throw failure(exitCode);
             }

@@ -4,6 +4,7 @@ import io.rondo.base.disk.Disk;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.wire.Wire;
+import io.rondo.dfs.hadoop.JobFileSystems;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.MapOutput;
@@ -74,6 +75,7 @@ public final class ExecutorRunner implements StageRunner {
 
     private JobCode load(StageWork work) throws IOException {
         JobDescription job = JobDescription.WIRE.decode(work.description().value());
+        JobFileSystems.hostedBy(work.hadoop().value().value());
         try {
             SharedOutputs.require(
                     job.submission(),

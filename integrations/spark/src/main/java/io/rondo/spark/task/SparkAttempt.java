@@ -5,6 +5,7 @@ import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.MapOutput;
+import io.rondo.engine.recorded.ShowSteps;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
@@ -57,10 +58,13 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
                 ? new Assignment.RunMap(attempt.id())
                 : new Assignment.RunReduce(attempt.id());
         try (Attempts attempts = new Attempts(this)) {
-            Report end = attempts.run(
-                    assignment, () -> code, attempt, code.submission().taskTimeout(), () -> "");
+            StringBuilder shown = new StringBuilder();
+            Report end = ShowSteps.printingTo(
+                    shown::append,
+                    () -> attempts.run(
+                            assignment, () -> code, attempt, code.submission().taskTimeout(), () -> ""));
             Thread.interrupted(); // Spark still needs the thread to report the end
-            return new TaskResult(hung == null ? end : hung, manifest);
+            return new TaskResult(hung == null ? end : hung, manifest, shown.toString());
         }
     }
 

@@ -9,8 +9,9 @@ import java.util.Map;
  * What the driver learns of an attempt that has succeeded.
  *
  * @param manifest null unless the stage writes to outputs
+ * @param shown the table of {@code Dataset.show}; empty for other stages
  */
-public record TaskResult(Report report, TaskManifest manifest) {
+public record TaskResult(Report report, TaskManifest manifest, String shown) {
     public static final Wire<TaskResult> WIRE = Wire.of(TaskResult.class);
 
     public Map<String, Long> counters() {

@@ -7,11 +7,14 @@ import io.rondo.api.Args;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.examples.WordCount;
+import io.rondo.mapreduce.HadoopFormats;
 import io.rondo.testing.s3.ObjectServer;
 import io.rondo.tests.spark.SparkProcess.Launcher;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.hadoop.mapreduce.lib.input.TextInputFormat;
+import org.apache.hadoop.mapreduce.lib.output.TextOutputFormat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +55,7 @@ class BucketsOnSparkTest {
                     List.of("be\t2\nnot\t1\nor\t1\nto\t2\n"),
                     parts.stream().map(key -> server.text(bucket, key)).toList());
             assertTrue(keys.contains("out/_SUCCESS"), keys.toString());
+            assertEquals("0\tto be or\n", server.text(bucket, "out-of-format/part-r-00000"));
             assertEquals(List.of(), server.pendingUploads(bucket));
         }
     }
@@ -60,6 +64,9 @@ class BucketsOnSparkTest {
         @Override
         public void define(Plan plan, Args args) {
             new WordCount().define(plan, args);
+            plan.read(HadoopFormats.hadoopFile(args.get(0) + "/1", TextInputFormat.class, Long.class, String.class))
+                    .write(HadoopFormats.saveAsHadoopFile(
+                            args.get(1) + "-of-format", TextOutputFormat.class, Long.class, String.class));
         }
     }
 }

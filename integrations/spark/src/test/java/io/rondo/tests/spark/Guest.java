@@ -15,7 +15,8 @@ import java.util.concurrent.FutureTask;
 
 /**
  * Counts numbers under the text of the side file {@code label}, in an executor that must have the operators' flags. It
- * leaves the file {@code returned} in its argument once the main thread has ended, which an exit would not wait for.
+ * leaves the file {@code returned} in its first argument once the main thread has ended, which an exit would not wait for.
+ * The second argument has the samples for {@link EveryFormat}.
  */
 final class Guest implements Workflow {
     @Override
@@ -26,6 +27,7 @@ final class Guest implements Workflow {
                 .groupBy(number -> "all")
                 .reduce(new Count())
                 .write(Text.table(directory + "/out")));
+        EveryFormat.run(jobs, directory, args.get(1));
         Thread main = Thread.currentThread();
         Thread waiting = new Thread(new FutureTask<>(() -> {
             main.join();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.client.Rondo;
+import io.rondo.examples.WordCount;
 import io.rondo.examples.tpch.Tpch;
 import io.rondo.testing.graph.Habit;
 import io.rondo.testing.tpch.TpchAnswers;
@@ -78,12 +79,44 @@ class OnSparkTest {
     }
 
     @Test
-    void copyRunsThere() throws Exception {
-        Files.writeString(directory.resolve("in.csv"), "id,name\n1,Oslo\n");
-        try (SparkProcess spark = new SparkProcess(directory, "in.csv", "out.jsonl")) {
+    void copyRunsThereByBothCommands() throws Exception {
+        Files.copy(Coverage.SAMPLES.resolve("city.xlsx"), directory.resolve("city.xlsx"));
+        try (SparkProcess spark =
+                new SparkProcess(Launcher.SPARK_SUBMIT, directory, "viewfs:/data/city.xlsx", "jdbc:sqlite:world.db")) {
+            spark.ends(0, "\"rows\":1");
+        }
+        try (SparkProcess spark =
+                new SparkProcess(Launcher.BIN_SUBMIT, directory, "jdbc:sqlite:world.db", "out.jsonl")) {
             spark.ends(0, "\"rows\":1");
         }
         assertEquals("{\"id\":1,\"name\":\"Oslo\"}\n", Files.readString(directory.resolve("out.jsonl")));
+    }
+
+    @Test
+    void markingAsReadHasSparksFileSystems() throws Exception {
+        runWithoutOutput("--mark-read");
+    }
+
+    @Test
+    @Tag("long")
+    void explainingHasSparksFileSystems() throws Exception {
+        runWithoutOutput("--explain");
+    }
+
+    private void runWithoutOutput(String option) throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("in")).resolve("monday"), "to be");
+        try (SparkProcess spark = new SparkProcess(
+                Launcher.SPARK_SUBMIT,
+                directory,
+                "local",
+                List.of(option, "--incremental", "position"),
+                WordCount.class,
+                "viewfs:/data/in",
+                "out")) {
+            spark.ends(0, "/position");
+        }
+        assertEquals(option.equals("--mark-read"), Files.exists(directory.resolve("position")));
+        assertFalse(Files.exists(directory.resolve("out")));
     }
 
     @Test
@@ -97,20 +130,36 @@ class OnSparkTest {
     }
 
     @Test
-    void onSpark35ADriverFindsItsGivenFilesAndLeavesTheProcessToSpark() throws Exception {
+    void onSpark35ExecutorsHaveEveryFormatAndTheDriverLeavesTheProcessToSpark() throws Exception {
+        runAsGuest(Launcher.SPARK_SUBMIT_3_5);
+    }
+
+    @Test
+    @Tag("long")
+    void onSpark4ExecutorsHaveEveryFormatAndTheDriverLeavesTheProcessToSpark() throws Exception {
+        runAsGuest(Launcher.SPARK_SUBMIT);
+    }
+
+    private void runAsGuest(Launcher launcher) throws Exception {
+        Path classes = directory.resolve("classes");
         Files.writeString(Files.createDirectory(directory.resolve("elsewhere")).resolve("label"), "total");
         try (SparkProcess spark = new SparkProcess(
-                Launcher.SPARK_SUBMIT_3_5,
+                launcher,
                 directory,
                 "local-cluster[1,1,1024]",
-                List.of("-Dspark.files=viewfs:/data/elsewhere/label"),
+                List.of(
+                        "-Dspark.files=viewfs:/data/elsewhere/label",
+                        "-Dspark.executor.defaultJavaOptions=-Xlog:class+load:file=" + classes),
                 List.of("--files", "label"),
                 Guest.class,
-                directory.toString())) {
+                directory.toString(),
+                Coverage.SAMPLES.toString())) {
             spark.ends(0, "SUCCEEDED");
         }
         assertEquals("total\t100\n", Files.readString(directory.resolve("out/part-r-00000")));
         assertTrue(Files.exists(directory.resolve("returned")), "main has returned");
+        Coverage.checkResults(directory);
+        Coverage.checkClasses(classes);
     }
 
     @Test

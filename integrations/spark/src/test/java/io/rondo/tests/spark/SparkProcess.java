@@ -62,7 +62,7 @@ final class SparkProcess implements AutoCloseable {
                 "-Djava.io.tmpdir=" + Files.createDirectories(directory.resolve("tmp")),
                 "-Dspark.executor.extraJavaOptions=-XX:TieredStopAtLevel=1",
                 "-Dspark.shuffle.io.maxRetries=0",
-                "-Dspark.hadoop.fs.viewfs.mounttable.default.link./data=" + directory.toUri()));
+                mount(directory)));
         if (launcher != Launcher.SPARK_SUBMIT_3_5) {
             flags.addAll(SparkClasses.flags());
         }
@@ -81,14 +81,23 @@ final class SparkProcess implements AutoCloseable {
         this.process = start(builder);
     }
 
-    /** A run of {@code bin/copy}. */
-    SparkProcess(Path directory, String from, String to) throws IOException, URISyntaxException, InterruptedException {
+    /** A run of {@code rondo copy} on Spark 4. */
+    SparkProcess(Launcher launcher, Path directory, String from, String to)
+            throws IOException, URISyntaxException, InterruptedException {
         this.directory = directory;
         List<String> flags = new ArrayList<>(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1"));
+        flags.add(mount(directory));
         flags.addAll(SparkClasses.flags());
-        ProcessBuilder builder = script("copy", "local[2]", flags);
+        ProcessBuilder builder = launcher == Launcher.BIN_SUBMIT
+                ? script("copy", "local[2]", flags)
+                : sparkSubmit(HOME, "2.13", "local[2]", flags, "--class", "io.rondo.spark.shared.SparkCopy");
         builder.command().addAll(List.of("--json", from, to));
         this.process = start(builder);
+    }
+
+    /** Shows the directory as {@code viewfs:/data}, which only Spark's Hadoop knows. */
+    private static String mount(Path directory) {
+        return "-Dspark.hadoop.fs.viewfs.mounttable.default.link./data=" + directory.toUri();
     }
 
     private Process start(ProcessBuilder builder) throws IOException {
@@ -98,7 +107,8 @@ final class SparkProcess implements AutoCloseable {
                 .start();
     }
 
-    private static ProcessBuilder sparkSubmit(Path home, String scala, String master, List<String> flags) {
+    private static ProcessBuilder sparkSubmit(
+            Path home, String scala, String master, List<String> flags, String... options) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + HOME.resolveSibling("java-options"));
@@ -106,8 +116,9 @@ final class SparkProcess implements AutoCloseable {
         command.addAll(flags);
         command.add("-Dlog4j2.configurationFile="
                 + Path.of("../../bin/lib/spark-logging.properties").toAbsolutePath());
-        command.addAll(List.of(
-                "-cp", home + "/jars/*", "org.apache.spark.deploy.SparkSubmit", "--master", master, JAR.toString()));
+        command.addAll(List.of("-cp", home + "/jars/*", "org.apache.spark.deploy.SparkSubmit", "--master", master));
+        command.addAll(List.of(options));
+        command.add(JAR.toString());
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(ENVIRONMENT);
         builder.environment().putAll(Map.of("SPARK_HOME", home.toString(), "SPARK_SCALA_VERSION", scala));

@@ -55,9 +55,8 @@ public final class MissingClass {
         }
         if (e instanceof NoClassDefFoundError) {
             if (isMissing(e) && missingName(e).equals("io.rondo.mapreduce.HadoopFormats")) {
-                return Optional.of(
-                        "HadoopFormats is not available here: it needs io.rondo:rondo-mapreduce, and does not"
-                                + " run on Spark. Run the program with bin/submit.");
+                return Optional.of("HadoopFormats is not available here: it needs io.rondo:rondo-mapreduce."
+                        + " Add that to the class path, or run the program with bin/submit.");
             }
             return isMissing(e) && missingName(e).matches(OF_RONDO)
                     ? lacks("class " + missingName(e))
