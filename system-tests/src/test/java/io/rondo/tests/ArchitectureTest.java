@@ -19,13 +19,17 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import io.rondo.api.Internal;
 import io.rondo.api.io.InputFormat;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.base.leader.Handlers;
+import io.rondo.cli.copy.Copy;
+import io.rondo.formats.csv.CsvOptions;
 import io.rondo.jobmaster.client.submit.HadoopConnector;
 import io.rondo.jobmaster.server.core.JobRecord;
+import io.rondo.tests.released.ReleasedApiTest;
 import java.beans.XMLDecoder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -435,6 +439,30 @@ class ArchitectureTest {
                 .map(check -> check.getRawType().reflect())
                 .collect(Collectors.toSet());
         Handlers.requireAll(JobRecord.class, applied);
+    }
+
+    @Test
+    void copyIsAProgramOnThePublicApi() {
+        List<JavaClass> program = new ArrayList<>(List.of(all.get(Copy.class)));
+        Set<String> internals = new TreeSet<>();
+        for (int i = 0; i < program.size(); i++) {
+            for (var dependency : program.get(i).getDirectDependenciesFromSelf()) {
+                JavaClass used = dependency.getTargetClass().getBaseComponentType();
+                if (used.getPackageName().equals(Copy.class.getPackageName())) {
+                    if (!program.contains(used)) {
+                        program.add(used);
+                    }
+                } else if (used.getName().startsWith("io.rondo.")
+                        && !used.isEquivalentTo(CsvOptions.class) // which Csv exposes
+                        && !ReleasedApiTest.isPublicApi(used.reflect())) {
+                    internals.add(dependency.getDescription());
+                }
+            }
+            program.get(i).getAccessesFromSelf().stream()
+                    .filter(access -> access.getTarget().isAnnotatedWith(Internal.class))
+                    .forEach(access -> internals.add(access.getDescription()));
+        }
+        assertEquals(Set.of(), internals);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.rondo.cli;
 
-import io.rondo.api.IllegalPlan;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
@@ -15,12 +14,14 @@ import io.rondo.client.Rondo;
 import io.rondo.client.Submission;
 import io.rondo.client.engine.ClusterEngine;
 import io.rondo.client.engine.Engine;
+import io.rondo.client.engine.ForwardingEngine;
 import io.rondo.client.engine.IdleRuns;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
 import io.rondo.command.SettingOptions;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
@@ -120,16 +121,21 @@ public final class CopyCommand extends Command {
                             ? SubmitCommand.startSpark(settings)
                             : onCluster ? ClusterEngine.connect(settings) : EmbeddedEngine.start(settings));
             engine.removeRecordsBy(lastSteps::add);
-            var reporting = new ReportingEngine(engine, interruption, json || line.hasOption("quiet"), onCluster);
+            Map<String, String> ofSurvey = new HashMap<>();
+            var reporting = new ReportingEngine(
+                    adding(ofSurvey, engine), interruption, json || line.hasOption("quiet"), onCluster);
             reporting.omitEndings();
             try (Rondo rondo = Rondo.on(reporting);
                     URLClassLoader drivers = LoadedProgram.classLoader(jars, usual)) {
                 interruption.connected(engine, rondo::close);
                 thread.setContextClassLoader(drivers);
-                List<Transfer> transfers = survey(given, engine);
+                Survey.Result found = survey(given, engine);
+                List<Transfer> transfers = found.transfers();
+                ofSurvey.putAll(found.settings(given));
+                var report = new CopyReport(found.isIdle() ? List.of() : transfers);
                 if (line.hasOption("dry-run")) {
                     requireFreePaths(given, transfers, engine);
-                    return print(new CopyReport(transfers).ofDryRun());
+                    return print(report.ofDryRun());
                 }
                 var packed = new PackedTransfers(transfers);
                 if (packed.needsJar()) {
@@ -141,16 +147,24 @@ public final class CopyCommand extends Command {
                 for (Map.Entry<String, String> setting : ofJob.entrySet()) {
                     job = job.setting(setting.getKey(), setting.getValue());
                 }
-                return await(job, reporting, new CopyReport(transfers), line);
+                return await(job, reporting, report, line);
             }
-        } catch (IllegalPlan e) {
-            throw new IllegalPlan(CopyReport.withAdvice(e.getMessage()), e);
-        } catch (RondoException e) {
-            throw new RondoException(e.kind(), e.code(), CopyReport.withAdvice(e.getMessage()), e);
         } finally {
             thread.setContextClassLoader(usual);
             lastSteps.forEach(Runnable::run); // as late as in bin/submit
         }
+    }
+
+    /** Gives a job settings that no user can give, as the map has them at its submission. */
+    private static Engine adding(Map<String, String> settings, Engine engine) {
+        return new ForwardingEngine(engine) {
+            @Override
+            public PreparedJob prepare(JobRequest request) {
+                Map<String, String> all = new HashMap<>(request.settings());
+                all.putAll(settings);
+                return super.prepare(request.withSettings(all));
+            }
+        };
     }
 
     /** Each notice advises one option of CSV, and people add one after the other. */
@@ -161,13 +175,13 @@ public final class CopyCommand extends Command {
                 .collect(Collectors.joining(" "));
     }
 
-    private static List<Transfer> survey(CopyArguments given, Engine engine) {
+    private static Survey.Result survey(CopyArguments given, Engine engine) {
         JobStorages.Use files = JobStorages.use(engine::storage);
         try (files;
                 Warnings.Watch warnings = Warnings.watch(engine.settings().flag(SettingKey.FAIL_ON_WARNING))) {
-            List<Transfer> transfers = Survey.of(given, engine.settings().jobSettings());
+            Survey.Result found = Survey.of(given, engine.settings().jobSettings());
             warnings.check(List.of());
-            return transfers;
+            return found;
         }
     }
 
@@ -195,7 +209,7 @@ public final class CopyCommand extends Command {
             engine.warnOfOutputsThatEndHere();
         } catch (JobFailed e) {
             exit = JobReport.exitCode(engine.endOf(e));
-            System.err.println(CopyReport.withAdvice(e.getMessage()));
+            System.err.println(CopyReport.of(e));
         }
         ReportingEngine.Ended end = engine.ended().get(0);
         if (line.hasOption("json")) {

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
@@ -30,6 +31,9 @@ final class CopyOptions {
             "A database is named by its JDBC URL, such as jdbc:postgresql://host/shop?user=ann or jdbc:sqlite:shop.db.";
     private static final byte[] SQLITE_MAGIC = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
 
+    private static final Set<String> PAIRS = Set.of("type", "property", "secret");
+    private static final Set<String> LISTS = Set.of("tables", "exclude", "rising");
+
     private CopyOptions() {}
 
     static Options all() {
@@ -39,10 +43,11 @@ final class CopyOptions {
                 .addOption(option("tables", "NAMES", "only these tables or views, with commas; * stands for any text"))
                 .addOption(option("exclude", "NAMES", "all tables but these"))
                 .addOption(option("as", "NAME", "the name of a single table's copy"))
-                .addOption(option(
-                        "type",
-                        "COLUMN=TYPE",
-                        "read COLUMN or TABLE.COLUMN as this type, such as String; may be repeated"))
+                .addOption(
+                        option(
+                                "type",
+                                "COLUMN=TYPE",
+                                "read COLUMN or TABLE.COLUMN as this type, such as String or LocalDate:d/M/yyyy; may be repeated"))
                 .addOption(option("overwrite", null, "replace the rows and columns of targets that exist"))
                 .addOption(option("append", null, "add to targets that exist"))
                 .addOption(option("incremental", "PATH", "copy only what is new, and keep the position at this path"))
@@ -55,7 +60,7 @@ final class CopyOptions {
                 .addOption(option(
                         "connections",
                         "N",
-                        "the most connections to each database; " + CopyArguments.USUAL_CONNECTIONS + " by default"))
+                        "the most connections to each database; " + Location.USUAL_CONNECTIONS + " by default"))
                 .addOption(option("format", "FORMAT", "write files as csv, tsv, json, avro or parquet, the default"))
                 .addOption(option("from-format", "FORMAT", "the format of FROM, in place of the one that is found"))
                 .addOption(option("sample", "N", "from how many rows of CSV, JSON or a sheet the types are guessed"))
@@ -80,10 +85,29 @@ final class CopyOptions {
     }
 
     static List<String> words(CommandLine line, Options among) {
+        among.getOptions().stream()
+                .filter(one -> one.hasArg() && line.hasOption(one))
+                .forEach(one -> requireValues(one.getLongOpt(), line.getOptionValues(one)));
         return Stream.of(line.getOptions())
                 .filter(one -> one.hasLongOpt() && among.hasLongOption(one.getLongOpt()))
                 .map(one -> "--" + one.getLongOpt() + "=" + valueForTasks(one))
                 .toList();
+    }
+
+    private static void requireValues(String option, String[] values) {
+        if (PAIRS.contains(option)) {
+            require(
+                    Stream.of(values).allMatch(pair -> pair.indexOf('=') > 0),
+                    "--" + option + " takes two words with = between them.");
+        } else {
+            require(values.length == 1 || LISTS.contains(option), "Give --" + option + " once.");
+        }
+    }
+
+    static void requireNamespace(CommandLine line, String place, String option) {
+        require(
+                !place.startsWith(Location.ICEBERG) || line.hasOption(option),
+                "Name the Iceberg namespace with --" + option + ".");
     }
 
     /** Tasks have other working directories. */
@@ -167,6 +191,8 @@ final class CopyOptions {
                         || line.hasOption("as")
                         || !Objects.equals(line.getOptionValue("from-schema"), line.getOptionValue("to-schema")),
                 "The source is the target. Choose another, or give --as or --to-schema.");
+        requireNamespace(line, from, "from-schema");
+        requireNamespace(line, to, "to-schema");
         return new CopyArguments(from, to, words(line, all()));
     }
 

@@ -4,6 +4,7 @@ import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
 import io.rondo.cli.copy.Copy;
 import io.rondo.cli.copy.Transfer;
+import io.rondo.client.JobFailed;
 import io.rondo.client.engine.IdleRuns;
 import io.rondo.command.Printout;
 import io.rondo.engine.recorded.CounterNames;
@@ -12,29 +13,25 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** What {@code bin/copy} prints. */
 record CopyReport(List<Transfer> transfers) {
-    /** The words by which readers and writers ask the author of a record for another type. */
-    private static final Pattern ASKS_FOR_TYPE =
-            Pattern.compile("Declare |@Decimal|Round it|@Column|larger sample|\" cannot be read as");
+    /** The codes with which readers and writers refuse a value. */
+    private static final Set<String> OF_VALUES = Set.of("file-corrupt", "not-serialisable", "connector-refused");
 
     /** What a failure says of a program that the user has not written. */
-    private static final Pattern OF_PROGRAM = Pattern.compile(
-            " The step is at \\w+\\.java:\\d+\\.| \\(Row_\\w+\\)|A record that was emitted cannot be written: .*?Exception: ");
+    private static final Pattern OF_PROGRAM =
+            Pattern.compile(" \\(Row_\\w+\\)|A record that was emitted cannot be written: .*?Exception: ");
 
-    static String withAdvice(String message) {
-        String failure = OF_PROGRAM.matcher(message).replaceAll("");
-        if (failure.contains("Overwrite the table once")) {
-            return failure
-                    + "\nTo do so, run this command with --overwrite in place of --incremental, --rising and --deletes.";
-        }
-        return ASKS_FOR_TYPE.matcher(failure).find()
-                ? failure
-                        + "\nGive a column another type as with --type COLUMN=String. For files, --sample N guesses from more rows."
-                : failure;
+    static String of(JobFailed failure) {
+        String message = OF_PROGRAM.matcher(failure.getMessage()).replaceAll("");
+        return OF_VALUES.contains(failure.code())
+                ? message
+                        + "\nIf a value does not fit its column's type, choose another as with --type COLUMN=String. For files, --sample N guesses from more rows."
+                : message;
     }
 
     Printout ofDryRun() {
@@ -80,7 +77,7 @@ record CopyReport(List<Transfer> transfers) {
         int width = transfers.stream()
                 .mapToInt(transfer -> transfer.target().length())
                 .max()
-                .orElseThrow();
+                .orElse(0);
         List<String> lines = new ArrayList<>();
         long total = 0;
         for (int i = 0; i < transfers.size(); i++) {

@@ -89,7 +89,8 @@ final class RecoverCommand extends Command {
                     uri,
                     (run, own) -> jars.isEmpty()
                             ? recordedSinks(run, own)
-                            : Sinks.load(jars, run.program().programClass(), words.subList(1, words.size())));
+                            : Sinks.load(
+                                    jars, run.program().programClass(), words.subList(1, words.size()), run.fixed()));
             return print(Printout.checked(
                     all.stream().allMatch(Recovered::isSound),
                     all.isEmpty() ? "There is no run to recover at " + words.get(0) + "." : "",
@@ -126,7 +127,7 @@ final class RecoverCommand extends Command {
         } else if (!Sinks.hasSameJars(run.program())) {
             obstacle = "its jars are gone or have changed";
         } else {
-            return Sinks.load(jars, run.program().programClass(), run.program().arguments());
+            return Sinks.load(jars, run.program().programClass(), run.program().arguments(), run.fixed());
         }
         throw RondoException.user(
                 "program-missing",

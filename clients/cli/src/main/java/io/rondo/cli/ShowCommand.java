@@ -8,7 +8,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
-import io.rondo.cli.copy.CopyArguments;
+import io.rondo.cli.copy.OptionValues;
 import io.rondo.cli.copy.Survey;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
@@ -103,7 +103,8 @@ final class ShowCommand extends Command {
             throw new UsageException("Name a URL, and at most one table.", null);
         }
         int rows = number(line, "rows", USUAL_ROWS, 0, MAX_ROWS);
-        Tables tables = new CopyArguments(words.get(0), "", CopyOptions.words(line, ofTables()))
+        CopyOptions.requireNamespace(line, words.get(0), "schema");
+        Tables tables = new OptionValues(CopyOptions.words(line, ofTables()))
                 .tables(words.get(0), "")
                 .orElseThrow();
         var report = new TableReport(tables);
@@ -111,7 +112,7 @@ final class ShowCommand extends Command {
             JobStorages.Use files =
                     JobStorages.use((remote == null ? Storages.withoutStore() : new Storages(remote.store()))::of);
             try (files) {
-                return Survey.asking(
+                return Survey.orRefuse(
                         "input-unreadable",
                         "Cannot read " + tables,
                         () -> words.size() == 1 ? report.ofAll() : report.of(words.get(1), rows));

@@ -32,7 +32,7 @@ record TableReport(Tables tables) {
     }
 
     private static List<Preview.Column> columns(Table table) {
-        return Shapes.of(table.schema()).members().stream()
+        return Shapes.structOf(table.schema()).members().stream()
                 .map(member -> new Preview.Column(member.name(), Shapes.describe(member.shape()), false))
                 .toList();
     }
@@ -56,7 +56,7 @@ record TableReport(Tables tables) {
     Printout of(String name, int count) throws Exception {
         Table table = tables.describe(List.of(name)).get(0);
         List<List<Object>> rows = count == 0 ? List.of() : first(tables.read(table), count);
-        String record = Preview.recordOf(Shapes.of(table.schema()));
+        String record = Preview.recordOf(Shapes.structOf(table.schema()));
         List<String> parts = new ArrayList<>(List.of(ControlCharacters.escaped(summary(table))));
         parts.addAll(PreviewReport.tables(columns(table), rows));
         parts.add(record);

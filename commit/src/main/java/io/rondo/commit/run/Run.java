@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,7 +100,14 @@ final class Run {
                         ? null
                         : new ProgramCode(code.programClass(), withheld ? List.of() : code.arguments(), code.jars()),
                 withheld,
-                appended);
+                appended,
+                sinks.isEmpty() ? Map.of() : foundAtSubmission());
+    }
+
+    private Map<String, String> foundAtSubmission() {
+        Map<String, String> found = new TreeMap<>(submission.settings());
+        found.keySet().removeIf(key -> !key.startsWith(JobPlan.FOUND_AT_SUBMISSION));
+        return found;
     }
 
     JobSubmission submission() {

@@ -16,6 +16,7 @@ import java.util.Map;
  * @param program makes the committers; null without sinks
  * @param argumentsWithheld whether the program's arguments are left out, since they may hold a secret
  * @param appended the tables to which it only appends
+ * @param fixed the settings with which the program is defined again without a look at its sources
  */
 public record RunRecord(
         String place,
@@ -27,7 +28,8 @@ public record RunRecord(
         Map<Integer, SinkGroup> sinks,
         ProgramCode program,
         boolean argumentsWithheld,
-        List<String> appended) {
+        List<String> appended,
+        Map<String, String> fixed) {
     public RunRecord(
             String place,
             String job,
@@ -38,7 +40,7 @@ public record RunRecord(
             Map<Integer, SinkGroup> sinks,
             ProgramCode program,
             boolean argumentsWithheld) {
-        this(place, job, submission, name, work, outputs, sinks, program, argumentsWithheld, List.of());
+        this(place, job, submission, name, work, outputs, sinks, program, argumentsWithheld, List.of(), Map.of());
     }
 
     /** @param identity a digest of {@link io.rondo.engine.planned.io.Participant#identity} */

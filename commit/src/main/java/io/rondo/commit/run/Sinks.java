@@ -63,7 +63,8 @@ public final class Sinks implements AutoCloseable {
         }
     }
 
-    private static Sinks load(
+    /** @param settings such as {@link RunRecord#fixed} */
+    public static Sinks load(
             List<Path> jars, String programClass, List<String> arguments, Map<String, String> settings) {
         LoadedProgram program = with(Sinks.class.getClassLoader(), () -> LoadedProgram.load(jars, programClass));
         try {

@@ -15,6 +15,9 @@ final class CellValues {
     /** By style. */
     private final List<NumberFormat> formats = new ArrayList<>();
 
+    /** The ids of font and fill, by style. */
+    private final List<String> looks = new ArrayList<>();
+
     private final boolean from1904;
 
     /** The archive may lack either part. */
@@ -49,12 +52,17 @@ final class CellValues {
                 section = xml.depth() == XmlPart.ROOT + 1 ? xml.name() : section;
                 if (section.equals("cellXfs") && xml.name().equals("xf")) {
                     ids.add(xml.number("numFmtId", 0));
+                    looks.add(xml.number("fontId", 0) + " " + xml.number("fillId", 0));
                 } else if (section.startsWith("numFmt") && xml.name().equals("numFmt")) {
                     byId.put(xml.number("numFmtId", 0), NumberFormat.of(xml.attribute("formatCode")));
                 }
             }
         }
         ids.forEach(id -> formats.add(byId.computeIfAbsent(id, NumberFormat::builtIn)));
+    }
+
+    String look(int style) {
+        return style >= 0 && style < looks.size() ? looks.get(style) : "";
     }
 
     /** For a cell that has a value. */

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /** The sheets of a workbook, and the tables that they declare. */
 final class ExcelWorkbook implements Workbook {
@@ -112,6 +113,14 @@ final class ExcelWorkbook implements Workbook {
     @Override
     public Rows rows(String sheet, Consumer<String> notes) throws IOException {
         return new SheetReader(archive.open(sheets.get(sheet).part()), this, values, notes);
+    }
+
+    @Override
+    public IntFunction<String> looks(String sheet, int row) throws IOException {
+        try (var reader = new SheetReader(archive.open(sheets.get(sheet).part()), this, values, note -> {})) {
+            Map<Integer, Integer> styles = reader.stylesOf(row);
+            return column -> values.look(styles.getOrDefault(column, 0));
+        }
     }
 
     boolean recalculates() {

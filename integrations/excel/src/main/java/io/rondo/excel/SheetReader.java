@@ -8,8 +8,10 @@ import io.rondo.formats.sheet.Workbook;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -40,12 +42,8 @@ final class SheetReader implements Workbook.Rows {
 
     @Override
     public SheetRow next() throws IOException {
-        while (xml.next("row", XmlPart.ROOT + 1)) {
-            row = Math.max(row + 1, xml.number("r", 0));
-            if (row > CellRange.MAX_ROWS) {
-                throw new BadValue("it has a row " + row + ", which no sheet can have");
-            }
-            List<Cell> cells = cells();
+        while (nextRow()) {
+            List<Cell> cells = cells(stored -> {});
             if (!cells.isEmpty()) {
                 return new SheetRow(row, cells);
             }
@@ -53,7 +51,29 @@ final class SheetReader implements Workbook.Rows {
         return null;
     }
 
-    private List<Cell> cells() throws IOException {
+    /** The styles of a later row's cells, by column. */
+    Map<Integer, Integer> stylesOf(int number) throws IOException {
+        Map<Integer, Integer> styles = new HashMap<>();
+        while (row < number && nextRow()) {
+            if (row == number) {
+                cells(stored -> styles.put(column, stored.style()));
+            }
+        }
+        return styles;
+    }
+
+    private boolean nextRow() {
+        if (!xml.next("row", XmlPart.ROOT + 1)) {
+            return false;
+        }
+        row = Math.max(row + 1, xml.number("r", 0));
+        if (row > CellRange.MAX_ROWS) {
+            throw new BadValue("it has a row " + row + ", which no sheet can have");
+        }
+        return true;
+    }
+
+    private List<Cell> cells(Consumer<StoredCell> observer) throws IOException {
         List<Cell> cells = new ArrayList<>();
         column = -1;
         for (int element = xml.depth(); xml.next("c", element); ) {
@@ -62,7 +82,9 @@ final class SheetReader implements Workbook.Rows {
             if (column < 0 || column >= CellRange.MAX_COLUMNS) {
                 throw new BadValue("row " + row + " has a cell in a column that no sheet can have");
             }
-            var cell = new Cell(valueOf(StoredCell.read(xml)));
+            StoredCell stored = StoredCell.read(xml);
+            observer.accept(stored);
+            var cell = new Cell(valueOf(stored));
             if (!cell.equals(Cell.EMPTY)) {
                 while (cells.size() <= column) {
                     cells.add(Cell.EMPTY);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.Input;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
@@ -12,9 +13,12 @@ import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.formats.Excel;
 import io.rondo.formats.csv.CsvOptions;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.preview.Preview;
 import io.rondo.formats.row.Column;
 import io.rondo.formats.shape.Sampled;
+import io.rondo.formats.table.FileTable;
+import io.rondo.formats.table.Rows;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -208,7 +212,7 @@ class ExcelTest {
             assertEquals(2, rows(file, Excel.rows("in", Town.class)).size());
             assertEquals(1, warnings.given().size());
             String warning = warnings.given().get(0);
-            assertTrue(warning.startsWith(file.toUri() + ": formulas such as that in B2"), warning);
+            assertTrue(warning.startsWith("In " + file.toUri() + ", formulas such as that in B2"), warning);
         }
     }
 
@@ -382,8 +386,11 @@ class ExcelTest {
         assertWarned("row 5 are left out", List.of(new Town(1, "Kiel")), file, Excel.rows("in", Town.class));
         assertEquals(List.of(List.of("1", "Kiel")), show(file, "").rows());
         file = workbook("", "name='A'", table + row(5, number("2", 0)));
-        assertWarned(
-                "row 5 are read", List.of(new Town(1, "Kiel"), new Town(2, null)), file, Excel.rows("in", Town.class));
+        try (Warnings.Watch warnings = Warnings.watch(true)) {
+            assertEquals(List.of(new Town(1, "Kiel"), new Town(2, null)), rows(file, Excel.rows("in", Town.class)));
+            assertEquals(List.of(), warnings.given());
+        }
+        assertTrue(show(file, "").notes().toString().contains("row 5 are read"));
     }
 
     @Test
@@ -466,6 +473,100 @@ class ExcelTest {
         assertEquals(List.of(List.of("1", "Kiel")), shown.rows());
         assertTrue(
                 shown.notes().toString().contains("Power Pivot"), shown.notes().toString());
+    }
+
+    /** Reads as {@code bin/copy} does. */
+    private static List<String> copied(Path file, String sheet, String options) throws Exception {
+        var table = FileTable.describe(
+                file.toString(),
+                Optional.empty(),
+                OptionalInt.empty(),
+                sheet,
+                Map.of("rondo.csv", options),
+                Note::tell);
+        return rows(file, Rows.input("in", table)).stream()
+                .map(Object::toString)
+                .toList();
+    }
+
+    private static void assertAsks(Path file, String advice) {
+        String message =
+                assertThrows(IllegalPlan.class, () -> copied(file, "", "")).getMessage();
+        assertTrue(message.contains(advice), message);
+    }
+
+    @Test
+    void aCopyKeepsAllStoredDigits() throws Exception {
+        Path file = workbook(
+                "",
+                "name='A'",
+                towns("Kiel") + row(3, number("5.000000000000001", 0).repeat(2)));
+        assertEquals(
+                "Row[id=5.000000000000001, name=5.000000000000001]",
+                copied(file, "", "").get(1));
+    }
+
+    @Test
+    void aHeaderNeedsEvidence() throws Exception {
+        String first = row(1, text("Read me")) + row(2, text("Aim"), text("A dashboard"));
+        String second = row(3, text("Source"), text("The census"));
+        Path file = workbook("", "name='A'", first + second);
+        assertAsks(file, "header=false");
+        assertEquals(2, copied(file, "", "header=false").size());
+        assertEquals(1, copied(file, "", "header=true").size());
+        otherParts.put(
+                "xl/styles.xml", "<styleSheet><cellXfs><xf/><xf fontId='1'/><xf borderId='1'/></cellXfs></styleSheet>");
+        assertEquals(
+                1,
+                copied(workbook("", "name='A'", first.replace("<c ", "<c s='1' ") + second), "", "")
+                        .size());
+        assertAsks(workbook("", "name='A'", first.replace("<c ", "<c s='2' ") + second), "header=false");
+    }
+
+    @Test
+    void cellsAboveOrBesideATableAreLeftOutOnlyOnRequest() throws Exception {
+        String table = row(3, text("a"), text("b"), text("c"), text("d"))
+                + row(4, number("1", 0).repeat(4));
+        Path file = workbook("", "name='A'", row(1, text("Kiel"), number("7", 0)) + table);
+        assertAsks(file, "skip=2");
+        assertEquals(1, copied(file, "", "skip=2").size());
+        assertEquals(3, copied(file, "", "skip=0 header=false").size());
+        assertAsks(
+                workbook(
+                        "",
+                        "name='A'",
+                        row(1, "<c/>", text("People")) + row(2, number("7", 0).repeat(3))),
+                "skip=1");
+        declare("displayName='Towns' ref='A1:B3'");
+        file = workbook("", "name='A'", towns("Kiel") + row(3, number("2", 0), text("Graz"), text("aside")));
+        assertAsks(file, "--sheet Towns");
+        assertEquals(2, copied(file, "Towns", "").size());
+        assertTrue(copied(file, "", "skip=0 header=false").get(2).contains("aside"));
+    }
+
+    @Test
+    void aWideRowFarBelowTheHeaderIsKept() throws Exception {
+        StringBuilder sheet = new StringBuilder(towns("Kiel"));
+        for (int row = 3; row < 1010; row++) {
+            sheet.append(row(row, number("2", 0)));
+        }
+        Path file = workbook("", "name='A'", sheet + row(1010, text("Source"), "<c/><c/>", text("census")));
+        for (String options : List.of("", "header=false")) {
+            List<String> rows = copied(file, "", options);
+            assertTrue(rows.get(rows.size() - 1).endsWith("column4=census]"));
+        }
+    }
+
+    @Test
+    void anErrorIsTheSameInAllColumnsAndToldOnce() throws Exception {
+        String errors = row(4, "<c t='e'><v>#N/A</v></c>".repeat(2));
+        Path file = workbook("", "name='A'", towns("Kiel") + row(3, number("2", 0)) + errors);
+        try (Warnings.Watch warnings = Warnings.watch(false)) {
+            assertEquals("Row[id=#N/A, name=#N/A]", copied(file, "", "").get(2));
+            assertEquals(1, warnings.given().size());
+        }
+        assertEquals(
+                "Row[id=null, name=null]", copied(file, "", "null= null=#N/A").get(2));
     }
 
     @Test

@@ -32,7 +32,7 @@ import org.apache.iceberg.types.Types;
 record IcebergTables(CatalogAddress catalog, List<String> namespace) implements Tables {
     public static final class Opener implements Location.Opener {
         @Override
-        public Optional<Tables> open(Location location) {
+        public Optional<Tables> open(Location.Parts location) {
             if (!location.address().startsWith(Location.ICEBERG)) {
                 return Optional.empty();
             }

@@ -47,7 +47,7 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
 
     public static final class Opener implements Location.Opener {
         @Override
-        public Optional<Tables> open(Location location) {
+        public Optional<Tables> open(Location.Parts location) {
             if (!location.address().startsWith(Location.JDBC)) {
                 return Optional.empty();
             }

@@ -155,7 +155,7 @@ final class Migration {
         if (key.stream().anyMatch(added::containsKey)
                 || dropped.stream().map(server::quoted).map(SqlWords::name).anyMatch(primary::contains)) {
             throw new IllegalPlan("The key of " + table
-                    + " has other columns than the record's. Rename them there too, or run DROP TABLE " + table
+                    + " has other columns than that of the new rows. Rename them there too, or run DROP TABLE " + table
                     + " to have it copied anew.");
         }
     }

@@ -306,4 +306,51 @@ class CopyTest extends ReadDatabases {
                         .path("tables")
                         .size());
     }
+
+    @Test
+    void aTypeConvertsWhatInferenceLeaves() throws Exception {
+        Files.writeString(directory.resolve("in.csv"), "n,day,sum\n1,01/02/2024,$1.50\n2,,\nNA,03/04/2024,$2.00\n");
+        copy(0, "@in.csv @same.csv");
+        assertEquals(lines("in.csv"), lines("same.csv"));
+        copy(
+                0,
+                "@in.csv @out.csv --sample 2 --type n=Long --type day=LocalDate:d/M/yyyy --type sum=BigDecimal:$#,##0.00");
+        assertEquals(",2024-04-03,2.00", lines("out.csv").get(0));
+    }
+
+    @Test
+    void anEmptyInboxHasNothingNew() throws Exception {
+        Path inbox = Files.createDirectory(directory.resolve("in"));
+        List<String> commands =
+                List.of("@in jdbc:sqlite:@a.db --incremental @p1", "@in/*.csv @out --incremental @p2 --type n=Long");
+        copy(0, commands.get(0));
+        for (int day = 1; day <= 2; day++) {
+
+            Path file = Files.writeString(inbox.resolve(day + ".csv"), "id,n\n" + day + ",7\n");
+            for (String command : commands) {
+                assertEquals(1, copy(0, command).at("/tables/0/rows").asInt());
+            }
+            Files.delete(file);
+            for (String command : commands) {
+                assertEquals(0, copy(0, command).path("tables").size());
+            }
+        }
+        assertEquals(List.of("1", "2"), sqlite("a.db", "SELECT id FROM [in]"));
+        assertRefused("does not exist", "@typo @other --incremental @p3");
+    }
+
+    @Test
+    void aMirrorTellsOfAnotherKey() throws Exception {
+        sqlite(
+                "a.db",
+                "CREATE TABLE t (id blob, tenant int, v int, PRIMARY KEY (id, tenant)); INSERT INTO t VALUES (x'01', 1, 1), (x'02', 1, 2)");
+        sqlite("b.db", "CREATE TABLE t (id blob PRIMARY KEY, tenant int, v int)");
+        String command = "jdbc:sqlite:@a.db jdbc:sqlite:@b.db --incremental @position --rising v --deletes";
+        assertTrue(copy(0, command).path("warnings").toString().contains("(id), and its source (id, tenant)"));
+        sqlite("b.db", "DROP TABLE t");
+        assertEquals(2, copy(0, command).at("/tables/0/rows").asInt());
+        sqlite("a.db", "DELETE FROM t WHERE v = 1; INSERT INTO t VALUES (x'02', 2, 3)");
+        assertEquals(1, copy(0, command).at("/tables/0/deleted").asInt());
+        assertEquals(List.of("2", "3"), sqlite("b.db", "SELECT v FROM t ORDER BY v"));
+    }
 }

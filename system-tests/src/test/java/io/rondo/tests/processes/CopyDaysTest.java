@@ -3,10 +3,16 @@ package io.rondo.tests.processes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
 import io.rondo.cli.CopyCommand;
+import io.rondo.cli.SubmitCommand;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.formats.Csv;
 import io.rondo.formats.table.Row;
+import io.rondo.formats.table.Rows;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import io.rondo.iceberg.Iceberg;
@@ -41,12 +47,16 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs one {@code bin/copy} on each day of a {@link ChangingDatabase}, and kills it on some.
@@ -86,13 +96,18 @@ class CopyDaysTest {
         }
     }
 
-    /** Takes a fault point, and the arguments of {@code bin/copy}. */
+    /** Takes a fault point, {@code copy} or {@code submit}, and its arguments. */
     static final class Doomed {
         private Doomed() {}
 
         public static void main(String[] args) {
             Faults.under(DoomedRuns.listener(args[0]), () -> {
-                CopyCommand.main(Arrays.copyOfRange(args, 1, args.length));
+                String[] words = Arrays.copyOfRange(args, 2, args.length);
+                if (args[1].equals("copy")) {
+                    CopyCommand.main(words);
+                } else {
+                    SubmitCommand.main(words);
+                }
                 return null;
             });
         }
@@ -146,7 +161,7 @@ class CopyDaysTest {
             copy = source.url() + " " + target + " --append -D rondo.run-directory=" + directory.resolve("runs")
                     + " --rejects " + directory;
             Clients.sql(source.url(), "CREATE TABLE t AS SELECT 1 AS id");
-            assertTrue(kill("RUN_DECIDED", copy + "/first/bad"));
+            assertTrue(kill("RUN_DECIDED", "copy " + copy + "/first/bad"));
             String refusal = refusalOf(copy + "/second/bad").orElseThrow();
             assertTrue(refusalOf(copy + "/third/bad").orElseThrow().contains("has appended nothing"));
             assertEquals(1, copyOf("t").rows().size());
@@ -197,6 +212,29 @@ class CopyDaysTest {
         }
     }
 
+    public static final class Load implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Rows rows = Rows.read(plan, args.get(0)).write(Csv.rows(args.get(1)));
+            rows.dataset().write(Jdbc.database(args.get(2)).tables().append(new Table("t", rows.schema(), List.of())));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "submit @job.jar io.rondo.tests.processes.CopyDaysTest$Load @in @out jdbc:sqlite:@a.db, recover @out",
+        "copy @in jdbc:sqlite:@a.db --as t --incremental @p, copy @in jdbc:sqlite:@a.db --as t --incremental @p"
+    })
+    void aRunIsFinishedAfterItsFilesHaveGone(String killed, String next) throws Exception {
+        Path file =
+                Files.writeString(Files.createDirectory(directory.resolve("in")).resolve("a.csv"), "id,n\n1,2\n");
+        new JarOutputStream(Files.newOutputStream(directory.resolve("job.jar")), new Manifest()).close();
+        assertTrue(kill("RUN_DECIDED", killed.replace("@", directory + "/")));
+        Files.delete(file);
+        Commands.run(0, next.replace("@", directory + "/"));
+        assertEquals(List.of("2"), Clients.sqlite(directory.resolve("a.db"), "SELECT n FROM t;"));
+    }
+
     private String catalog() {
         return "jdbc:sqlite:" + directory.resolve("catalog.db");
     }
@@ -234,7 +272,7 @@ class CopyDaysTest {
 
     /** Returns false if the run ends before its fault point. */
     private boolean kill(String point) throws Exception {
-        return kill(point, daily());
+        return kill(point, "copy " + daily());
     }
 
     private boolean kill(String point, String words) throws Exception {

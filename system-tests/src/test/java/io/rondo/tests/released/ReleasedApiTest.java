@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** The classes and members that programs use stay as they were released. */
-class ReleasedApiTest {
+public class ReleasedApiTest {
     /** What users import. The types that these expose are listed too. */
     private static final Pattern PUBLIC = Pattern.compile("io\\.rondo\\.(api\\..*"
             + "|(client|formats|formats\\.row|iceberg|jdbc|mapreduce|minicluster|minicluster\\.junit|testing\\.driver)\\.[A-Z].*"
-            + "|formats\\.table\\.(Row|Rows|Schema|Table|Tables)"
+            + "|formats\\.table\\.(Location|Row|Rows|Schema|Table|Tables)"
             + "|dfs\\.hadoop\\.(RondoFileSystem|RondoFileSystemWithLeases|RondoFs))");
 
     /** Seams between Rondo's own modules. */
@@ -59,6 +59,10 @@ class ReleasedApiTest {
         assertFalse(offered.has(Window.Kind.class.getCanonicalName()));
         assertFalse(offered.toString().contains("startOnKeptPort"));
         assertFalse(offered.toString().contains(".protocol."));
+    }
+
+    public static boolean isPublicApi(Class<?> type) {
+        return PUBLIC.matcher(type.getNestHost().getName()).matches() && !isInternal(type);
     }
 
     private Listing offered(List<Class<?>> roots) {

@@ -21,6 +21,7 @@ import io.rondo.formats.table.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -215,6 +216,18 @@ class RowsTest {
                 }
             });
             return rows;
+        }));
+    }
+
+    @Test
+    void schemasAreEqualByWhatTheyShow() throws Exception {
+        input("id,day\n1,13/01/2024\n2,01/02/2024\n");
+        Schema declared = Schema.EMPTY.with("id", Long.class).with("day", LocalDate.class);
+        assertEquals(List.of("{id:2,day:2024-02-01}"), run("0", (plan, rows) -> {
+            assertEquals(declared, rows.schema());
+            Rows first = Rows.of(rows.dataset(), declared)
+                    .filter(row -> row.get("id").equals(1L));
+            return Rows.of(rows.keyBy(List.of("day")).antiJoin(first.keyBy(List.of("day"))));
         }));
     }
 }

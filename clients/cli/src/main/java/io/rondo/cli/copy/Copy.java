@@ -7,8 +7,6 @@ import io.rondo.api.Input;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.io.Origin;
-import io.rondo.engine.recorded.Plans;
-import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Rows;
 import io.rondo.formats.table.Table;
@@ -38,14 +36,7 @@ public final class Copy implements Program {
                 args.get(0), args.get(1), List.copyOf(args.words().subList(3, args.size())));
         var steps = new Steps(plan.name("copy"), given, given.source(), given.target());
         int number = 0;
-        List<Transfer> transfers = PackedTransfers.unpack(args.get(2));
-        if (transfers.stream().noneMatch(transfer -> transfer.action().isIncremental())) {
-            given.one("incremental").ifPresent(path -> Plans.unusedPosition(plan, path));
-        }
-        if (steps.source().isPresent() && given.has("append")) {
-            Plans.appendOnce(plan);
-        }
-        for (Transfer transfer : transfers) {
+        for (Transfer transfer : PackedTransfers.unpack(args.get(2))) {
             steps.add(transfer, Integer.toString(number++));
         }
     }
@@ -77,7 +68,7 @@ public final class Copy implements Program {
             Optional<String> position =
                     given.one("incremental").filter(any -> transfer.action().isIncremental());
             if (source.isEmpty()) {
-                Input<Long, Row> files = FileTable.input(given.from(), table);
+                Input<Long, Row> files = Rows.input(given.from(), table);
                 return position.map(files::incremental).orElse(files);
             }
             return position.isPresent()
@@ -85,6 +76,7 @@ public final class Copy implements Program {
                     : source.get().read(table);
         }
 
+        /** They must not depend on the changed rows: the planner reads a source again only if its rows pass one by one. */
         private Dataset<?, Row> deletedKeys(Transfer transfer) {
             Table keys = transfer.table()
                     .withSchema(

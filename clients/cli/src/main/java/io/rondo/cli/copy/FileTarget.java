@@ -1,8 +1,8 @@
 package io.rondo.cli.copy;
 
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.Output;
 import io.rondo.api.SaveMode;
-import io.rondo.command.Command.UsageException;
 import io.rondo.formats.Avro;
 import io.rondo.formats.Csv;
 import io.rondo.formats.Json;
@@ -34,7 +34,7 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
         Matcher suffix = SUFFIX.matcher(given.to().toLowerCase(Locale.ROOT));
         Optional<String> format = given.one("format");
         if (given.to().matches("(?is).*\\.(avro|parquet)\\.(gz|bz2|zst)")) {
-            throw new UsageException("Avro and Parquet are compressed inside. Leave out the last suffix.", null);
+            throw new IllegalPlan("Avro and Parquet are compressed inside. Leave out the last suffix.");
         }
         return suffix.find()
                 ? new FileTarget(
@@ -64,6 +64,10 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
                         .withPrefix("~")
                         .withUpperCase()
                         .formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
+    }
+
+    boolean keepsNanos() {
+        return !format.equals("parquet") && !format.equals("avro");
     }
 
     void write(Rows rows, Transfer transfer) {
@@ -96,10 +100,8 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
             case "avro" -> Avro.rows(path);
             case "parquet" -> Parquet.rows(path);
             default ->
-                throw new UsageException(
-                        "Files are written as csv, tsv, json, avro or parquet, not as " + format
-                                + ". A database is named by its URL, such as jdbc:sqlite:shop.db.",
-                        null);
+                throw new IllegalPlan("Files are written as csv, tsv, json, avro or parquet, not as " + format
+                        + ". A database is named by its URL, such as jdbc:sqlite:shop.db.");
         };
     }
 }

@@ -15,7 +15,7 @@ import java.util.jar.JarOutputStream;
 public final class PackedTransfers {
     private static final int MAX_ARGUMENT = 4_000;
 
-    /** No packed text has a dot. */
+    /** Every packed text has a comma. */
     private static final String RESOURCE = "rondo-copy.transfers";
 
     private final String text;

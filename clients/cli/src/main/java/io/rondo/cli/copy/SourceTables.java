@@ -1,14 +1,20 @@
 package io.rondo.cli.copy;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.error.RondoException;
 import io.rondo.command.Command.UsageException;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.table.FileTable;
+import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Schema;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,10 +32,16 @@ import java.util.stream.Stream;
 record SourceTables(CopyArguments given) {
     private static final Pattern DECIMAL = Pattern.compile("(?i)(?:big)?decimal\\((\\d{1,4}), ?(\\d{1,4})\\)");
 
+    private static final Set<Class<?>> WITH_NANOS = Set.of(Instant.class, LocalDateTime.class, LocalTime.class);
+
     List<Table> find(Map<String, String> settings) throws Exception {
         Optional<Tables> source = given.source();
         List<Table> tables = new ArrayList<>(
                 source.isPresent() ? source.get().describe(chosen(source.get().names())) : List.of(ofFiles(settings)));
+        if (!given.from().startsWith(Location.JDBC)
+                && (Location.isAddress(given.to()) || !FileTarget.of(given).keepsNanos())) {
+            tables.replaceAll(table -> table.withSchema(Shapes.lossless(table.schema(), WITH_NANOS::contains)));
+        }
         given.pairs("type").forEach((column, type) -> {
             if (column.equals("*")) {
                 tables.replaceAll(table -> table.withSchema(allRetyped(table.schema(), type)));
@@ -50,7 +62,34 @@ record SourceTables(CopyArguments given) {
                 given.one("from-format").map(word -> FileFormat.valueOf(word.toUpperCase(Locale.ROOT))),
                 given.one("sample").stream().mapToInt(Integer::parseInt).findFirst(),
                 given.one("sheet").orElse(""),
-                settings);
+                settings,
+                this::tell);
+    }
+
+    private void tell(Note note) {
+        Set<String> typed = given.pairs("type").keySet();
+        if (note.textColumn().isEmpty()) {
+            note.tell();
+        } else if (!typed.contains("*") && !typed.contains(note.textColumn().get())) {
+            boolean appends = given.has("append") || given.has("incremental");
+            (appends ? Note.warning(note.text() + " Without --type, it may have another type in other runs.") : note)
+                    .tell();
+        }
+    }
+
+    /** The planner decides whether a path may match nothing. */
+    boolean isEmptyInbox(Map<String, String> settings) throws IOException {
+        if (!given.has("incremental") || Location.isAddress(given.from())) {
+            return false;
+        }
+        try {
+            return FileTable.files(given.from(), settings).isEmpty();
+        } catch (RondoException e) {
+            if (e.code().equals("input-missing") && !given.from().contains(",")) {
+                return true;
+            }
+            throw e;
+        }
     }
 
     /** A name without a star need not be among the tables, since it may be a view's. */
@@ -110,6 +149,10 @@ record SourceTables(CopyArguments given) {
     }
 
     private static Schema retyped(Schema schema, String column, String type) {
+        String[] parts = type.split(":", 2);
+        if (parts.length == 2) {
+            return retyped(schema, column, parts[0]).withPattern(column, parts[1]);
+        }
         Matcher decimal = DECIMAL.matcher(type);
         if (decimal.matches()) {
             return schema.withDecimal(column, Integer.parseInt(decimal.group(1)), Integer.parseInt(decimal.group(2)));

@@ -3,11 +3,13 @@ package io.rondo.cli.copy;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.cli.copy.Transfer.Action;
 import io.rondo.command.Command.UsageException;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.planned.position.Position;
 import io.rondo.engine.planned.stage.JobLimits;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Table;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
 /** Looks at a copy's source and target, and decides what to do with each table. It changes nothing. */
@@ -43,21 +46,45 @@ public final class Survey {
         this.target = given.target();
     }
 
+    /**
+     * What a copy is to do.
+     *
+     * @param isIdle whether an inbox is empty. Its job is planned all the same, to finish dead runs, but has no true columns.
+     */
+    public record Result(List<Transfer> transfers, boolean isIdle) {
+        /** Those that the job needs besides the user's. */
+        public Map<String, String> settings(CopyArguments given) {
+            if (isIdle) {
+                return Map.of(JobPlan.ONLY_RECOVERS, "true");
+            } else if (given.has("append") && Location.isAddress(given.from())) {
+                return Map.of(JobPlan.APPENDS_ONCE, "true");
+            }
+            return given.one("incremental")
+                    .filter(any -> transfers.stream()
+                            .noneMatch(transfer -> transfer.action().isIncremental()))
+                    .map(path -> Map.of(JobPlan.UNUSED_POSITION, path))
+                    .orElse(Map.of());
+        }
+    }
+
     /** @param settings those of the job, whose storages this thread uses */
-    public static List<Transfer> of(CopyArguments given, Map<String, String> settings) {
+    public static Result of(CopyArguments given, Map<String, String> settings) {
         var survey = new Survey(given);
-        List<Table> tables = asking(
-                "input-unreadable",
-                "Cannot read " + given.source().map(Object::toString).orElse(given.from()),
-                () -> new SourceTables(given).find(settings));
-        return asking(
+        String unreadable =
+                "Cannot read " + given.source().map(Object::toString).orElse(given.from());
+        var source = new SourceTables(given);
+        boolean isIdle = orRefuse("input-unreadable", unreadable, () -> source.isEmptyInbox(settings));
+        List<Table> tables = isIdle
+                ? List.of(FileTable.placeholder(given.from()))
+                : orRefuse("input-unreadable", unreadable, () -> source.find(settings));
+        return orRefuse(
                 "output-unusable",
                 "Cannot write " + survey.target.map(Object::toString).orElse(given.to()),
-                () -> survey.transfers(tables));
+                () -> new Result(survey.transfers(tables), isIdle));
     }
 
     /** Makes a user's error of another system's failure. */
-    public static <T> T asking(String code, String problem, Callable<T> question) {
+    public static <T> T orRefuse(String code, String problem, Callable<T> question) {
         try {
             return question.call();
         } catch (RondoException | UsageException e) {
@@ -152,7 +179,7 @@ public final class Survey {
             action = !given.has("rising")
                     ? Action.APPEND_NEW
                     : rising.isPresent() && !given.source().orElseThrow().hasNulls(table.name(), rising.get())
-                            ? change(table, name)
+                            ? upsertOrReplace(table, name)
                             : Action.REPLACE;
         } else if (given.has("overwrite") || given.has("append")) {
             action = given.has("append") ? Action.APPEND : Action.REPLACE;
@@ -167,7 +194,7 @@ public final class Survey {
     }
 
     /** Replacing a table stands in wherever an upsert cannot work. */
-    private Action change(Table table, String name) throws Exception {
+    private Action upsertOrReplace(Table table, String name) throws Exception {
         if (table.key().isEmpty()
                 || table.key().stream().map(table.schema()::typeOf).anyMatch(UNFIT_KEYS::contains)
                 || (present.contains(name)
@@ -182,8 +209,22 @@ public final class Survey {
         return spareStages < 0 ? Action.REPLACE : Action.UPSERT_AND_DELETE;
     }
 
-    private static boolean hasKeyOf(Table table, Table copy) {
-        return table.key().stream()
-                .allMatch(column -> copy.schema().names().stream().anyMatch(column::equalsIgnoreCase));
+    private boolean hasKeyOf(Table table, Table copy) {
+        if (given.to().startsWith(Location.JDBC)
+                && !copy.key().isEmpty()
+                && !inAnyCase(copy.key()).equals(inAnyCase(table.key()))) {
+            Warnings.give(
+                    "The table " + copy.name() + " has the primary key (" + String.join(", ", copy.key())
+                            + "), and its source (" + String.join(", ", table.key())
+                            + "). So each run replaces its rows, and fails if they do not fit that key. Give it the source's key, or drop it to have it copied anew.");
+            return false;
+        }
+        return inAnyCase(copy.schema().names()).containsAll(table.key());
+    }
+
+    private static Set<String> inAnyCase(List<String> names) {
+        Set<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        all.addAll(names);
+        return all;
     }
 }

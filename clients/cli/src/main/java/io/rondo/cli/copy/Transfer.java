@@ -1,10 +1,16 @@
 package io.rondo.cli.copy;
 
 import io.rondo.formats.table.Table;
-import io.rondo.formats.table.TableText;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a copy does with one table.
@@ -33,23 +39,29 @@ public record Transfer(Table table, String target, Action action, Optional<Strin
         }
     }
 
+    /** Words with commas between them: one for all tables, and three for each transfer. */
     static String pack(List<Transfer> all) {
-        var out = new TableText.Writer();
-        return out.list(
-                        all,
-                        one -> out.add(one.table)
-                                .word(one.target)
-                                .word(one.action)
-                                .list(one.rising.stream().toList(), out::word))
-                .text();
+        return all.stream()
+                .flatMap(one -> Stream.of(one.target, one.action.name(), one.rising.orElse("")))
+                .map(word -> URLEncoder.encode(word, StandardCharsets.UTF_8))
+                .collect(Collectors.joining(
+                        ",", Table.encode(all.stream().map(Transfer::table).toList()) + ",", ""));
     }
 
     static List<Transfer> unpack(String text) {
-        var in = new TableText.Reader(text);
-        return in.list(() -> new Transfer(
-                in.table(),
-                in.word(),
-                Action.valueOf(in.word()),
-                in.list(in::word).stream().findFirst()));
+        String[] parts = text.split(",", -1);
+        Iterator<String> words = Stream.of(parts)
+                .skip(1)
+                .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
+                .iterator();
+        List<Transfer> all = new ArrayList<>();
+        for (Table table : Table.decode(parts[0])) {
+            all.add(new Transfer(
+                    table,
+                    words.next(),
+                    Action.valueOf(words.next()),
+                    Optional.of(words.next()).filter(column -> !column.isEmpty())));
+        }
+        return all;
     }
 }

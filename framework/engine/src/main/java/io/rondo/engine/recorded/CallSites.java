@@ -15,7 +15,7 @@ final class CallSites {
             Pattern.compile("(java|io\\.rondo\\.(api|engine|formats\\.table))\\..*|io\\.rondo\\.client\\.[^.]*");
 
     /** The other classes that may refuse what a program gives them. */
-    private static final String REFUSING = "(jdk|io\\.rondo\\.(formats|plan|kryo|jdbc|iceberg))\\..*";
+    private static final String REFUSING = "(jdk|io\\.rondo\\.(formats|plan|kryo|jdbc|iceberg|cli\\.copy))\\..*";
 
     private CallSites() {}
 

@@ -94,22 +94,8 @@ public final class Plans {
      * @param finder is given the job's settings
      */
     public static String atSubmission(Plan plan, String subject, Function<Map<String, String>, String> finder) {
-        String key = "rondo.fixed." + UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8));
+        String key = JobPlan.FOUND_AT_SUBMISSION + UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8));
         return plan instanceof PlanRecorder recorder ? recorder.fixed(key, finder) : finder.apply(Map.of());
-    }
-
-    /** See {@link JobPlan#APPENDS_ONCE}. */
-    public static void appendOnce(Plan plan) {
-        if (plan instanceof PlanRecorder recorder) {
-            recorder.fixed(JobPlan.APPENDS_ONCE, settings -> "true");
-        }
-    }
-
-    /** See {@link JobPlan#UNUSED_POSITION}. */
-    public static void unusedPosition(Plan plan, String path) {
-        if (plan instanceof PlanRecorder recorder) {
-            recorder.fixed(JobPlan.UNUSED_POSITION, settings -> path);
-        }
     }
 
     /** As {@link Plan#name}, but the engine's plan may have a name already. */

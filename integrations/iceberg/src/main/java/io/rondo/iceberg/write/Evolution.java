@@ -103,7 +103,9 @@ final class Evolution {
 
     private static void requireThat(boolean possible, String otherwise) {
         if (!possible) {
-            throw new IllegalPlan(otherwise + " Overwrite the table once with all rows of its source.");
+            throw new IllegalPlan(
+                    otherwise
+                            + " Overwrite the table once with all rows of its source. For bin/copy, give --overwrite in place of --incremental, --rising and --deletes.");
         }
     }
 

@@ -133,8 +133,9 @@ final class NewTable {
 
     private static Type decimal(ScalarType type, String path) {
         if (type.precision() > MAX_PRECISION) {
-            throw new IllegalPlan("The column " + path + " would have " + type.precision()
-                    + " digits, and Iceberg allows " + MAX_PRECISION + ". Choose fewer with @Decimal.");
+            throw new IllegalPlan(
+                    "The column " + path + " would have " + type.precision() + " digits, and Iceberg allows "
+                            + MAX_PRECISION + ". Choose fewer with @Decimal, or with --type in bin/copy.");
         }
         return Types.DecimalType.of(type.precision(), type.scale());
     }

@@ -1,8 +1,10 @@
 package io.rondo.engine.executed.connector;
 
+import io.rondo.base.integration.Integrations;
 import io.rondo.base.lifecycle.BoundedWait;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.Json;
+import io.rondo.base.text.ShellWords;
 import io.rondo.base.time.Backoff;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -28,6 +30,16 @@ public final class Connectors {
         try (wait) {
             Thread.sleep(PAUSES.millis(failures));
         }
+    }
+
+    /** As {@link ShellWords#quoted}. */
+    public static String shellWord(String word) {
+        return ShellWords.quoted(word);
+    }
+
+    /** A loader that also finds the installed integrations. */
+    public static ClassLoader withIntegrations(ClassLoader loader) {
+        return Integrations.installed().extend(loader);
     }
 
     /** As {@link Json#quoteForUtf8}. */

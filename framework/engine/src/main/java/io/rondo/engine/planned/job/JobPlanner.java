@@ -149,7 +149,7 @@ public final class JobPlanner {
         JobPlan plan = define(request);
         InputSplitter splitter = splitter(request);
         Increments increments = increments(plan, request);
-        boolean recovered = defined(plan, increments.uris(), listener);
+        boolean recovered = defined(plan, request, increments.uris(), listener);
         List<String> inputs =
                 plan.inputs().stream().flatMap(input -> uris(input).stream()).toList();
         List<ReplacedInput> replaced = replacedInputs(plan, request.mode(), inputs); // before any listing
@@ -158,6 +158,10 @@ public final class JobPlanner {
             checkWarnings.run();
             listener.nothingNew();
         });
+        if (request.settings().containsKey(JobPlan.ONLY_RECOVERS)) {
+            listener.nothingNew();
+            throw new NothingNew(plan.name(), "Nothing was new when the run began, so no job has run.", List.of());
+        }
         List<PlannedOutput> outputs = outputs(plan, request.mode(), writable, recovered);
         increments.outputs().forEach(writable.andThen(outputs::add));
         if (outputs.isEmpty()) {
@@ -454,7 +458,7 @@ public final class JobPlanner {
     }
 
     /** Checks where the outputs are, and returns what the listener says of them. */
-    private boolean defined(JobPlan plan, List<String> positions, PlanningListener listener) {
+    private boolean defined(JobPlan plan, JobRequest request, List<String> positions, PlanningListener listener) {
         List<String> directories = Stream.concat(plan.outputPaths().stream().map(paths::outputUri), positions.stream())
                 .toList();
         OutputLocations.requireSeparate(directories);
@@ -468,8 +472,8 @@ public final class JobPlanner {
         if (!positions.isEmpty()) {
             listener.incremental(positions);
         }
-        Stream<String> unused =
-                Stream.ofNullable(plan.fixed().get(JobPlan.UNUSED_POSITION)).map(paths::outputUri);
+        Stream<String> unused = Stream.ofNullable(request.settings().get(JobPlan.UNUSED_POSITION))
+                .map(paths::outputUri);
         return listener.defined(
                 plan, Stream.concat(directories.stream(), unused).toList());
     }

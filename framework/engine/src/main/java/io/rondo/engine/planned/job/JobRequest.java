@@ -84,7 +84,7 @@ public record JobRequest(
                 user);
     }
 
-    private JobRequest withSettings(Map<String, String> others) {
+    public JobRequest withSettings(Map<String, String> others) {
         return new JobRequest(program, jars, arguments, libraries, files, others, mode, splitBytes, reducers, user);
     }
 }

@@ -27,10 +27,16 @@ public record JobPlan(
     /** The key under which the client gives tasks the start time, among the job's settings. */
     public static final String START_TIME = "rondo.start-time";
 
-    /** The fixed setting with the path of a position that other runs of the job use, and whose dead runs this one recovers. */
+    /** The setting of an incremental job that must not run, since its client has found no input to describe. */
+    public static final String ONLY_RECOVERS = "rondo.only-recovers";
+
+    /** Begins the keys of what the client has found out for the program, such as the columns of a source. */
+    public static final String FOUND_AT_SUBMISSION = "rondo.fixed.";
+
+    /** The setting with the path of a position that other runs of the job use, and whose dead runs this one recovers. */
     public static final String UNUSED_POSITION = "rondo.unused-position";
 
-    /** The fixed setting of a job that is refused if it could append the rows of a recovered run again. */
+    /** The setting of a job that is refused if it could append the rows of a recovered run again. */
     public static final String APPENDS_ONCE = "rondo.appends-once";
 
     public JobPlan {

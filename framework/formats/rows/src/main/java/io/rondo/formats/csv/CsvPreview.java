@@ -3,6 +3,7 @@ package io.rondo.formats.csv;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.csv.CsvHead.Row;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.row.NumberStyle;
 import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
@@ -30,11 +31,9 @@ public record CsvPreview(
         List<String> names,
         List<List<String>> rows,
         int badRows,
-        List<String> warnings,
+        List<Note> warnings,
         NumberStyle numbers,
         boolean complete) {
-    /** Ends a warning on lines that are left out, and that only a person can tell from rows. */
-    public static final String MAY_BE_ROWS = "since some of them look like rows";
 
     /** More than the usual sample: these are read as far as memory allows. */
     private static final int MANY_ROWS = 25_000;
@@ -60,12 +59,13 @@ public record CsvPreview(
 
     /** @param earlier the notes on options that an earlier look at the file has added */
     private static CsvPreview of(
-            InputFile file, FileSlice whole, CsvOptions given, boolean hasHeader, int maxRows, List<String> earlier)
+            InputFile file, FileSlice whole, CsvOptions given, boolean hasHeader, int maxRows, List<Note> earlier)
             throws IOException {
         try (var source = new CsvSource(file, whole)) {
             var head = new CsvHead(source.head(given), source.charset());
-            List<String> notes = new ArrayList<>(earlier);
-            CsvTable table = TableGuess.of(head, given, DialectSearch.begin(head, given), hasHeader, notes::add);
+            List<Note> notes = new ArrayList<>(earlier);
+            CsvTable table = TableGuess.of(
+                    head, given, DialectSearch.begin(head, given), hasHeader, HeaderEvidence.OF_TEXT, notes::add);
             CsvDialect dialect = DialectSearch.complete(head, given, table);
             int bytes = Math.max(
                     CsvHead.SURVEY_BYTES,
@@ -76,7 +76,7 @@ public record CsvPreview(
             var sorted = new SampledRows(head, table, dialect, found, complete);
             Optional<SampledRows.Remedy> remedy = sorted.remedy(complete);
             if (remedy.isPresent()) {
-                List<String> all = new ArrayList<>(earlier);
+                List<Note> all = new ArrayList<>(earlier);
                 all.add(remedy.get().note());
                 return of(file, whole, remedy.get().options(), hasHeader, maxRows, all);
             }
@@ -92,7 +92,8 @@ public record CsvPreview(
             if (width > 1 && !given.gives(CsvOption.SKIP_EMPTY_ROWS) && hasRowOfDelimiters(head, table, found)) {
                 needed = needed.withoutEmptyRows();
                 notes.add(
-                        "rows of nothing but delimiters are left out. Without withoutEmptyRows(), a record of no primitives reads them as nulls");
+                        Note.warning(
+                                "rows of nothing but delimiters are left out. To read them as nulls, use -D rondo.csv=skip-empty-rows=false"));
             }
             return new CsvPreview(
                     describe(

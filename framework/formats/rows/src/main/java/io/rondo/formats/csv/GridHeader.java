@@ -1,5 +1,6 @@
 package io.rondo.formats.csv;
 
+import io.rondo.formats.file.Note;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import java.io.ByteArrayInputStream;
@@ -7,6 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.SortedMap;
@@ -53,10 +56,14 @@ public final class GridHeader {
      * @param notes is told, in clauses, what is in doubt or left out
      */
     public static GridHeader guess(
-            SortedMap<Integer, List<String>> rows, GridOptions options, boolean hasHeader, Consumer<String> notes)
+            SortedMap<Integer, List<String>> rows,
+            GridOptions options,
+            boolean hasHeader,
+            HeaderEvidence evidence,
+            Consumer<Note> notes)
             throws IOException {
         CsvHead head = head(rows);
-        return new GridHeader(head, TableGuess.of(head, ofLines(options), SYNTAX, hasHeader, notes));
+        return new GridHeader(head, TableGuess.of(head, ofLines(options), SYNTAX, hasHeader, evidence, notes));
     }
 
     private static CsvOptions ofLines(GridOptions options) {
@@ -116,9 +123,11 @@ public final class GridHeader {
         return header.names();
     }
 
-    /** The same, with numbers for those that are repeated or missing. */
-    public List<String> distinctNames() {
-        return ColumnNames.numbered(names());
+    /** The same for at least so many columns, with numbers for the names that are repeated or missing. */
+    public List<String> distinctNames(int width) {
+        List<String> all = new ArrayList<>(names());
+        all.addAll(Collections.nCopies(Math.max(0, width - all.size()), ""));
+        return ColumnNames.numbered(all);
     }
 
     /** The column of a record's field; -1 if the table lacks it. */

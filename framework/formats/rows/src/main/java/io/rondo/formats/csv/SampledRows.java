@@ -1,6 +1,7 @@
 package io.rondo.formats.csv;
 
 import io.rondo.formats.csv.CsvHead.Row;
+import io.rondo.formats.file.Note;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class SampledRows {
     private final int width;
 
     /** Options with which the file is worth another look, and a clause on why. */
-    record Remedy(CsvOptions options, String note) {}
+    record Remedy(CsvOptions options, Note note) {}
 
     SampledRows(CsvHead head, CsvTable table, CsvDialect dialect, List<Row> all, boolean complete) {
         this.head = head;
@@ -96,28 +97,30 @@ final class SampledRows {
         if (charset.isPresent()) {
             return Optional.of(new Remedy(
                     options.withCharset(Charset.forName(charset.get())),
-                    "the text is not UTF-8, and seems to be " + charset.get()
-                            + ". If letters look wrong, it is in another character set. " + NAME_CHARSET));
+                    Note.warning("the text is not UTF-8, and seems to be " + charset.get()
+                            + ". If letters look wrong, it is in another character set. " + NAME_CHARSET)));
         }
         Optional<String> delimiter = options.gives(CsvOption.DELIMITER) ? Optional.empty() : longDelimiter();
         if (delimiter.isPresent()) {
             return Optional.of(
                     new Remedy(
                             options.withDelimiter(delimiter.get()),
-                            "each line has " + delimiter.get()
-                                    + " equally often, so that is taken for the delimiter. Name another as in -D rondo.csv=delimiter=comma"));
+                            Note.notice(
+                                    "each line has " + delimiter.get()
+                                            + " equally often, so that is taken for the delimiter. Name another as in -D rondo.csv=delimiter=comma")));
         }
         if (options.leavesQuoteOpen() && hasTextInQuotes()) {
             return Optional.of(new Remedy(
                     options.withoutQuotes(),
-                    "quotes are taken as text, as they are in " + lineOf(bad.get(0))
-                            + ". If they enclose fields, use -D rondo.csv=quote=double"));
+                    Note.notice("quotes are taken as text, as they are in " + lineOf(bad.get(0))
+                            + ". If they enclose fields, use -D rondo.csv=quote=double")));
         } else if (!options.gives(CsvOption.SHORT_ROWS) && lacksLastFieldMostly()) {
             return Optional.of(
                     new Remedy(
                             options.withShortRows(),
-                            "most rows lack the last field, as " + lineOf(bad.get(0))
-                                    + " does, and it is read as null. If they lack another, use -D rondo.csv=short-rows=false"));
+                            Note.warning(
+                                    "most rows lack the last field, as " + lineOf(bad.get(0))
+                                            + " does, and it is read as null. If they lack another, use -D rondo.csv=short-rows=false")));
         }
         int lines = complete && !options.gives(CsvOption.FOOTER) ? footerLines() : 0;
         if (lines == 0) {
@@ -126,8 +129,9 @@ final class SampledRows {
         return Optional.of(
                 new Remedy(
                         options.withFooterLines(lines),
-                        lineOf(bad.get(0))
-                                + " and what follows it are left out as a footer. If those are rows, use -D rondo.csv='footer=0 short-rows'"));
+                        Note.warning(
+                                lineOf(bad.get(0))
+                                        + " and what follows it are left out as a footer. If those are rows, use -D rondo.csv='footer=0 short-rows'")));
     }
 
     /** Most files with tabs have no quoting, which the first rows need not show. */
@@ -195,7 +199,7 @@ final class SampledRows {
     }
 
     /** Gives clauses on what is renamed or left out, and on the first lines that a job would fail at. */
-    void explain(Consumer<String> notes) {
+    void explain(Consumer<Note> notes) {
         List<String> given = table.header().names();
         List<String> names = names();
         List<String> numbered = IntStream.range(0, width)
@@ -203,24 +207,27 @@ final class SampledRows {
                 .mapToObj(names::get)
                 .toList();
         if (!numbered.isEmpty()) {
-            notes.accept("columns with a repeated name or none are numbered, as "
-                    + CsvSetting.literal(numbered.get(0), '"') + " is");
+            notes.accept(Note.notice("columns with a repeated name or none are numbered, as "
+                    + CsvSetting.literal(numbered.get(0), '"') + " is"));
         }
-        comments.stream().limit(1).forEach(row -> notes.accept("comments such as " + lineOf(row) + " are left out"));
+        comments.stream()
+                .limit(1)
+                .forEach(row -> notes.accept(Note.warning("comments such as " + lineOf(row) + " are left out")));
         repeatedHeaders.stream()
                 .limit(1)
-                .forEach(row -> notes.accept("repeats of the header, such as " + lineOf(row) + ", are left out"));
-        bad.stream().limit(1).forEach(row -> notes.accept(lineOf(row) + " " + problemOf(row)));
+                .forEach(row ->
+                        notes.accept(Note.warning("repeats of the header, such as " + lineOf(row) + ", are left out")));
+        bad.stream().limit(1).forEach(row -> notes.accept(Note.notice(lineOf(row) + " " + problemOf(row))));
         Optional<Row> undecodable = all.stream().filter(head::isUndecodable).findFirst();
         if (undecodable.isPresent()) {
-            notes.accept(
+            notes.accept(Note.notice(
                     lineOf(undecodable.get()) + " is damaged or in another character set, so a job cannot read it. "
-                            + head.latinCharsets().orElse(NAME_CHARSET));
+                            + head.latinCharsets().orElse(NAME_CHARSET)));
         } else if (!dialect.options().gives(CsvOption.CHARSET)
                 && head.charsetName().equals("Windows-1252")) {
-            notes.accept(
+            notes.accept(Note.warning(
                     "the text is not UTF-8, and is read as Windows-1252. If letters look wrong, it is in another character set. "
-                            + head.latinCharsets().orElse(NAME_CHARSET));
+                            + head.latinCharsets().orElse(NAME_CHARSET)));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.rondo.formats.csv;
 
 import io.rondo.formats.csv.CsvHead.Row;
+import io.rondo.formats.file.Note;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,7 +78,12 @@ final class TableGuess {
      * @param notes is told, in clauses, what is in doubt or left out
      */
     static CsvTable of(
-            CsvHead head, CsvOptions options, List<CsvSyntax> syntaxes, boolean hasHeader, Consumer<String> notes)
+            CsvHead head,
+            CsvOptions options,
+            List<CsvSyntax> syntaxes,
+            boolean hasHeader,
+            HeaderEvidence evidence,
+            Consumer<Note> notes)
             throws IOException {
         Shape best = bestShape(head, syntaxes);
         CsvTable table = table(head, options, syntaxes.size() > 1, best, hasHeader);
@@ -85,24 +91,27 @@ final class TableGuess {
             return table;
         }
         int start = table.names() == null ? table.firstRow() : table.names().start();
-        long line = head.linesBefore(start) + 1;
+        int line = Math.toIntExact(head.linesBefore(start) + 1);
         if (best.rows().get(0).start() < start) {
-            boolean inDoubt = best.rows().stream().anyMatch(row -> row.start() < start && looksLikeData(row));
+            boolean inDoubt = best.rows().stream().anyMatch(row -> row.start() < start && looksLikeData(row))
+                    || evidence.hasRowsAbove(line, options.header() && table.names() == null);
+            String above = "the lines above line " + line;
             notes.accept(
-                    "the lines above line " + line + " are left out as a title. If the table begins earlier, give the"
-                            + " number of lines above it, as in -D rondo.csv=skip=0"
-                            + (inDoubt
-                                    ? ". Otherwise confirm it with skip=" + (line - 1) + ", " + CsvPreview.MAY_BE_ROWS
-                                    : ""));
+                    inDoubt
+                            ? Note.refusal(above
+                                    + " may be a title or a part of the table. To have them left out, use -D rondo.csv=skip="
+                                    + (line - 1) + ". " + evidence.wayToEarlierLines())
+                            : Note.warning(above + " are left out as a title. " + evidence.wayToEarlierLines()));
         }
         if (options.header() && table.names() == null) {
             notes.accept(
-                    "line " + line
-                            + " is taken for a row, and not for a header. If it names the columns, use -D rondo.csv=header=true");
+                    Note.notice(
+                            "line " + line
+                                    + " is taken for a row, and not for a header. If it names the columns, use -D rondo.csv=header=true"));
         } else if (options.header() && !hasHeader && isInDoubt(head.row(best.syntax(), start), best.rows())) {
-            notes.accept(
-                    "line " + line
-                            + " is taken for the header, although little sets it apart. If it is a row, use -D rondo.csv=header=false");
+            String doubt = "line " + line
+                    + " is taken for the header, although little sets it apart. If it is a row, use -D rondo.csv=header=false, and otherwise -D rondo.csv=header=true";
+            evidence.doubtAbout(line).ifPresent(level -> notes.accept(new Note(level, doubt)));
         }
         return table.names() == null || options.isOn(CsvOption.LONG_ROWS)
                 ? table
@@ -114,7 +123,7 @@ final class TableGuess {
     }
 
     /** Adds the columns that most rows have beyond the header, if any of those rows has a value there. */
-    private static CsvTable withUnnamedFields(CsvHead head, CsvTable table, Consumer<String> notes) throws IOException {
+    private static CsvTable withUnnamedFields(CsvHead head, CsvTable table, Consumer<Note> notes) throws IOException {
         List<Row> rows = head.sample(table.syntax(), table.firstRow());
         int named = table.header().width();
         int width = rows.isEmpty()
@@ -131,17 +140,17 @@ final class TableGuess {
         if (width == named + 1 && hasNamesOfRows(table.names(), usual)) {
             names = ColumnNames.numbered(names);
             names.add(0, ColumnNames.OF_ROW_NAMES);
-            notes.accept(
+            notes.accept(Note.warning(
                     "the rows have one field more than the header. It is taken to be the first, as R writes it. If it is"
                             + " the last, rename " + ColumnNames.OF_ROW_NAMES + " to " + last
-                            + ", and check the types");
+                            + ", and check the types"));
         } else {
             IntStream.rangeClosed(named + 1, width)
                     .mapToObj(ColumnNames::atPlace)
                     .forEach(names::add);
-            notes.accept("the rows have more fields than the header, and " + last
+            notes.accept(Note.warning("the rows have more fields than the header, and " + last
                     + " is the first without a name. If the" + " header lacks its first name instead, rename it to "
-                    + ColumnNames.OF_ROW_NAMES + ", and check the types");
+                    + ColumnNames.OF_ROW_NAMES + ", and check the types"));
         }
         return new CsvTable(table.syntax(), CsvHeader.of(names), table.names(), table.firstRow());
     }

@@ -5,6 +5,7 @@ import io.rondo.api.io.InputFile;
 import io.rondo.formats.Csv;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.csv.CsvPreview;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.shape.Shape;
 import java.io.IOException;
@@ -14,8 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** The columns of CSV files. */
 class CsvColumns extends GuessedSample<List<String>> {
@@ -28,7 +29,11 @@ class CsvColumns extends GuessedSample<List<String>> {
     private final Map<String, Integer> filesWith = new HashMap<>();
     private int files;
     private int widest;
-    private List<String> warnings = List.of();
+    private final List<Note> remarks = new ArrayList<>();
+
+    /** Each is told of the first file that has it. */
+    private final Set<Note> clauses = new HashSet<>();
+
     private CsvPreview first;
     private CsvPreview current;
     private String currentUri;
@@ -44,11 +49,7 @@ class CsvColumns extends GuessedSample<List<String>> {
     List<List<String>> read(InputFile file, FileSlice slice, int maxRows) throws IOException {
         current = preview(file, slice, options, maxRows);
         currentUri = slice.uri();
-        if (warnings.isEmpty() || first == null) {
-            warnings = current.warnings().stream()
-                    .map(clause -> "In " + slice.uri() + ", " + clause + ".")
-                    .toList();
-        }
+
         return current.rows();
     }
 
@@ -73,6 +74,7 @@ class CsvColumns extends GuessedSample<List<String>> {
 
     @Override
     void take(List<List<String>> rows) {
+        current.warnings().stream().filter(clauses::add).forEach(clause -> remarks.add(clause.in(currentUri)));
         if (current.names().isEmpty()) {
             return;
         }
@@ -89,7 +91,8 @@ class CsvColumns extends GuessedSample<List<String>> {
         new HashSet<>(header).forEach(name -> filesWith.merge(name, 1, Integer::sum));
         NumberStyle numbers = numbers(rows);
         for (int i = 0; i < header.size(); i++) {
-            TypeGuess guess = guesses.computeIfAbsent(header.get(i), name -> new TypeGuess(hasDecimalCommas()));
+            TypeGuess guess = guesses.computeIfAbsent(
+                    header.get(i), name -> new TypeGuess(hasDecimalCommas(), request.lossless()));
             for (List<String> row : rows) {
                 guess.add(row.get(i), numbers);
             }
@@ -130,7 +133,7 @@ class CsvColumns extends GuessedSample<List<String>> {
                 current.numbers() == NumberStyle.SEMICOLONS
                         && i < Math.min(MAX_COLUMNS, current.names().size());
                 i++) {
-            TypeGuess alone = new TypeGuess(true);
+            TypeGuess alone = new TypeGuess(true, false);
             List<String> texts = new ArrayList<>();
             for (List<String> row : rows) {
                 texts.add(row.get(i));
@@ -144,18 +147,20 @@ class CsvColumns extends GuessedSample<List<String>> {
     }
 
     @Override
-    Shape.Struct guess(boolean allRows, Consumer<String> notes) {
-        warnings.forEach(notes);
-        otherOptions.ifPresent(notes);
+    Shape.Struct guess(boolean allRows, Consumer<Note> notes) {
+        remarks.forEach(notes);
+        otherOptions.map(Note::refusal).ifPresent(notes);
         if (widest > MAX_COLUMNS) {
-            notes.accept("Only the first " + MAX_COLUMNS + " of " + widest
-                    + " columns are looked at. A record can name any of them.");
+            notes.accept(Note.refusal("Only the first " + MAX_COLUMNS + " of " + widest
+                    + " columns are looked at. A record can name any of them."));
         }
         List<Shape.Member> members = new ArrayList<>();
         for (String name : names) {
             boolean optional = filesWith.get(name) < files;
             members.add(new Shape.Member(
-                    name, guesses.get(name).result(allRows && !optional, doubtsAbout(name, notes)), optional));
+                    name,
+                    guesses.get(name).result(allRows && !optional, doubt -> notes.accept(doubt.about(name, request))),
+                    optional));
         }
         return new Shape.Struct(members);
     }
@@ -183,15 +188,5 @@ class CsvColumns extends GuessedSample<List<String>> {
     @Override
     TableLayout layout() {
         return new TableLayout(FileFormat.CSV, first == null ? CsvOptions.DEFAULT : first.needed(), List.of());
-    }
-
-    @Override
-    List<String> losses() {
-        return widest > MAX_COLUMNS
-                ? List.of("It has " + widest + " columns, and a row at most " + MAX_COLUMNS + ".")
-                : Stream.concat(
-                                otherOptions.stream(),
-                                warnings.stream().filter(note -> note.contains(CsvPreview.MAY_BE_ROWS)))
-                        .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.rondo.formats.preview;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.shape.Shape;
 import java.io.IOException;
 import java.util.List;
@@ -15,7 +16,7 @@ abstract class GuessedSample<T> extends Sample {
 
     private static final int ROWS_TO_MEASURE = 20;
 
-    private final Preview.Request request;
+    final Preview.Request request;
     private int rows;
     private long badRows;
     private boolean cut;
@@ -41,7 +42,7 @@ abstract class GuessedSample<T> extends Sample {
     abstract void take(List<T> rows);
 
     /** @param allRows whether no other rows exist than those that were taken */
-    abstract Shape.Struct guess(boolean allRows, Consumer<String> notes);
+    abstract Shape.Struct guess(boolean allRows, Consumer<Note> notes);
 
     @Override
     final void add(InputFile file, FileSlice slice) throws IOException {
@@ -68,17 +69,18 @@ abstract class GuessedSample<T> extends Sample {
     }
 
     @Override
-    final Shape.Struct columns(boolean allFiles, Consumer<String> notes) {
+    final Shape.Struct columns(boolean allFiles, Consumer<Note> notes) {
         partial = cut || !allFiles;
         if (partial) {
-            notes.accept(String.format(
+            notes.accept(Note.notice(String.format(
                     Locale.ROOT,
                     "The types are guessed from the first %,d rows. A job fails at a later value that does not fit.",
-                    rows));
+                    rows)));
         }
         if (badRows > 0) {
-            notes.accept((badRows == 1 ? "A row does" : badRows + " rows do") + " not fit the columns. A job fails"
-                    + " there, unless it sets such rows aside, as with --rejects.");
+            notes.accept(Note.notice(
+                    (badRows == 1 ? "A row does" : badRows + " rows do") + " not fit the columns. A job fails"
+                            + " there, unless it sets such rows aside, as with --rejects."));
         }
         return guess(allFiles && !cut, notes);
     }
@@ -86,10 +88,5 @@ abstract class GuessedSample<T> extends Sample {
     @Override
     final boolean isPartial() {
         return partial;
-    }
-
-    static Consumer<String> doubtsAbout(String column, Consumer<String> notes) {
-        return doubt ->
-                notes.accept("The column " + RecordSource.literal(column) + " is left as text, since " + doubt + ".");
     }
 }

@@ -4,6 +4,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.Json;
 import io.rondo.formats.csv.CsvOptions;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.json.JsonSample;
 import io.rondo.formats.json.RowShape;
 import io.rondo.formats.shape.Shape;
@@ -56,29 +57,35 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
     }
 
     @Override
-    Shape.Struct guess(boolean allRows, Consumer<String> notes) {
+    Shape.Struct guess(boolean allRows, Consumer<Note> notes) {
         doubt().ifPresent(notes);
         return rows.struct("", 0, allRows, notes);
     }
 
-    private Optional<String> doubt() {
+    private Optional<Note> doubt() {
         if (first.rowShape() == RowShape.MEMBERS) {
-            return Optional.of(
-                    "There is a row for each member, and _key has its name. Json.rows reads the whole object as one row.");
+            return Optional.of(Note.notice("There is a row for each member, and _key has its name."
+                    + forAuthors(" Json.rows reads the whole object as one row.")));
         } else if (first.rowShape() == RowShape.ARRAYS) {
-            return Optional.of("There is a row for each array, also for a first one that names the columns.");
-        } else if (!first.members().isEmpty()) {
             return Optional.of(
+                    Note.notice("There is a row for each array, also for a first one that names the columns."));
+        } else if (!first.members().isEmpty()) {
+            return Optional.of(Note.warning(
                     "The rows are the objects below " + RecordSource.literal(String.join(".", first.members()))
-                            + ", and the rest of the file is left out. Without that name, Json.rows reads the whole object as one row.");
+                            + ", and the rest of the file is left out."
+                            + forAuthors(" Without that name, Json.rows reads the whole object as one row.")));
         }
         boolean byColumn = first.rows().size() == 1
                 && first.rows().get(0).values().stream()
                         .allMatch(value -> value instanceof Map<?, ?> column && column.containsKey("0"));
-        return Optional.of(
+        return Optional.of(Note.notice(
                         "The file is one row. It seems to have an object for each column, as pandas writes by default. Write it"
-                                + " with orient=\"records\" instead.")
+                                + " with orient=\"records\" instead."))
                 .filter(any -> byColumn);
+    }
+
+    private String forAuthors(String advice) {
+        return request.lossless() ? "" : advice;
     }
 
     @Override
@@ -99,8 +106,8 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
     }
 
     /** The values at one place of all rows, such as those of a member, or all elements of its arrays. */
-    private static final class Place {
-        private final TypeGuess scalar = new TypeGuess(false);
+    private final class Place {
+        private final TypeGuess scalar = new TypeGuess(false, request.lossless());
         private final Map<String, Place> members = new LinkedHashMap<>();
         private Place elements;
         private long objects;
@@ -125,12 +132,14 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
             }
         }
 
-        private Shape shape(String path, int depth, boolean allRows, long places, Consumer<String> notes) {
+        private Shape shape(String path, int depth, boolean allRows, long places, Consumer<Note> notes) {
             if (objects + arrays == 0) {
-                return scalar.result(allRows && scalars == places, doubtsAbout(path, notes));
+                return scalar.result(
+                        allRows && scalars == places,
+                        doubt -> notes.accept((depth == 0 ? doubt : doubt.nested()).about(path, request)));
             } else if (depth >= ReadableColumns.MAX_DEPTH - 1) {
-                notes.accept("The column " + RecordSource.literal(path)
-                        + " is left as JSON text, since it is nested too deeply.");
+                notes.accept(Note.notice("The column " + RecordSource.literal(path)
+                        + " is left as JSON text, since it is nested too deeply."));
                 return ANY;
             } else if (objects + scalars == 0) {
                 return new Shape.ListOf(elements.shape(path, depth + 1, allRows, -1, notes));
@@ -142,7 +151,7 @@ final class JsonColumns extends GuessedSample<Map<String, Object>> {
                     : struct(path + ".", depth + 1, allRows, notes);
         }
 
-        Shape.Struct struct(String prefix, int depth, boolean allRows, Consumer<String> notes) {
+        Shape.Struct struct(String prefix, int depth, boolean allRows, Consumer<Note> notes) {
             List<Shape.Member> found = new ArrayList<>();
             members.forEach((name, place) ->
                     found.add(new Shape.Member(name, place.shape(prefix + name, depth, allRows, objects, notes))));

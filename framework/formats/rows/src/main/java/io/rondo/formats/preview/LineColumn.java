@@ -4,6 +4,7 @@ import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.RecordReader;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.shape.Shape;
 import io.rondo.plan.format.TextLines;
 import java.util.ArrayList;
@@ -53,14 +54,15 @@ final class LineColumn extends Sample {
     }
 
     @Override
-    Shape.Struct columns(boolean allFiles, Consumer<String> notes) {
+    Shape.Struct columns(boolean allFiles, Consumer<Note> notes) {
         List<String> widths = widths(head.stream()
                 .filter(line -> !line.isBlank())
                 .map(line -> line.codePoints().toArray())
                 .toList());
         if (widths.size() > 1 && head.stream().anyMatch(line -> line.strip().contains("  "))) {
-            notes.accept("The first lines are aligned. To read fields of fixed widths, use -D rondo.csv=widths="
-                    + String.join(",", widths) + ".");
+            notes.accept(
+                    Note.notice("The first lines are aligned. To read fields of fixed widths, use -D rondo.csv=widths="
+                            + String.join(",", widths) + "."));
         }
         return new Shape.Struct(List.of(new Shape.Member(NAME, new Shape.Scalar(String.class))));
     }

@@ -15,6 +15,7 @@ final class NumberDoubts {
     private static final Pattern LIST =
             Pattern.compile("(?![1-9]\\d?(,\\d{3})++$)\\d++(,(0|[1-9]\\d*+))++|\\d++(\\.\\d++){2,}+");
 
+    private static final Pattern GROUP_OR_FRACTION = Pattern.compile("-?[1-9]\\d{0,2},\\d{3}");
     private static final Pattern PLAIN = Pattern.compile("-?\\d*+(\\.\\d*+)?([eE][-+]?\\d++)?|\\D*+");
     private static final Pattern VERSION = Pattern.compile("(\\d++\\.\\d*[1-9])0*+");
 
@@ -28,6 +29,9 @@ final class NumberDoubts {
 
     /** Whether a text has separators as only a number does, such as 3,05 or 1,234.5. */
     private boolean anyNumber;
+
+    private Optional<String> withComma = Optional.empty();
+    private boolean anyClearMark;
 
     NumberDoubts(boolean commaIsUsual) {
         this.commaIsUsual = commaIsUsual;
@@ -45,16 +49,26 @@ final class NumberDoubts {
             code = code.or(() -> Optional.of(text));
         } else if (!PLAIN.matcher(text).matches()) {
             anyNumber = true;
+            if (GROUP_OR_FRACTION.matcher(text).matches()) {
+                withComma = Optional.of(text);
+            } else {
+                anyClearMark = true;
+            }
         }
     }
 
-    /** A clause on why the column should stay text. */
-    Optional<String> doubt() {
+    /** A text such as 1,234, unless the file or another text shows what its comma means. */
+    Optional<String> openComma() {
+        return withComma.filter(any -> !commaIsUsual && !anyClearMark);
+    }
+
+    Optional<Doubt> doubt() {
         return code.filter(any -> !anyNumber)
-                .map(text -> text
-                        + " may be a code or a list. If it is a number, declare it as Double with @Column(pattern = \""
-                        + (text.matches("[\\d,]*,\\d{3}") ? "#,##0.00" : "#.##0,00") + "\")")
+                .map(text -> new Doubt(
+                        text + " may be a code or a list",
+                        Double.class,
+                        text.matches("[\\d,]*,\\d{3}") ? "#,##0.00" : "#.##0,00"))
                 .or(() -> versions.map(
-                        both -> both + " would be one number. If they are no versions, declare it as Double"));
+                        both -> new Doubt(both + " would be one number, and may be versions", Double.class)));
     }
 }

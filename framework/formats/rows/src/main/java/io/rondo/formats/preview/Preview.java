@@ -5,6 +5,7 @@ import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.engine.executed.io.SplitReader.Opener;
 import io.rondo.formats.file.DirectoryColumns;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.file.WatchedFile;
 import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.shape.Shape;
@@ -55,15 +56,9 @@ public record Preview(
      * @param partial whether the types are guessed from only some of the rows
      * @param files how many were looked at
      * @param notes those that do not concern the record
-     * @param losses sentences on what these columns and this layout would miss
+     *
      */
-    public record Findings(
-            Shape.Struct columns,
-            TableLayout layout,
-            boolean partial,
-            int files,
-            List<String> notes,
-            List<String> losses) {}
+    public record Findings(Shape.Struct columns, TableLayout layout, boolean partial, int files, List<Note> notes) {}
 
     /** @param type as Java names it */
     public record Column(String name, String type, boolean fromDirectory) {}
@@ -74,6 +69,7 @@ public record Preview(
      * @param csvOptions the value of the setting {@code rondo.csv}
      * @param rowsToGuess from how many rows types are guessed; if empty, from as many as take little time
      * @param sheet of a workbook; empty for the first
+     * @param lossless whether the types are used unseen, and so must change no value; otherwise they are proposed for a record
      */
     public record Request(
             String path,
@@ -81,7 +77,18 @@ public record Preview(
             String csvOptions,
             int rowsToShow,
             OptionalInt rowsToGuess,
-            String sheet) {}
+            String sheet,
+            boolean lossless) {
+        public Request(
+                String path,
+                Optional<FileFormat> format,
+                String csvOptions,
+                int rowsToShow,
+                OptionalInt rowsToGuess,
+                String sheet) {
+            this(path, format, csvOptions, rowsToShow, rowsToGuess, sheet, false);
+        }
+    }
 
     /**
      * Throws {@link io.rondo.plan.compress.UnreadableInput} if a file is damaged, or not in the first one's format.
@@ -100,19 +107,20 @@ public record Preview(
         Sample sample = sample(format, first, request);
         int seen = fill(sample, files, opener, format);
 
-        List<String> notes = new ArrayList<>();
+        List<Note> notes = new ArrayList<>();
         Shape.Struct inFiles = sample.columns(seen == files.size(), notes::add);
-        List<Shape.Member> ofDirectories = sample.readsDirectories() ? ofDirectories(files, inFiles, notes) : List.of();
-        List<String> losses = new ArrayList<>();
+        List<Shape.Member> ofDirectories =
+                sample.readsDirectories() ? ofDirectories(files, inFiles, request, notes) : List.of();
+
         List<Shape.Member> members =
-                new ArrayList<>(ReadableColumns.of(inFiles, losses::add).members());
-        notes.addAll(losses);
-        losses.addAll(sample.losses());
+                new ArrayList<>(ReadableColumns.of(inFiles, notes::add).members());
+
         var remarks = notes.stream().distinct().toList();
         int firstOfDirectories = members.size();
         members.addAll(ofDirectories);
 
-        RecordSource record = new RecordSource(new Shape.Struct(members), sample.isPartial(), notes::add);
+        RecordSource record =
+                new RecordSource(new Shape.Struct(members), sample.isPartial(), text -> notes.add(Note.notice(text)));
         List<Column> columns = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
             columns.add(new Column(members.get(i).name(), record.types().get(i), i >= firstOfDirectories));
@@ -134,8 +142,8 @@ public record Preview(
                         .toList(),
                 columns.isEmpty() ? "" : source(record, sample.imports()),
                 "plan.read(" + sample.input(RecordSource.literal(request.path())) + named + ")" + sample.afterRead(),
-                notes.stream().distinct().toList(),
-                new Findings(new Shape.Struct(members), sample.layout(), sample.isPartial(), seen, remarks, losses));
+                notes.stream().map(Note::text).distinct().toList(),
+                new Findings(new Shape.Struct(members), sample.layout(), sample.isPartial(), seen, remarks));
     }
 
     private static Sample sample(FileFormat format, FileSlice first, Request request) {
@@ -194,7 +202,8 @@ public record Preview(
     }
 
     /** The columns that only directories have, with types that fit the directories of all files. */
-    private static List<Shape.Member> ofDirectories(List<FileSlice> files, Shape.Struct inFiles, List<String> notes) {
+    private static List<Shape.Member> ofDirectories(
+            List<FileSlice> files, Shape.Struct inFiles, Request request, List<Note> notes) {
         Set<String> taken = new HashSet<>();
         inFiles.members().forEach(member -> taken.add(RecordSource.loose(member.name())));
         Map<String, List<String>> values = new LinkedHashMap<>();
@@ -206,11 +215,11 @@ public record Preview(
         List<Shape.Member> members = new ArrayList<>();
         values.forEach((name, texts) -> {
             if (taken.add(RecordSource.loose(name))) {
-                TypeGuess guess = new TypeGuess(false);
+                TypeGuess guess = new TypeGuess(false, request.lossless());
                 texts.stream().distinct().forEach(text -> guess.add(text, NumberStyle.USUAL));
                 boolean optional = texts.size() < files.size();
                 members.add(new Shape.Member(
-                        name, guess.result(!optional, GuessedSample.doubtsAbout(name, notes::add)), optional));
+                        name, guess.result(!optional, doubt -> notes.add(doubt.about(name, request))), optional));
             }
         });
         return members;

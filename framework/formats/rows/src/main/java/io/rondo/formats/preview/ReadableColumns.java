@@ -1,5 +1,6 @@
 package io.rondo.formats.preview;
 
+import io.rondo.formats.file.Note;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.shape.Shape.Member;
 import java.util.ArrayList;
@@ -13,13 +14,13 @@ final class ReadableColumns {
     /** Well within what the readers allow. */
     static final int MAX_DEPTH = 32;
 
-    private final Consumer<String> notes;
+    private final Consumer<Note> notes;
 
-    private ReadableColumns(Consumer<String> notes) {
+    private ReadableColumns(Consumer<Note> notes) {
         this.notes = notes;
     }
 
-    static Shape.Struct of(Shape.Struct columns, Consumer<String> notes) {
+    static Shape.Struct of(Shape.Struct columns, Consumer<Note> notes) {
         return new ReadableColumns(notes).struct(columns, "", 0);
     }
 
@@ -33,8 +34,8 @@ final class ReadableColumns {
                     ? new Shape.Unreadable("another has the same name")
                     : readable(member.shape(), path, depth);
             if (shape instanceof Shape.Unreadable unreadable) {
-                notes.accept("The column " + RecordSource.literal(path) + " is left out, since " + unreadable.reason()
-                        + ".");
+                notes.accept(Note.refusal("The column " + RecordSource.literal(path) + " is left out, since "
+                        + unreadable.reason() + "."));
             } else {
                 kept.add(new Member(member.name(), shape, member.optional()));
             }

@@ -2,6 +2,7 @@ package io.rondo.formats.preview;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.shape.Shape;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ abstract class Sample {
     abstract boolean wantsMore();
 
     /** @param allFiles whether each file was added */
-    abstract Shape.Struct columns(boolean allFiles, Consumer<String> notes);
+    abstract Shape.Struct columns(boolean allFiles, Consumer<Note> notes);
 
     /** Whether {@link #columns} has guessed the types from only some of the rows. */
     boolean isPartial() {
@@ -39,11 +40,6 @@ abstract class Sample {
     }
 
     abstract TableLayout layout();
-
-    /** Sentences on what one input with that layout would miss. */
-    List<String> losses() {
-        return List.of();
-    }
 
     /** The Java expression for an input of the record {@code Row}, given that for its path. */
     abstract String input(String path);

@@ -12,6 +12,9 @@ final class SeenForms {
     /** A double keeps this many digits. */
     private static final int LONGEST_NUMBER = 15;
 
+    private static final int END_OF_DATE = "2024-01-31".length();
+    private static final int END_OF_MICROS = "2024-01-31T10:00:00.000000".length();
+
     private final BitSet numbers = new BitSet();
     private final Set<String> times = new HashSet<>();
 
@@ -40,12 +43,16 @@ final class SeenForms {
         return seen;
     }
 
+    /** The digits of an offset and of nanoseconds belong to the form. */
     boolean repeatsTime(String text) {
         byte[] form = text.getBytes(StandardCharsets.ISO_8859_1);
         if (!PlainTimes.isDateOrTimestamp(form)) {
             return false;
         }
-        for (int at = 0; at < form.length; at++) {
+        for (int at = 0; at < Math.min(form.length, END_OF_MICROS); at++) {
+            if (at > END_OF_DATE && (form[at] == '+' || form[at] == '-')) {
+                break;
+            }
             form[at] = form[at] >= '0' && form[at] <= '9' ? (byte) '0' : form[at];
         }
         return !times.add(new String(form, StandardCharsets.ISO_8859_1));

@@ -2,9 +2,11 @@ package io.rondo.formats.preview;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
+import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.Excel;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.csv.CsvPreview;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.sheet.SheetPreview;
 import io.rondo.formats.sheet.Workbook;
@@ -45,7 +47,7 @@ final class SheetColumns extends CsvColumns {
                     }
                 }
             }
-            return SheetPreview.of(workbook, reference(), setting, maxRows);
+            return SheetPreview.of(workbook, reference(), setting, maxRows, request.lossless());
         }
     }
 
@@ -55,18 +57,20 @@ final class SheetColumns extends CsvColumns {
     }
 
     @Override
-    Shape.Struct guess(boolean allRows, Consumer<String> notes) {
+    Shape.Struct guess(boolean allRows, Consumer<Note> notes) {
         if (sheets.size() > 1 && sheets.stream().anyMatch(sheet::equalsIgnoreCase)) {
-            notes.accept("Only the sheet " + RecordSource.literal(sheet) + " is read. See another with --sheet: "
-                    + sheets.stream()
-                            .filter(name -> !name.equals(sheet))
-                            .map(RecordSource::literal)
-                            .collect(Collectors.joining(", "))
-                    + ".");
+            String others = sheets.stream()
+                    .filter(name -> !name.equalsIgnoreCase(sheet))
+                    .map(RecordSource::literal)
+                    .collect(Collectors.joining(", "));
+            notes.accept(new Note(
+                    request.sheet().isEmpty() ? Note.Level.WARNING : Note.Level.NOTICE,
+                    "Only the sheet " + RecordSource.literal(sheet) + " is read. See another with --sheet: " + others
+                            + "."));
         }
         if (tables.size() > 1) {
-            notes.accept("Only the first of the tables " + tables
-                    + " is read. Give --sheet the name of another, or a range such as B7:H200.");
+            notes.accept(Note.refusal("The sheet has the tables " + tables + ". Choose one, as with --sheet "
+                    + Connectors.shellWord(reference()) + " for the first, or give a range such as B7:H200."));
         }
         return super.guess(allRows, notes);
     }

@@ -9,6 +9,7 @@ import io.rondo.formats.Orc;
 import io.rondo.formats.Parquet;
 import io.rondo.formats.avro.AvroInput;
 import io.rondo.formats.avro.AvroShape;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.orc.OrcInput;
 import io.rondo.formats.parquet.ParquetInput;
 import io.rondo.formats.parquet.ParquetShape;
@@ -139,9 +140,9 @@ final class StoredColumns extends Sample {
     }
 
     @Override
-    Shape.Struct columns(boolean allFiles, Consumer<String> notes) {
+    Shape.Struct columns(boolean allFiles, Consumer<Note> notes) {
         if (!allFiles) {
-            notes.accept("The columns are those of the first " + Preview.MAX_FILES + " files.");
+            notes.accept(Note.notice("The columns are those of the first " + Preview.MAX_FILES + " files."));
         }
         return columns;
     }

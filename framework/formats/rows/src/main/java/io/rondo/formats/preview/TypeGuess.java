@@ -3,6 +3,7 @@ package io.rondo.formats.preview;
 import io.rondo.formats.row.AmountGuess;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.Column;
+import io.rondo.formats.row.Losses;
 import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.row.ScalarType;
@@ -14,6 +15,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -99,8 +101,17 @@ final class TypeGuess {
     private final AmountGuess amounts = new AmountGuess();
     private final Set<String> flags = new HashSet<>();
 
-    /** @param commaIsUsual whether the file is of a kind that has decimal commas */
-    TypeGuess(boolean commaIsUsual) {
+    private final boolean lossless;
+
+    /** The first text that each candidate reads, but changes. Empty unless the guess is lossless. */
+    private final Map<Candidate, String> changed = new HashMap<>();
+
+    /**
+     * @param commaIsUsual whether the file is of a kind that has decimal commas
+     * @param lossless whether a type must keep all that each text says
+     */
+    TypeGuess(boolean commaIsUsual, boolean lossless) {
+        this.lossless = lossless;
         numberDoubts = new NumberDoubts(commaIsUsual);
     }
 
@@ -142,7 +153,7 @@ final class TypeGuess {
         left.removeIf(candidate -> !takes(candidate, text, any, quoted, values));
         // NaN is a double and no whole number, and so counts as both.
         anyNull |= values.contains(null);
-        anyValue |= values.stream().anyMatch(value -> value != null);
+        anyValue |= values.stream().anyMatch(value -> value != null && (!lossless || typed || !isWord(value)));
         if (values.stream().anyMatch(Number.class::isInstance)) {
             numberDoubts.add(text.strip());
         } else if (values.stream().anyMatch(Boolean.class::isInstance)) {
@@ -156,58 +167,101 @@ final class TypeGuess {
         return true;
     }
 
-    private static boolean takes(
-            Candidate candidate, String text, NumberStyle style, boolean quoted, List<Object> values) {
+    private boolean takes(Candidate candidate, String text, NumberStyle style, boolean quoted, List<Object> values) {
         Object value;
         try {
             value = candidate.parser.parse(text, style);
         } catch (BadValue e) {
             return false;
         }
-        boolean noDigits = value == null || (value instanceof Double real && !Double.isFinite(real));
+        boolean noDigits = value == null || isWord(value);
         boolean usual = noDigits
                 || ((!quoted || candidate.isTime())
                         && candidate.usual.matcher(text.strip()).matches());
         if (usual) {
             values.add(value);
+            if (lossless
+                    && !changed.containsKey(candidate)
+                    && ((quoted && value == null) || Losses.changes(text, style, value))) {
+                changed.put(candidate, text);
+            }
         }
         return usual;
     }
 
     /**
      * @param whole whether the texts were all that the column has, so that it may be known to have no null
-     * @param doubts is told, in a clause, if the texts have two meanings. They then stay text.
+     * @param doubts is told if the texts have two meanings, or a type would change them. They then stay text.
      */
-    Shape.Scalar result(boolean whole, Consumer<String> doubts) {
-        if (left.isEmpty() && !amounts.patterns().isEmpty()) {
-            if (amounts.isCertain()) {
-                return new Shape.Scalar(BigDecimal.class, amounts.patterns().get(0), 0, 0);
-            }
-            doubts.accept("its numbers can be read in two ways. If they are amounts, declare it as BigDecimal with "
-                    + amounts.annotations());
-        }
-        if (left.isEmpty() || !anyValue) {
+    Shape.Scalar result(boolean whole, Consumer<Doubt> doubts) {
+        if (left.isEmpty()) {
+            return ofAmounts(doubts);
+        } else if (!anyValue || flags.equals(Set.of("no"))) { // NO is also Norway, and a compound
             return new Shape.Scalar(String.class);
         }
-        ScalarType first = left.get(0).parser;
-        ScalarType second = left.size() > 1 ? left.get(1).parser : null;
-        if (second != null && !first.pattern().isEmpty() && second.javaClass() == first.javaClass()) {
-            doubts.accept("the day or the month may come first. Declare it as " + first + " with @Column(pattern = \""
-                    + first.pattern() + "\") or @Column(pattern = \"" + second.pattern() + "\")");
+        Candidate best = left.stream()
+                .filter(candidate -> !changed.containsKey(candidate))
+                .findFirst()
+                .orElse(left.get(0));
+        Optional<Doubt> doubt = ambiguityOf(best.parser).or(() -> changeBy(best));
+        if (doubt.isPresent()) {
+            doubts.accept(doubt.get());
             return new Shape.Scalar(String.class);
         }
-        if (first.javaClass() == Double.class && withPoint != null && !anyFraction) {
-            doubts.accept(withPoint + " may have a fraction or grouped digits. Declare it as Double with"
-                    + " @Column(pattern = \"#,##0.00\") or @Column(pattern = \"#.##0,00\")");
-            return new Shape.Scalar(String.class);
+        Class<?> type = best.parser.javaClass();
+        Class<?> primitive = MethodType.methodType(type).unwrap().returnType();
+        return new Shape.Scalar(whole && !anyNull ? primitive : type, best.parser.pattern(), 0, 0);
+    }
+
+    private Shape.Scalar ofAmounts(Consumer<Doubt> doubts) {
+        List<String> patterns = amounts.patterns();
+        if (amounts.isCertain() && !lossless) {
+            return new Shape.Scalar(BigDecimal.class, patterns.get(0), 0, 0);
+        } else if (!patterns.isEmpty()) {
+            doubts.accept(new Doubt(
+                    amounts.isCertain()
+                            ? "its amounts would lose their symbols"
+                            : "its numbers can be read in two ways",
+                    BigDecimal.class,
+                    patterns,
+                    false));
         }
-        Optional<String> doubt =
-                !typed && Number.class.isAssignableFrom(first.javaClass()) ? numberDoubts.doubt() : Optional.empty();
-        doubt.ifPresent(doubts);
-        if (doubt.isPresent() || flags.equals(Set.of("no"))) { // NO is also Norway, and a compound
-            return new Shape.Scalar(String.class);
+        return new Shape.Scalar(String.class);
+    }
+
+    private Optional<Doubt> ambiguityOf(ScalarType best) {
+        Class<?> type = best.javaClass();
+        if (!best.pattern().isEmpty()) {
+            return left.stream()
+                    .map(Candidate::parser)
+                    .filter(other -> other.javaClass() == type && !other.equals(best))
+                    .findFirst()
+                    .map(other ->
+                            new Doubt("the day or the month may come first", type, best.pattern(), other.pattern()));
+        } else if (typed || !Number.class.isAssignableFrom(type)) {
+            return Optional.empty();
         }
-        Class<?> primitive = MethodType.methodType(first.javaClass()).unwrap().returnType();
-        return new Shape.Scalar(whole && !anyNull ? primitive : first.javaClass(), first.pattern(), 0, 0);
+        return Optional.ofNullable(withPoint)
+                .filter(any -> type == Double.class && !anyFraction)
+                .or(() -> numberDoubts.openComma().filter(any -> lossless))
+                .map(text -> new Doubt(
+                        text + " may have a fraction or grouped digits", Double.class, "#,##0.00", "#.##0,00"))
+                .or(numberDoubts::doubt);
+    }
+
+    private Optional<Doubt> changeBy(Candidate best) {
+        ScalarType type = best.parser;
+        List<String> patterns = type.pattern().isEmpty() ? List.of() : List.of(type.pattern());
+        return Optional.ofNullable(changed.get(best))
+                .map(text -> new Doubt(
+                        "the type " + type + " would change " + RecordSource.literal(text),
+                        type.javaClass(),
+                        patterns,
+                        false));
+    }
+
+    /** Nan and Inf are also names. */
+    private static boolean isWord(Object value) {
+        return value instanceof Double real && !Double.isFinite(real);
     }
 }

@@ -92,7 +92,7 @@ public final class AmountGuess {
     }
 
     /** The {@link #patterns} as a program declares them, for a message. */
-    public String annotations() {
+    String annotations() {
         return patterns().stream()
                 .map(pattern -> "@Column(pattern = \"" + pattern + "\")")
                 .collect(Collectors.joining(" or "));

@@ -29,6 +29,11 @@ public final class BadValue extends IllegalArgumentException {
     /** @param refusal what the parser has thrown */
     static BadValue unfit(String text, ScalarType wanted, RuntimeException refusal) {
         String problem = quoted(text) + " cannot be read as " + wanted;
+        if (!wanted.isOfRecord()) {
+            return refusal instanceof UnfitText unfit && unfit.ambiguous
+                    ? ambiguous(problem + " without a pattern, since it has several meanings")
+                    : new BadValue(problem + (wanted.isLossless() ? " without a change" : ""));
+        }
         return refusal instanceof UnfitText unfit && unfit.getMessage() != null
                 ? new BadValue("", problem + ". " + unfit.getMessage(), null, unfit.ambiguous)
                 : new BadValue(problem

@@ -2,6 +2,7 @@ package io.rondo.formats.row;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.bytecode.Component;
+import io.rondo.engine.data.bytecode.GeneratedClass;
 import io.rondo.engine.data.codec.DataType;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
@@ -100,7 +101,7 @@ final class ColumnTypes {
             Optional<TextParser> keys = TextParsers.of(key);
             if (keys.isPresent()) {
                 return new MapType(
-                        new ScalarType(key, keys.get(), component.annotation(Decimal.class), null, true),
+                        new ScalarType(key, keys.get(), component.annotation(Decimal.class), null, true, origin()),
                         of(parts.get(1), parts.get(1).type()));
             }
         }
@@ -121,13 +122,28 @@ final class ColumnTypes {
     private ScalarType scalar(Class<?> declared, TextParser parser) {
         try {
             return new ScalarType(
-                    declared, parser, component.annotation(Decimal.class), component.annotation(Column.class), false);
+                    declared,
+                    parser,
+                    component.annotation(Decimal.class),
+                    component.annotation(Column.class),
+                    false,
+                    origin());
         } catch (IllegalArgumentException e) {
             throw refusal(e.getMessage());
         }
     }
 
+    private ScalarType.Origin origin() {
+        if (component.annotation(Lossless.class) != null) {
+            return ScalarType.Origin.INFERENCE;
+        }
+        return GeneratedClass.of(owner).isPresent() ? ScalarType.Origin.SCHEMA : ScalarType.Origin.RECORD;
+    }
+
     private IllegalPlan refusal(String problem) {
-        return new IllegalPlan("The component " + component.name() + " of " + owner.getName() + " " + problem);
+        return new IllegalPlan((origin() == ScalarType.Origin.RECORD
+                        ? "The component " + component.name() + " of " + owner.getName()
+                        : "The column " + component.annotation(Column.class).value())
+                + " " + problem);
     }
 }

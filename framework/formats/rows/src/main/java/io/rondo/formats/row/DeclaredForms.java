@@ -4,7 +4,6 @@ import static io.rondo.formats.row.UnfitText.require;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -95,11 +94,7 @@ final class DeclaredForms {
         }
         BigDecimal written = new BigDecimal(text).stripTrailingZeros();
         return (written.precision() <= 17 && Math.abs(value) < 1e15 && (value != 0 || written.signum() == 0))
-                || new BigDecimal(value)
-                                .round(new MathContext(written.precision()))
-                                .compareTo(written)
-                        == 0
-                || BigDecimal.valueOf(value).compareTo(written) == 0;
+                || !Losses.rounds(written, value);
     }
 
     /** ISO 8601 is read too, since outputs have that form. */

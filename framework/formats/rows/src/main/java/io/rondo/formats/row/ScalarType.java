@@ -47,8 +47,16 @@ public final class ScalarType implements ColumnType {
         FORMATTED
     }
 
-    private static final int DEFAULT_PRECISION = 38;
-    private static final int DEFAULT_SCALE = 18;
+    /** Where a type comes from. Only the author of a record can follow advice on annotations. */
+    enum Origin {
+        RECORD,
+        SCHEMA,
+        /** See {@link Lossless}. */
+        INFERENCE
+    }
+
+    static final int DEFAULT_PRECISION = 38;
+    static final int DEFAULT_SCALE = 18;
     private static final Map<Class<?>, Kind> KINDS = Map.ofEntries(
             Map.entry(Boolean.class, Kind.BOOLEAN),
             Map.entry(Byte.class, Kind.BYTE),
@@ -81,6 +89,7 @@ public final class ScalarType implements ColumnType {
 
     private final boolean isKey;
     private final boolean strict;
+    private final Origin origin;
     private final int precision;
     private final int scale;
     private final boolean hasDeclaredDigits;
@@ -92,7 +101,8 @@ public final class ScalarType implements ColumnType {
      * @param column null for the default
      * @param isKey whether the values are keys of a map, for which no text means null
      */
-    ScalarType(Class<?> declared, TextParser usual, Decimal digits, Column column, boolean isKey) {
+    ScalarType(Class<?> declared, TextParser usual, Decimal digits, Column column, boolean isKey, Origin origin) {
+        this.origin = origin;
         this.declared = declared;
         this.javaClass = DataType.of(declared).type();
         this.kind = KINDS.getOrDefault(javaClass, Kind.FORMATTED);
@@ -117,6 +127,7 @@ public final class ScalarType implements ColumnType {
         this.pattern = other.pattern;
         this.isKey = other.isKey;
         this.strict = other.strict;
+        this.origin = other.origin;
         this.parser = other.parser;
         this.typedParser = other.typedParser;
         this.precision = precision;
@@ -163,6 +174,16 @@ public final class ScalarType implements ColumnType {
         return strict;
     }
 
+    /** See {@link Lossless}. */
+    public boolean isLossless() {
+        return origin == Origin.INFERENCE;
+    }
+
+    /** Whether an author has declared it, in a record, a bean or a data class. */
+    public boolean isOfRecord() {
+        return origin == Origin.RECORD;
+    }
+
     /** The style of the values as text: that which the {@link #pattern} gives, or else that of their file. */
     public NumberStyle numberStyle(NumberStyle ofFile) {
         return pattern.isEmpty() || !Number.class.isAssignableFrom(javaClass)
@@ -196,7 +217,9 @@ public final class ScalarType implements ColumnType {
     private Object parse(TextParser chosen, String text, NumberStyle style) {
         String bare = kind == Kind.STRING || javaClass == Character.class ? text : TextParsers.stripped(text);
         try {
-            return chosen.parse(bare, style);
+            Object value = chosen.parse(bare, style);
+            UnfitText.require(!isLossless() || !Losses.changes(bare, style, value));
+            return value;
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
             if (meansNull(bare)) {
                 return null;
@@ -208,7 +231,7 @@ public final class ScalarType implements ColumnType {
     private boolean meansNull(String text) {
         boolean words =
                 javaClass.isEnum() || javaClass == Character.class || javaClass == ZoneId.class || kind == Kind.BYTES;
-        return nullable() && !isKey && (text.isEmpty() || (!words && isNoValue(text)));
+        return nullable() && !isKey && (text.isEmpty() || (!words && !isLossless() && isNoValue(text)));
     }
 
     static boolean isNoValue(String text) {
@@ -240,13 +263,16 @@ public final class ScalarType implements ColumnType {
      * and double round. Times without a zone are in UTC, and a timestamp at midnight is a date.
      */
     public Object convert(Object value) {
-        if (value == null || value.getClass() == javaClass) {
+        if (isLossless() && Losses.hasNanos(value)) {
+            throw new BadValue(format(value) + " would be cut to microseconds. Choose the type String to keep it, or "
+                    + this + " to cut it");
+        } else if (value == null || value.getClass() == javaClass) {
             return value;
         } else if (value instanceof Long number) {
             return fromLong(number);
         } else if (value instanceof Integer number) {
             return fromLong(number);
-        } else if (value instanceof Number number && kind == Kind.DOUBLE) {
+        } else if (value instanceof Number number && kind == Kind.DOUBLE && !wouldRound(number)) {
             return number.doubleValue();
         } else if (value instanceof Instant time && kind == Kind.LOCAL_DATE_TIME) {
             return LocalDateTime.ofInstant(time, ZoneOffset.UTC);
@@ -264,10 +290,14 @@ public final class ScalarType implements ColumnType {
         return throughText(value);
     }
 
+    private boolean wouldRound(Number number) {
+        return isLossless() && number instanceof BigDecimal exact && Losses.rounds(exact, exact.doubleValue());
+    }
+
     /** Whether {@link #convert} gives a value for all that a file can hold of a class: no failure, and no null. */
     public boolean takesAll(Class<?> stored) {
         boolean whole = stored == Integer.class || stored == Long.class;
-        return stored == javaClass
+        return (stored == javaClass && !isLossless())
                 || switch (kind) {
                     case STRING -> true;
                     case LONG, FLOAT, DECIMAL -> whole;
@@ -307,7 +337,7 @@ public final class ScalarType implements ColumnType {
         }
         if (number.scale() > scale || (long) number.precision() - number.scale() > precision - scale) {
             throw new BadValue(BadValue.quoted(given.toString()) + " does not fit decimal(" + precision + ", " + scale
-                    + "). Round it, or choose other digits with @Decimal");
+                    + ")" + (isOfRecord() ? ". Round it, or choose other digits with @Decimal" : ""));
         }
         return number.setScale(scale).unscaledValue();
     }

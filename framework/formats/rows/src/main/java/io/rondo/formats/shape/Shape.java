@@ -36,8 +36,15 @@ public sealed interface Shape {
         }
     }
 
-    /** @param optional whether some files lack it */
-    record Member(String name, Shape shape, boolean optional) {
+    /**
+     * @param optional whether some files lack it
+     * @param lossless whether readers refuse a value that its type would change
+     */
+    record Member(String name, Shape shape, boolean optional, boolean lossless) {
+        public Member(String name, Shape shape, boolean optional) {
+            this(name, shape, optional, false);
+        }
+
         public Member(String name, Shape shape) {
             this(name, shape, false);
         }

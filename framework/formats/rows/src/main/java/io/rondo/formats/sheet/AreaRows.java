@@ -4,6 +4,7 @@ import io.rondo.formats.csv.GridOptions;
 import io.rondo.formats.sheet.Workbook.Table;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
@@ -31,15 +32,21 @@ final class AreaRows implements Workbook.Rows {
         rows = new PositionedRows(area.workbook(), area.sheet(), notes);
     }
 
-    /** The texts of the rows among which the header is looked for, by their numbers. */
-    static SortedMap<Integer, List<String>> head(Area area, GridOptions options) throws IOException {
-        SortedMap<Integer, List<String>> head = new TreeMap<>();
+    /** The rows among which the header is looked for. */
+    static List<SheetRow> head(Area area, GridOptions options) throws IOException {
+        List<SheetRow> head = new ArrayList<>();
         try (var first = new AreaRows(area, options, note -> {})) {
             for (SheetRow row; head.size() < HEAD_ROWS && (row = first.next()) != null; ) {
-                head.put(row.number(), row.texts());
+                head.add(row);
             }
         }
         return head;
+    }
+
+    static SortedMap<Integer, List<String>> textsByNumber(List<SheetRow> rows) {
+        SortedMap<Integer, List<String>> texts = new TreeMap<>();
+        rows.forEach(row -> texts.put(row.number(), row.texts()));
+        return texts;
     }
 
     @Override

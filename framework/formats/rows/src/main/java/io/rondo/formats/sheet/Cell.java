@@ -22,6 +22,10 @@ public record Cell(Object value) {
         return trimmed().equals(EMPTY);
     }
 
+    boolean isText() {
+        return value instanceof String;
+    }
+
     Cell trimmed() {
         if (!(value instanceof String text)) {
             return this;
@@ -66,9 +70,9 @@ public record Cell(Object value) {
                     : type.parse(text, ofTexts);
         }
         return switch (type.kind()) {
-            case STRING -> text();
+            case STRING -> type.isOfRecord() ? text() : storedText();
             case BYTE, SHORT, INT, LONG, DECIMAL ->
-                type.convert(value instanceof BigDecimal stored ? shown(stored) : value);
+                type.convert(value instanceof BigDecimal stored && !type.isLossless() ? shown(stored) : value);
             default -> type.convert(value);
         };
     }

@@ -1,6 +1,7 @@
 package io.rondo.formats.sheet;
 
 import io.rondo.formats.csv.GridOptions;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.sheet.Workbook.Table;
 import java.io.IOException;
 import java.util.List;
@@ -15,7 +16,7 @@ final class DataRows implements Workbook.Rows {
     private final SheetTable table;
     private final GridOptions options;
     private final AreaRows rows;
-    private final Consumer<String> notes;
+    private final Consumer<Note> notes;
     private final boolean skipsRepeats;
 
     /** Null until the header has passed, and if a row may equal it. */
@@ -31,12 +32,12 @@ final class DataRows implements Workbook.Rows {
     private boolean hasAppended;
     private boolean hasLeftOut;
 
-    DataRows(SheetTable table, GridOptions options, Consumer<String> notes) throws IOException {
+    DataRows(SheetTable table, GridOptions options, Consumer<Note> notes) throws IOException {
         this.table = table;
         this.options = options;
         this.notes = notes;
         skipsRepeats = table.header().skipsRepeats();
-        rows = new AreaRows(table.area(), options, notes);
+        rows = new AreaRows(table.area(), options, clause -> notes.accept(Note.warning(clause)));
     }
 
     @Override
@@ -68,11 +69,11 @@ final class DataRows implements Workbook.Rows {
         boolean belongs = continues(declared, row);
         String below = "the table " + declared + " has values below it. Those such as row " + row.number();
         if (belongs && !hasAppended) {
-            notes.accept(below + " are read as its rows. To read the table alone, give " + Area.quoted(declared.name())
-                    + " as the sheet");
+            notes.accept(Note.notice(below + " are read as its rows. To read the table alone, give "
+                    + Area.quoted(declared.name()) + " as the sheet"));
         } else if (!belongs && !hasLeftOut) {
-            notes.accept(below + " are left out. If they are rows, give "
-                    + table.area().referenceTo(declared.range().toLastRow()) + " as the sheet");
+            notes.accept(Note.warning(below + " are left out. If they are rows, give "
+                    + table.area().referenceTo(declared.range().toLastRow()) + " as the sheet"));
         }
         hasAppended |= belongs;
         hasLeftOut |= !belongs;
@@ -114,12 +115,11 @@ final class DataRows implements Workbook.Rows {
     }
 
     private static boolean mayBeRemark(SheetRow row, int width) {
-        return hasOnlyTexts(row)
-                && 2 * row.cells().stream().filter(cell -> !cell.isBlank()).count() <= width;
+        return hasOnlyTexts(row) && 2 * row.filled().count() <= width;
     }
 
     private static boolean hasOnlyTexts(SheetRow row) {
-        return row.cells().stream().allMatch(cell -> cell.value() instanceof String);
+        return row.cells().stream().allMatch(Cell::isText);
     }
 
     @Override

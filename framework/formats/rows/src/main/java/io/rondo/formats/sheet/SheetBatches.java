@@ -4,6 +4,7 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.csv.GridHeader;
 import io.rondo.formats.csv.GridOptions;
 import io.rondo.formats.file.BadRows;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
@@ -32,7 +33,7 @@ final class SheetBatches implements SliceBatches {
     private final Set<String> nullTexts;
     private final RowType<?> type;
     private final List<ScalarType> types;
-    private final Consumer<String> notes;
+    private final Consumer<Note> notes;
     private final Column[] columns;
     private final List<SheetRow> batch = new ArrayList<>();
 
@@ -45,7 +46,7 @@ final class SheetBatches implements SliceBatches {
 
     /** Closes the workbook when it is closed. */
     SheetBatches(
-            Workbook workbook, List<SheetTable> tables, GridOptions options, RowType<?> type, Consumer<String> notes) {
+            Workbook workbook, List<SheetTable> tables, GridOptions options, RowType<?> type, Consumer<Note> notes) {
         this.workbook = workbook;
         this.tables = tables;
         this.options = options;
@@ -93,11 +94,7 @@ final class SheetBatches implements SliceBatches {
             int cells = batch.get(row).cells().size();
             int stray = known.isPresent() ? firstValueOutside(known.get(), batch.get(row)) : -1;
             if (stray >= 0) {
-                badRows.add(
-                        row,
-                        new BadValue(
-                                "the cell " + CellRange.address(batch.get(row).number(), stray)
-                                        + " is in none of the columns that were found. Give its column a name, take a larger sample, or give a range such as \"B:H\" as the sheet"));
+                badRows.add(row, strayCell(batch.get(row).number(), stray));
             } else if (cells <= width || header().hasNames() || options.allowsLongRows()) {
                 listed[count++] = row;
             } else {
@@ -108,6 +105,16 @@ final class SheetBatches implements SliceBatches {
             }
         }
         return count;
+    }
+
+    private BadValue strayCell(int row, int column) {
+        Area area = tables.get(current).area();
+        int left = area.range().firstColumn();
+        int top = header().rowsAbove() + (header().hasNames() ? 0 : 1);
+        var above = new CellRange(top, left, row - 1, area.range().lastColumn());
+        return new BadValue("the cell " + CellRange.address(row, left + column)
+                + " is in none of the columns that were found. Give its column a name or, if the table ends above it, give "
+                + area.referenceTo(above) + " as the sheet");
     }
 
     /** The columns that are read, if they stand for all. Cells beside a declared table are no part of it. */
@@ -177,8 +184,8 @@ final class SheetBatches implements SliceBatches {
                 && wanted.pattern().isEmpty()
                 && GROUP_OR_FRACTION.matcher(text).matches()) {
             toldOfComma = true;
-            notes.accept("the text " + text.strip() + " in " + place(row) + " is read as " + value
-                    + ". Give the decimal mark of texts with -D rondo.csv=decimal=comma or decimal=point");
+            notes.accept(Note.warning("the text " + text.strip() + " in " + place(row) + " is read as " + value
+                    + ". Give the decimal mark of texts with -D rondo.csv=decimal=comma or decimal=point"));
         }
         return value;
     }

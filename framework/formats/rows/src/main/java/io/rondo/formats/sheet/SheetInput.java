@@ -3,10 +3,10 @@ package io.rondo.formats.sheet;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
-import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.csv.GridHeader;
 import io.rondo.formats.csv.GridOptions;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceBatches;
 import io.rondo.formats.row.RowType;
@@ -53,7 +53,7 @@ public final class SheetInput<R> extends RowInput<R> implements Configurable<Lon
 
     @Override
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        Consumer<String> notes = note -> Connectors.warn(slice.uri() + ": " + note + ".");
+        Consumer<Note> notes = note -> note.in(slice.uri()).tell();
         Workbook workbook = library.open(file);
         try {
             return new SheetBatches(

@@ -1,9 +1,11 @@
 package io.rondo.formats.sheet;
 
+import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.csv.CsvPreview;
 import io.rondo.formats.csv.GridHeader;
 import io.rondo.formats.csv.GridOptions;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.sheet.Workbook.Table;
 import java.io.IOException;
@@ -11,28 +13,34 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds the columns and the first rows of a sheet, for someone who has no record for it yet. */
 public final class SheetPreview {
     /** The sample ends at this number of cells and characters. */
     private static final int MAX_SIZE = 4 << 20;
 
-    private final List<String> notes = new ArrayList<>();
+    private final List<Note> notes = new ArrayList<>();
     private final List<SheetRow> rows = new ArrayList<>();
     private final GridOptions options;
+    private final boolean lossless;
 
-    private SheetPreview(GridOptions options) {
+    private SheetPreview(GridOptions options, boolean lossless) {
+        this.lossless = lossless;
         this.options = options;
     }
 
     /**
      * @param reference as {@link io.rondo.formats.Excel} takes it. Of several sheets, the first is read.
      * @param setting the value of {@code rondo.csv}
+     * @param lossless whether numbers keep the digits that Excel does not show
      */
-    public static CsvPreview of(Workbook workbook, String reference, String setting, int maxRows) throws IOException {
-        var preview = new SheetPreview(new GridOptions(CsvOptions.DEFAULT).withSetting(setting));
+    public static CsvPreview of(Workbook workbook, String reference, String setting, int maxRows, boolean lossless)
+            throws IOException {
+        var preview = new SheetPreview(new GridOptions(CsvOptions.DEFAULT).withSetting(setting), lossless);
         if (workbook.hasDataModel()) {
-            preview.notes.add("the data model of Power Pivot is not read. To get its rows, load them into a sheet");
+            preview.notes.add(
+                    Note.warning("the data model of Power Pivot is not read. To get its rows, load them into a sheet"));
         }
         List<Area> areas = Area.named(workbook, reference);
         if (areas.isEmpty()) {
@@ -48,25 +56,26 @@ public final class SheetPreview {
                     NumberStyle.POINT,
                     true);
         } else if (areas.size() > 1) {
-            preview.notes.add("only the first of the sheets "
-                    + areas.stream().map(Area::sheet).toList() + " is looked at");
+            preview.notes.add(Note.notice("only the first of the sheets "
+                    + areas.stream().map(Area::sheet).toList() + " is looked at"));
         }
         SheetTable table = preview.guess(areas.get(0), GridOptions.assertsHeader(setting));
-        return preview.describe(table, preview.sample(table, maxRows) && areas.size() == 1);
+        boolean complete = preview.sample(table, maxRows) && areas.size() == 1;
+        preview.noteCellsAround(table);
+        return preview.describe(table, complete);
     }
 
     private SheetTable guess(Area area, boolean hasHeader) throws IOException {
         Optional<Table> declared = area.tables().stream()
                 .filter(table -> table.hasHeader() && options.given().header() && !options.givesFirstRow())
                 .findFirst();
-        declared.ifPresent(table ->
-                notes.add("the table " + table + " is read" + (table.totalsRows() > 0 ? ", without its totals" : "")
-                        + ". For other cells, give --sheet a range such as B7:H200"));
+
         CellRange range = declared.map(Table::range).orElse(area.range());
         GridOptions placed = range.equals(CellRange.ALL) || options.givesFirstRow()
                 ? options
                 : new GridOptions(options.given().withSkippedLines(range.firstRow() - 1));
-        var head = AreaRows.head(area, placed);
+        List<SheetRow> first = AreaRows.head(area, placed);
+        var head = AreaRows.textsByNumber(first);
         // The cells beside a table must not change its names.
         declared.ifPresent(table -> head.computeIfPresent(
                 range.firstRow(),
@@ -74,7 +83,8 @@ public final class SheetPreview {
                         .mapToObj(column -> range.hasColumn(column) ? texts.get(column) : "")
                         .toList()));
         boolean known = hasHeader || declared.isPresent() || area.beginsWithHeader();
-        return new SheetTable(area, GridHeader.guess(head, placed, known, notes::add), declared);
+        return new SheetTable(
+                area, GridHeader.guess(head, placed, known, new SheetEvidence(area, first), notes::add), declared);
     }
 
     /** Returns whether the table has no further rows. */
@@ -90,27 +100,53 @@ public final class SheetPreview {
                                 .sum();
             }
             data.firstRepeat()
-                    .ifPresent(line -> notes.add("repeats of the header, such as line " + line + ", are left out"));
+                    .ifPresent(line ->
+                            notes.add(Note.warning("repeats of the header, such as line " + line + ", are left out")));
             return row == null;
+        }
+    }
+
+    /** Tells of the cells that a declared table leaves out. {@link DataRows} tells of those below it. */
+    private void noteCellsAround(SheetTable table) throws IOException {
+        Area area = table.area();
+        area.tables().stream()
+                .filter(declared -> declared.totalsRows() > 0)
+                .forEach(declared -> notes.add(Note.warning("the totals of the table " + declared + " are left out")));
+        if (table.declared().isEmpty()) {
+            return;
+        }
+        Table declared = table.declared().get();
+        CellRange range = declared.range();
+        List<SheetRow> head = AreaRows.head(area, options);
+        var evidence = new SheetEvidence(area, head);
+        boolean anyBeside = Stream.concat(head.stream(), rows.stream())
+                .anyMatch(row ->
+                        row.number() >= range.firstRow() && !row.without(range).isBlank());
+        if (anyBeside || evidence.hasRowsAbove(range.firstRow(), false)) {
+            notes.add(Note.refusal(
+                    "the table " + declared + " has values above or beside it. To read the table alone, give --sheet "
+                            + Connectors.shellWord(declared.name()) + ". " + evidence.wayToEarlierLines()));
+        } else if (head.stream().anyMatch(row -> row.number() < range.firstRow())) {
+            notes.add(Note.warning("the lines above the table " + declared + " are left out as a title. "
+                    + evidence.wayToEarlierLines()));
         }
     }
 
     private CsvPreview describe(SheetTable table, boolean complete) {
         GridHeader header = table.header();
-        List<String> names = header.distinctNames();
+        List<String> names = header.distinctNames(
+                rows.stream().mapToInt(row -> row.cells().size()).max().orElse(0));
         List<Integer> columns = IntStream.range(0, names.size())
                 .filter(column -> isShown(table, column))
                 .boxed()
                 .toList();
         columns.stream()
-                .filter(column -> !names.get(column).equals(header.names().get(column)))
+                .filter(column -> column >= header.names().size()
+                        || !names.get(column).equals(header.names().get(column)))
                 .findFirst()
-                .ifPresent(column -> notes.add("columns with a repeated name or none are numbered, as "
-                        + Area.quoted(names.get(column)) + " is"));
-        rows.stream()
-                .filter(row -> table.declared().isEmpty() && row.cells().size() > names.size())
-                .findFirst()
-                .ifPresent(row -> notes.add("line " + row.number() + " has values beyond the last column"));
+                .ifPresent(column -> notes.add(Note.notice("columns with a repeated name or none are numbered, as "
+                        + Area.quoted(names.get(column)) + " is")));
+
         CsvOptions needed = options.given();
         if (!header.hasNames()) {
             boolean hasTitle = header.rowsAbove() >= table.area().range().firstRow();
@@ -133,17 +169,18 @@ public final class SheetPreview {
                 complete);
     }
 
-    /** A margin has neither a name nor values. */
+    /** A margin has neither a name nor values. Readers find the columns beyond the header only if none is missing. */
     private boolean isShown(SheetTable table, int column) {
         return table.declared()
                 .map(declared -> declared.range().hasColumn(column))
-                .orElseGet(() -> !table.header().names().get(column).isBlank()
+                .orElseGet(() -> column >= table.header().names().size()
+                        || !table.header().names().get(column).isBlank()
                         || rows.stream().anyMatch(row -> !row.cell(column).isBlank()));
     }
 
     /** A number is shown with the decimal mark of the texts beside it. */
     private String text(Cell cell) {
-        String text = cell.text();
+        String text = lossless ? cell.storedText() : cell.text();
         if (options.nullTexts().contains(text)) {
             return null;
         }

@@ -3,6 +3,7 @@ package io.rondo.formats.sheet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * @param number from 1
@@ -29,6 +30,10 @@ public record SheetRow(int number, long position, List<Cell> cells) {
 
     List<String> texts() {
         return cells.stream().map(Cell::text).toList();
+    }
+
+    Stream<Cell> filled() {
+        return cells.stream().filter(cell -> !cell.isBlank());
     }
 
     boolean isBlank() {

@@ -2,6 +2,7 @@ package io.rondo.formats.sheet;
 
 import io.rondo.formats.csv.GridHeader;
 import io.rondo.formats.csv.GridOptions;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.sheet.Workbook.Table;
@@ -22,7 +23,7 @@ import java.util.stream.IntStream;
 record SheetTable(Area area, GridHeader header, Optional<Table> declared) {
     /** One for each sheet that is read. Of several sheets, those without the record's columns are left out. Throws {@link BadValue}. */
     static List<SheetTable> find(
-            Workbook workbook, String reference, GridOptions options, RowType<?> type, Consumer<String> notes)
+            Workbook workbook, String reference, GridOptions options, RowType<?> type, Consumer<Note> notes)
             throws IOException {
         List<Area> areas = Area.named(workbook, reference);
         List<SheetTable> found = new ArrayList<>();
@@ -44,14 +45,16 @@ record SheetTable(Area area, GridHeader header, Optional<Table> declared) {
             throw new BadValue("none of the sheets " + others.keySet() + " has the columns of " + type
                     + ". For example, " + others.values().iterator().next().getMessage());
         } else if (!others.isEmpty()) {
-            notes.accept("the sheets " + others.keySet() + " lack the columns of " + type + ", and are left out");
+            notes.accept(Note.warning(
+                    "the sheets " + others.keySet() + " lack the columns of " + type + ", and are left out"));
         }
         return found;
     }
 
     /** Such a sheet is meant to be read, and a slip in its header must not drop its rows. */
     private static boolean namesHalfOfColumns(Area area, GridOptions options, RowType<?> type) throws IOException {
-        return AreaRows.head(area, options).values().stream()
+        return AreaRows.head(area, options).stream()
+                .map(SheetRow::texts)
                 .anyMatch(row ->
                         2 * row.stream().filter(text -> type.fieldOf(text) >= 0).count()
                                 >= type.fields().size());
@@ -60,7 +63,7 @@ record SheetTable(Area area, GridHeader header, Optional<Table> declared) {
     private static SheetTable find(Area area, GridOptions options, RowType<?> type) throws IOException {
         GridHeader header;
         try {
-            header = GridHeader.find(AreaRows.head(area, options), options, type);
+            header = GridHeader.find(AreaRows.textsByNumber(AreaRows.head(area, options)), options, type);
         } catch (BadValue e) {
             // The cells around a table may hide its header, as by repeating a name.
             List<Table> fitting = area.tables().stream()

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /** An open workbook. For one thread. */
 public interface Workbook extends Closeable {
@@ -60,6 +61,9 @@ public interface Workbook extends Closeable {
     boolean isHidden(String sheet);
 
     List<Table> tables(String sheet) throws IOException;
+
+    /** For each column of a row, a text that is the same for cells with the same font and fill. */
+    IntFunction<String> looks(String sheet, int row) throws IOException;
 
     /** Whether the workbook has a model of Power Pivot, whose rows are in no sheet. */
     boolean hasDataModel();

@@ -1,17 +1,17 @@
 package io.rondo.formats.table;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.api.Input;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
-import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.WholeFiles;
+import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.csv.GridOptions;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.file.RowInput;
 import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.preview.Preview;
@@ -22,8 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Files as a table, with what a {@link Preview} finds. It serves Rondo's own modules, and is no part of the API. */
@@ -31,10 +33,6 @@ public final class FileTable {
     private static final Pattern NOT_OF_NAME = Pattern.compile(
             "(?i)(\\.(csv|tsv|psv|tbl|txt|dat|jsonl?|ndjson|avro|parquet|orc|xls[xm]|gz|bz2|zst|xz|zip|lz4|snappy))+$"
                     + "|^(part-|[^=]*=).*|^[*?]+[-_]?|[-_.]?([*?]+|\\[.*?]|\\{.*?})");
-
-    /** The notes that are warnings, so that a script sees them. */
-    private static final Pattern MAY_LOSE_DATA =
-            Pattern.compile("left out|taken for the header|beyond the last column");
 
     private FileTable() {}
 
@@ -44,40 +42,45 @@ public final class FileTable {
      * @param settings those of the job
      */
     public static Table describe(
-            String path, Optional<FileFormat> format, OptionalInt sample, String sheet, Map<String, String> settings)
+            String path,
+            Optional<FileFormat> format,
+            OptionalInt sample,
+            String sheet,
+            Map<String, String> settings,
+            Consumer<Note> notes)
             throws IOException {
-        Function<String, Storage> storages = JobStorages.find().orElse(uri -> new LocalStorage());
-
-        List<FileSlice> files = WholeFiles.of(Text.lines(path), settings, storages, FileTable::uri).stream()
-                .filter(file -> file.fileLength() > 0)
-                .toList();
+        Function<String, Storage> storages = storages();
+        List<FileSlice> files = files(path, settings);
         if (files.isEmpty()) {
             throw new IllegalPlan("It is empty, and so has no columns.");
         }
         Preview preview = Preview.of(
                 files,
                 file -> storages.apply(file.uri()).open(file),
-                new Preview.Request(path, format, settings.getOrDefault(GridOptions.SETTING, ""), 0, sample, sheet));
+                new Preview.Request(
+                        path, format, settings.getOrDefault(GridOptions.SETTING, ""), 0, sample, sheet, true));
         Preview.Findings found = preview.findings();
+        String refusals = found.notes().stream()
+                .filter(note -> note.level() == Note.Level.REFUSAL)
+                .map(Note::text)
+                .collect(Collectors.joining(" "));
+        found.notes().stream()
+                .filter(note -> note.level() != Note.Level.REFUSAL)
+                .forEach(notes);
         if (preview.format() == FileFormat.TEXT || preview.columns().isEmpty()) {
             throw new IllegalPlan("It holds no table that Rondo can find. Look at it with rondo show.");
-        } else if (!found.losses().isEmpty()) {
-            throw new IllegalPlan(found.losses().get(0));
+        } else if (!refusals.isEmpty()) {
+            throw new IllegalPlan("Rows or columns could be lost. " + refusals);
         } else if (seemSeveralTables(path, files, preview)) {
             throw new IllegalPlan(
                     "Its files have different columns, and seem to be several tables. Name one of them, or write "
                             + path.replaceFirst("/+$", "") + "/* in quotes to read all as one.");
         }
-        for (String note : found.notes()) {
-            if (MAY_LOSE_DATA.matcher(note).find()) {
-                Connectors.warn(note);
-            } else {
-                Connectors.notice(note);
-            }
-        }
+        // A sheet has no fixed width, so its reader always looks out for other columns.
+        var schema = new Schema(found.columns().members(), found.partial() || preview.format() == FileFormat.EXCEL);
         Table table = new Table(
                 nameOf(path),
-                new Schema(found.columns().members(), found.partial()),
+                Shapes.lossless(schema, type -> found.partial() && type != String.class),
                 List.of(),
                 found.layout().words());
         RowInput<Row> input = found.layout().input(table.schema().rowClass());
@@ -91,6 +94,26 @@ public final class FileTable {
             }
         }
         return table;
+    }
+
+    /** Stands for a path without files, in a job that is planned but must read nothing. */
+    public static Table placeholder(String path) {
+        return new Table(
+                nameOf(path),
+                Schema.EMPTY.with("unknown", String.class),
+                List.of(),
+                new TableLayout(FileFormat.CSV, CsvOptions.DEFAULT, List.of()).words());
+    }
+
+    /** Those that are not empty. */
+    public static List<FileSlice> files(String path, Map<String, String> settings) throws IOException {
+        return WholeFiles.of(Text.lines(path), settings, storages(), FileTable::uri).stream()
+                .filter(file -> file.fileLength() > 0)
+                .toList();
+    }
+
+    private static Function<String, Storage> storages() {
+        return JobStorages.find().orElse(uri -> new LocalStorage());
     }
 
     /** A directory's files share no column, or they differ and lie in subdirectories that are no partitions. */
@@ -120,9 +143,5 @@ public final class FileTable {
                 .map(part -> NOT_OF_NAME.matcher(part).replaceAll(""))
                 .filter(part -> !part.matches("\\.*"))
                 .reduce("rows", (earlier, later) -> later);
-    }
-
-    public static Input<Long, Row> input(String path, Table table) {
-        return TableLayout.of(table.layout()).input(table.schema().rowClass()).at(path);
     }
 }

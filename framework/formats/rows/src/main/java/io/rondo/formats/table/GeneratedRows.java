@@ -5,6 +5,7 @@ import io.rondo.engine.data.bytecode.GeneratedClass;
 import io.rondo.engine.data.bytecode.RowClassWriter;
 import io.rondo.formats.row.Column;
 import io.rondo.formats.row.Decimal;
+import io.rondo.formats.row.Lossless;
 import io.rondo.formats.shape.Sampled;
 import io.rondo.formats.shape.Shape;
 import java.lang.ref.SoftReference;
@@ -70,7 +71,7 @@ public final class GeneratedRows {
     }
 
     private static Map<Class<?>, Map<String, Object>> annotations(Shape.Member member, boolean sampled) {
-        Shape.Scalar scalar = innermost(member.shape());
+        Shape.Scalar scalar = Shapes.innermost(member.shape());
         Map<String, Object> column = Map.of(
                 "value",
                 member.name().isEmpty() ? " " : member.name(), // spaces are ignored in matching
@@ -79,23 +80,15 @@ public final class GeneratedRows {
                 "pattern",
                 scalar.pattern(),
                 "strict",
-                sampled && Number.class.isAssignableFrom(scalar.type()));
-        return scalar.precision() == 0
-                ? Map.of(Column.class, column)
-                : Map.of(
-                        Column.class,
-                        column,
-                        Decimal.class,
-                        Map.of("precision", scalar.precision(), "scale", scalar.scale()));
-    }
-
-    private static Shape.Scalar innermost(Shape shape) {
-        if (shape instanceof Shape.ListOf list) {
-            return innermost(list.element());
-        } else if (shape instanceof Shape.MapOf map) {
-            return innermost(map.value());
+                (sampled || member.lossless()) && Number.class.isAssignableFrom(scalar.type()));
+        Map<Class<?>, Map<String, Object>> all = new LinkedHashMap<>(Map.of(Column.class, column));
+        if (scalar.precision() > 0) {
+            all.put(Decimal.class, Map.of("precision", scalar.precision(), "scale", scalar.scale()));
         }
-        return shape instanceof Shape.Scalar scalar ? scalar : new Shape.Scalar(Row.class);
+        if (member.lossless()) {
+            all.put(Lossless.class, Map.of());
+        }
+        return all;
     }
 
     public static String toString(Object row) {

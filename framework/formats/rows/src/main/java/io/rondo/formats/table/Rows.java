@@ -3,12 +3,15 @@ package io.rondo.formats.table;
 import io.rondo.api.Dataset;
 import io.rondo.api.Function1;
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.Input;
 import io.rondo.api.Output;
 import io.rondo.api.Plan;
 import io.rondo.api.io.Destination;
 import io.rondo.engine.data.bytecode.Stateless;
 import io.rondo.engine.data.codec.ColumnFunction;
 import io.rondo.engine.recorded.Plans;
+import io.rondo.formats.file.Note;
+import io.rondo.formats.preview.TableLayout;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import io.rondo.formats.shape.Shape;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
@@ -41,18 +45,14 @@ public final class Rows {
         this.schema = schema;
     }
 
-    /** Reads a file, a directory or a pattern, with the format and the columns that {@code rondo show} finds. */
+    /** Reads a file, a directory or a pattern, whose format and columns are found. A column stays text unless a type keeps all its values. */
     public static Rows read(Plan plan, String path) {
         return read(plan, path, "");
     }
 
     /** The same for a sheet, a table or a range of workbooks. */
     public static Rows read(Plan plan, String path, String sheet) {
-        Table table = atSubmission(
-                plan,
-                path + " " + sheet,
-                settings -> FileTable.describe(path, Optional.empty(), OptionalInt.empty(), sheet, settings));
-        return of(plan.read(FileTable.input(path, table)));
+        return of(plan.read(input(path, describe(plan, path, sheet))));
     }
 
     /** Reads a table of a database or of Iceberg. Its name is text, not SQL. */
@@ -61,6 +61,28 @@ public final class Rows {
                 plan,
                 name + " of " + tables,
                 settings -> tables.describe(List.of(name)).get(0)))));
+    }
+
+    /** Finds the format and the columns of files, once for the job. */
+    public static Table describe(Plan plan, String path) {
+        return describe(plan, path, "");
+    }
+
+    /** The same for a sheet, a table or a range of workbooks. */
+    public static Table describe(Plan plan, String path, String sheet) {
+        return atSubmission(
+                plan,
+                path + " " + sheet,
+                settings ->
+                        FileTable.describe(path, Optional.empty(), OptionalInt.empty(), sheet, settings, Note::tell));
+    }
+
+    /** An input of files such as {@link #describe} has seen. The table may have been given other types since. */
+    public static Input<Long, Row> input(String path, Table table) {
+        if (table.layout().isEmpty()) {
+            throw new IllegalPlan("The table " + table.name() + " has no format of files. Get one from Rows.describe.");
+        }
+        return TableLayout.of(table.layout()).input(table.schema().rowClass()).at(path);
     }
 
     private static Table atSubmission(Plan plan, String subject, Function1<Map<String, String>, Table> finder) {
@@ -89,16 +111,31 @@ public final class Rows {
     public static Rows of(Dataset<?, Row> dataset, Schema schema) {
         return mapped(
                 dataset,
-                new ColumnFunction(schema.rowClass(), List.of(), Set.of(), Optional.empty(), new Cast(schema)));
+                new ColumnFunction(
+                        schema.rowClass(),
+                        List.of(),
+                        Set.of(),
+                        Optional.empty(),
+                        new Cast(schema, new ConcurrentHashMap<>())));
     }
 
-    private record Cast(Schema schema) implements BinaryOperator<Object>, Stateless {
+    /** Equal schemas have different classes if their readers differ. */
+    private record Cast(Schema schema, Map<Class<?>, RowConversion> conversions)
+            implements BinaryOperator<Object>, Stateless {
         @Override
         public Object apply(Object row, Object unused) {
-            if (!schema.rowClass().isInstance(row)) {
-                throw schema.refusal("A row has another schema: " + ((Row) row).schema());
+            return schema.rowClass().isInstance(row)
+                    ? row
+                    : conversions
+                            .computeIfAbsent(row.getClass(), this::conversionFrom)
+                            .apply(row, null);
+        }
+
+        private RowConversion conversionFrom(Class<?> type) {
+            if (!Schema.of(type).equals(schema)) {
+                throw schema.refusal("A row has another schema: " + Schema.of(type));
             }
-            return row;
+            return RowConversion.byName(RowType.of(type), RowType.of(schema.rowClass()));
         }
     }
 
@@ -149,7 +186,7 @@ public final class Rows {
 
     /** The rows in another schema. Columns of the same name are converted to its types, and its other columns are null. */
     public Rows conform(Schema other) {
-        return other.equals(schema) ? this : project(other, other.names(), -1, Optional.empty());
+        return other.rowClass() == schema.rowClass() ? this : project(other, other.names(), -1, Optional.empty());
     }
 
     /** These rows and others, with the columns of both. Those that a side lacks are null, and a shared one must have one type. */
@@ -165,6 +202,7 @@ public final class Rows {
                         + ". Convert one side with conform");
             }
         }
+        both = Shapes.lenient(both);
         return new Rows(conform(both).withoutKeys().union(other.conform(both).withoutKeys()), both);
     }
 
@@ -175,8 +213,8 @@ public final class Rows {
     /** The rows under keys that are rows of these columns, for groups and joins. The sides of a join need equal schemas of keys. */
     @SuppressWarnings("unchecked")
     public Dataset<Row, Row> keyBy(List<String> columns) {
-        var keys = RowConversion.byName(
-                RowType.of(schema.rowClass()), RowType.of(schema.select(columns).rowClass()));
+        Schema key = Shapes.schemaOf(Shapes.bare(schema.select(columns).members()));
+        var keys = RowConversion.byName(RowType.of(schema.rowClass()), RowType.of(key.rowClass()));
         return (Dataset<Row, Row>) (Dataset<?, Row>) dataset.keyBy(keys.asFunction(Optional.empty()));
     }
 
@@ -199,8 +237,11 @@ public final class Rows {
             sources[computed] = ColumnFunction.NONE;
         }
         try {
-            var conversion =
-                    new RowConversion(RowType.of(schema.rowClass()), RowType.of(result.rowClass()), sources, computed);
+            var conversion = new RowConversion(
+                    RowType.of(schema.rowClass()),
+                    RowType.of(Shapes.lenient(result).rowClass()),
+                    sources,
+                    computed);
             return mapped(dataset, conversion.asFunction(computation));
         } catch (BadValue e) {
             throw schema.refusal("The rows do not fit the schema: " + e.getMessage());

@@ -23,9 +23,9 @@ public final class Schema implements Stateless {
     private final Class<?>[] classes;
     private volatile Class<Row> rowClass;
 
-    /** @param sampled whether the types are guessed from some rows, so that readers must refuse what these would change */
+    /** @param sampled whether the columns are found in some rows, so that readers must refuse values outside them */
     Schema(List<Member> members, boolean sampled) {
-        this.members = members.stream().map(Shapes::normalised).toList();
+        this.members = Shapes.normalised(members);
         this.sampled = sampled;
         this.classes = this.members.stream()
                 .map(member -> Shapes.classOf(member.shape()))
@@ -85,6 +85,14 @@ public final class Schema implements Stateless {
                     position, new Member(column, shape, members.get(position).optional()));
         }
         return new Schema(changed, sampled);
+    }
+
+    /** The same with a {@link io.rondo.formats.row.Column#pattern} by which a column of numbers or times is read from text. */
+    public Schema withPattern(String column, String pattern) {
+        if (!(members.get(positionOf(column)).shape() instanceof Shape.Scalar old)) {
+            throw refusal("The column " + column + " is nested, and cannot have a pattern");
+        }
+        return with(column, new Shape.Scalar(old.type(), pattern, old.precision(), old.scale()));
     }
 
     /** Only these columns, in this order. */
@@ -165,14 +173,15 @@ public final class Schema implements Stateless {
         return sampled;
     }
 
+    /** Whether the other has the same names and types in the same order. */
     @Override
     public boolean equals(Object other) {
-        return other instanceof Schema that && members.equals(that.members) && sampled == that.sampled;
+        return other instanceof Schema that && Shapes.bare(members).equals(Shapes.bare(that.members));
     }
 
     @Override
     public int hashCode() {
-        return members.hashCode();
+        return names().hashCode();
     }
 
     /** Such as {@code id Long, price BigDecimal(8,2)}. */

@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** The types that the columns of a {@link Schema} can have. It serves Rondo's own modules, and is no part of the API. */
@@ -58,8 +60,43 @@ public final class Shapes {
         return new Schema(members, false);
     }
 
-    public static Shape.Struct of(Schema schema) {
+    public static Shape.Struct structOf(Schema schema) {
         return new Shape.Struct(schema.members());
+    }
+
+    /** The same schema for rows that no reader makes. */
+    static Schema lenient(Schema schema) {
+        return schemaOf(mapped(
+                schema.members(),
+                member -> new Member(member.name(), member.shape(), member.optional()),
+                scalar -> scalar));
+    }
+
+    /** The same schema, in whose columns of these types readers refuse a value that would be changed. */
+    public static Schema lossless(Schema schema, Predicate<Class<?>> types) {
+        UnaryOperator<Member> mark = member -> new Member(
+                member.name(),
+                member.shape(),
+                member.optional(),
+                member.lossless() || types.test(innermost(member.shape()).type()));
+        return new Schema(mapped(schema.members(), mark, scalar -> scalar), schema.isSampled());
+    }
+
+    /** Only names and types, without what readers are told. */
+    static List<Member> bare(List<Member> members) {
+        return mapped(
+                members,
+                member -> new Member(member.name(), member.shape()),
+                scalar -> new Shape.Scalar(scalar.type(), "", scalar.precision(), scalar.scale()));
+    }
+
+    static Shape.Scalar innermost(Shape shape) {
+        if (shape instanceof Shape.ListOf list) {
+            return innermost(list.element());
+        } else if (shape instanceof Shape.MapOf map) {
+            return innermost(map.value());
+        }
+        return shape instanceof Shape.Scalar scalar ? scalar : new Shape.Scalar(Row.class);
     }
 
     /** The type with this simple name, in any case. */
@@ -89,22 +126,34 @@ public final class Shapes {
     }
 
     /** Without primitives, and without digits that no format could store. */
-    static Member normalised(Member member) {
-        return new Member(member.name(), normalised(member.shape()), member.optional());
+    static List<Member> normalised(List<Member> members) {
+        return mapped(
+                members,
+                member -> member,
+                scalar -> scalar.scale() < 0 || scalar.scale() > scalar.precision()
+                        ? new Shape.Scalar(scalar.type())
+                        : scalar.nullable());
     }
 
-    private static Shape normalised(Shape shape) {
+    /** Changes the members and scalars at all depths. */
+    private static List<Member> mapped(
+            List<Member> all, UnaryOperator<Member> members, UnaryOperator<Shape.Scalar> scalars) {
+        return all.stream()
+                .map(one ->
+                        new Member(one.name(), mapped(one.shape(), members, scalars), one.optional(), one.lossless()))
+                .map(members)
+                .toList();
+    }
+
+    private static Shape mapped(Shape shape, UnaryOperator<Member> members, UnaryOperator<Shape.Scalar> scalars) {
         if (shape instanceof Shape.Scalar scalar) {
-            return scalar.scale() < 0 || scalar.scale() > scalar.precision()
-                    ? new Shape.Scalar(scalar.type())
-                    : scalar.nullable();
+            return scalars.apply(scalar);
         } else if (shape instanceof Shape.ListOf list) {
-            return new Shape.ListOf(normalised(list.element()));
+            return new Shape.ListOf(mapped(list.element(), members, scalars));
         } else if (shape instanceof Shape.MapOf map) {
-            return new Shape.MapOf(map.key().nullable(), normalised(map.value()));
+            return new Shape.MapOf(scalars.apply(map.key()), mapped(map.value(), members, scalars));
         }
-        return new Shape.Struct(((Shape.Struct) shape)
-                .members().stream().map(Shapes::normalised).toList());
+        return new Shape.Struct(mapped(((Shape.Struct) shape).members(), members, scalars));
     }
 
     static List<Member> membersOf(RowType<?> record) {

@@ -1,22 +1,60 @@
 package io.rondo.formats.table;
 
+import io.rondo.api.IllegalPlan;
 import java.util.List;
+import java.util.Objects;
 
-/**
- * What is known of a table when a job is submitted.
- *
- * @param name as text, without quotes
- * @param key the columns of its primary key; none if it has none
- * @param layout what else its reader must know, such as a file's dialect, in words of that reader's choice
- */
-public record Table(String name, Schema schema, List<String> key, List<String> layout) {
-    public Table {
-        key = List.copyOf(key);
-        layout = List.copyOf(layout);
-    }
+/** What is known of a table when a job is submitted. Immutable. */
+public final class Table {
+    private final String name;
+    private final Schema schema;
+    private final List<String> key;
+    private final List<String> layout;
 
     public Table(String name, Schema schema, List<String> key) {
         this(name, schema, key, List.of());
+    }
+
+    Table(String name, Schema schema, List<String> key, List<String> layout) {
+        this.name = name;
+        this.schema = schema;
+        this.key = List.copyOf(key);
+        this.layout = List.copyOf(layout);
+    }
+
+    /** Packs tables into one word without commas, so that a client can pass them to its program as an argument. */
+    public static String encode(List<Table> tables) {
+        var out = new TableText.Writer();
+        return out.list(tables, out::add).text();
+    }
+
+    /** The tables that {@link #encode} has packed. */
+    public static List<Table> decode(String text) {
+        try {
+            var in = new TableText.Reader(text);
+            return in.list(in::table);
+        } catch (RuntimeException e) {
+            throw new IllegalPlan("The text is not from Table.encode, or is cut short.", e);
+        }
+    }
+
+    /** As text, without quotes. */
+    public String name() {
+        return name;
+    }
+
+    public Schema schema() {
+        return schema;
+    }
+
+    /** The columns of its primary key; none if it has none. */
+    public List<String> key() {
+        return key;
+    }
+
+    /** The format and dialect of its files; empty if it has none. */
+    List<String> layout() {
+        return layout;
     }
 
     public Table withName(String other) {
@@ -25,5 +63,24 @@ public record Table(String name, Schema schema, List<String> key, List<String> l
 
     public Table withSchema(Schema other) {
         return new Table(name, other, key, layout);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Table that
+                && name.equals(that.name)
+                && schema.equals(that.schema)
+                && key.equals(that.key)
+                && layout.equals(that.layout);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(name, schema, key, layout);
+    }
+
+    @Override
+    public String toString() {
+        return name + " (" + schema + ")";
     }
 }

@@ -19,29 +19,31 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * Packs descriptions of tables into a short text, which travels with a job as a setting or an argument. It serves Rondo's
- * own modules, and is no part of the API. Jobs are stored with such texts, so the format must stay readable.
+ * Packs descriptions of tables into a short text, which travels with a job as a setting or an argument. Jobs
+ * are stored with such texts, so the format must stay readable.
  */
-public final class TableText {
+final class TableText {
+    private static final String LOSSLESS = " lossless";
+
     private TableText() {}
 
-    public static final class Writer {
+    static final class Writer {
         /** Each ends with a comma, and is encoded so that it has none. */
         private final StringBuilder words = new StringBuilder();
 
-        public Writer word(Object word) {
+        Writer word(Object word) {
             words.append(word.toString().replace("%", "%25").replace(",", "%2C"))
                     .append(',');
             return this;
         }
 
-        public <T> Writer list(Collection<T> elements, Consumer<T> adder) {
+        <T> Writer list(Collection<T> elements, Consumer<T> adder) {
             word(elements.size());
             elements.forEach(adder);
             return this;
         }
 
-        public Writer add(Table table) {
+        Writer add(Table table) {
             return word(table.name())
                     .add(table.schema())
                     .list(table.key(), this::word)
@@ -53,7 +55,9 @@ public final class TableText {
         }
 
         private void member(Shape.Member member) {
-            word(member.name()).word(member.optional()).shape(member.shape());
+            word(member.name())
+                    .word(member.optional() + (member.lossless() ? LOSSLESS : ""))
+                    .shape(member.shape());
         }
 
         private Writer shape(Shape shape) {
@@ -74,7 +78,7 @@ public final class TableText {
                     .replace("-", "");
         }
 
-        public String text() {
+        String text() {
             var packed = new ByteArrayOutputStream();
             try (var out = new DeflaterOutputStream(packed)) {
                 out.write(StoredValues.bytes(words.toString()));
@@ -85,10 +89,10 @@ public final class TableText {
         }
     }
 
-    public static final class Reader {
+    static final class Reader {
         private final Iterator<String> words;
 
-        public Reader(String text) {
+        Reader(String text) {
             try (var in = new InflaterInputStream(
                     new ByteArrayInputStream(Base64.getDecoder().decode(text)))) {
                 byte[] bytes = in.readAllBytes();
@@ -99,11 +103,11 @@ public final class TableText {
             }
         }
 
-        public String word() {
+        String word() {
             return words.next().replace("%2C", ",").replace("%25", "%");
         }
 
-        public <T> List<T> list(Supplier<T> element) {
+        <T> List<T> list(Supplier<T> element) {
             List<T> elements = new ArrayList<>();
             for (int left = number(); left > 0; left--) {
                 elements.add(element.get());
@@ -111,7 +115,7 @@ public final class TableText {
             return elements;
         }
 
-        public Table table() {
+        Table table() {
             String name = word();
             boolean sampled = Boolean.parseBoolean(word());
             return new Table(name, new Schema(list(this::member), sampled), list(this::word), list(this::word));
@@ -123,8 +127,8 @@ public final class TableText {
 
         private Shape.Member member() {
             String name = word();
-            boolean optional = Boolean.parseBoolean(word());
-            return new Shape.Member(name, shape(), optional);
+            String flags = word();
+            return new Shape.Member(name, shape(), flags.startsWith("true"), flags.endsWith(LOSSLESS));
         }
 
         private Shape shape() {

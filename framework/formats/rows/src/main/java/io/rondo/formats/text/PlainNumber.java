@@ -1,5 +1,6 @@
 package io.rondo.formats.text;
 
+import io.rondo.formats.row.Losses;
 import io.rondo.plan.bytes.ByteScan;
 import java.math.BigDecimal;
 
@@ -116,6 +117,11 @@ final class PlainNumber {
     /** Whether a double surely keeps the digits: there are at most 17, and at most 15 before the point. */
     boolean suitsDouble() {
         return digits < (scale == 0 ? 1e15 : scale == 1 ? 1e16 : 1e17);
+    }
+
+    /** Whether the double that was made of the number has other digits. It has not if there are at most 15. */
+    boolean isRounded(double value) {
+        return digits >= 1e15 && Losses.rounds(toDecimal(), value);
     }
 
     boolean hasDecimals() {

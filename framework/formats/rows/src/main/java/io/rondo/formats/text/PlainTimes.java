@@ -140,6 +140,20 @@ public final class PlainTimes {
         return Instant.ofEpochSecond(date.toEpochDay() * SECONDS_PER_DAY - offsetSeconds, time.toNanoOfDay());
     }
 
+    /** For a text that {@link #instant} has read. */
+    static boolean endsInZone(byte[] bytes, int end) {
+        return bytes[end - 1] == 'Z' || isSign(bytes[end - HOURS_OFFSET_LENGTH]) || isSign(bytes[end - OFFSET_LENGTH]);
+    }
+
+    /** For a text that {@link #instant} has read. */
+    static boolean endsInUtc(byte[] bytes, int end) {
+        return bytes[end - 1] == 'Z'
+                || (twoDigits(bytes, end - 2) == 0
+                        && (isSign(bytes[end - HOURS_OFFSET_LENGTH])
+                                || (isSign(bytes[end - OFFSET_LENGTH])
+                                        && twoDigits(bytes, end - OFFSET_LENGTH + 1) == 0)));
+    }
+
     private static boolean isSign(byte character) {
         return character == '+' || character == '-';
     }

@@ -2,6 +2,7 @@ package io.rondo.formats.text;
 
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.Losses;
 import io.rondo.formats.row.NumberStyle;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.bytes.Utf8;
@@ -193,7 +194,9 @@ public final class TextColumn {
         } else if (route == Route.DOUBLE) {
             double value = number.toDouble();
             column.setNumber(row, Double.doubleToRawLongBits(value));
-            return !Double.isNaN(value) && (!type.isStrict() || number.suitsDouble());
+            return !Double.isNaN(value)
+                    && (!type.isStrict() || number.suitsDouble())
+                    && !(type.isLossless() && number.isRounded(value));
         } else if (route == Route.WHOLE && number.isWhole(maxWhole)) {
             column.setNumber(row, number.unscaled());
         } else if (route == Route.DECIMAL) {
@@ -220,11 +223,21 @@ public final class TextColumn {
 
     private Object parse(byte[] bytes, int start, int end) {
         Object value = hasPattern() ? null : plain(bytes, start, end);
-        if (value != null) {
+        if (value != null && (!type.isLossless() || keepsAll(value, bytes, end))) {
             return value;
         }
         String text = Utf8.decode(bytes, start, end - start);
         return openMark == null ? type.parse(text, style) : openMark.parse(type, text);
+    }
+
+    /** Whether a {@link #plain} time surely has lost neither digits nor an offset, and gained no zone. */
+    private boolean keepsAll(Object value, byte[] bytes, int end) {
+        return !Losses.hasNanos(value)
+                && switch (type.kind()) {
+                    case INSTANT -> PlainTimes.endsInUtc(bytes, end);
+                    case LOCAL_DATE_TIME -> !PlainTimes.endsInZone(bytes, end);
+                    default -> true;
+                };
     }
 
     private Object plain(byte[] bytes, int start, int end) {
