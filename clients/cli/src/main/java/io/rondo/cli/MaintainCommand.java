@@ -115,7 +115,7 @@ final class MaintainCommand extends ClusterCommand {
                             .values()));
         }
         return new Request(
-                line.getArgList().get(0),
+                line.getArgList().get(0).replaceFirst("^iceberg:", ""), // as copy and show name a catalog
                 Optional.ofNullable(line.getOptionValue("name")),
                 pairs(line, "property"),
                 secrets,

@@ -135,7 +135,7 @@ class KilledUpsertsTest extends KilledRuns {
                 "append",
                 forEachStep(step -> published.test(step) ? rows(step, "5=other") : rows(step, "4=other", "5=other")));
         change("delete", forEachStep(step -> rows(step, "2=-")));
-        JsonNode maintained = Commands.run(0, "maintain --keep-days 0 " + server.url() + " db.rows");
+        JsonNode maintained = Commands.run(0, "maintain --keep-days 0 iceberg:" + server.url() + " db.rows");
         assertTrue(maintained.path("compactedFiles").asInt() > 1, maintained.toString());
         for (FaultPoint step : STEPS) {
             String state = Commands.run(0, "recover " + directory.resolve(step + "/runs"))
