@@ -545,6 +545,16 @@ class ExcelTest {
     }
 
     @Test
+    void aTitleOfTwoCellsIsNotTakenForTheHeader() throws Exception {
+        String top = row(1, text("Prices"), text("By year")) + row(2, text("a"), text("b"), text("c"));
+        String values = number("1", 0).repeat(3);
+        Path file = workbook("", "name='A'", top + row(3, values) + row(4, values));
+        assertAsks(file, "skip=1");
+        assertEquals(List.of("Row[a=1, b=1, c=1]", "Row[a=1, b=1, c=1]"), copied(file, "", "skip=1"));
+        assertEquals(3, copied(file, "", "header=true").size());
+    }
+
+    @Test
     void aWideRowFarBelowTheHeaderIsKept() throws Exception {
         StringBuilder sheet = new StringBuilder(towns("Kiel"));
         for (int row = 3; row < 1010; row++) {

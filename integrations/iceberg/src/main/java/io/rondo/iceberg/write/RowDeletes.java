@@ -70,7 +70,8 @@ final class RowDeletes {
                 && head.summary() != null
                 && "0".equals(head.summary().get(SnapshotSummary.TOTAL_DELETE_FILES_PROP))) {
             Warnings.notice("Upserts into " + catalog
-                    + " write position deletes, which some readers refuse. To remove them, run bin/rondo maintain --full."
+                    + " write position deletes, which some readers refuse. To remove them, run"
+                    + " bin/rondo maintain --full CATALOG TABLE."
                     + " To accept them, set the table's property " + TableProperties.MERGE_MODE + " to " + onRead
                     + ".");
         }

@@ -14,6 +14,11 @@ public interface HeaderEvidence {
         }
 
         @Override
+        public boolean hasNamesBelow(int line) {
+            return false;
+        }
+
+        @Override
         public Optional<Note.Level> doubtAbout(int line) {
             return Optional.of(Note.Level.WARNING);
         }
@@ -26,6 +31,9 @@ public interface HeaderEvidence {
 
     /** Whether the lines above a table may be more than its title. */
     boolean hasRowsAbove(int line, boolean missesHeader);
+
+    /** Whether the row below a line may name the columns as well. */
+    boolean hasNamesBelow(int line);
 
     /** How to report a header that no texts set apart from the rows; empty if something else does. */
     Optional<Note.Level> doubtAbout(int line) throws IOException;

@@ -108,6 +108,9 @@ final class TableGuess {
                     Note.notice(
                             "line " + line
                                     + " is taken for a row, and not for a header. If it names the columns, use -D rondo.csv=header=true"));
+        } else if (options.header() && !hasHeader && !options.gives(CsvOption.SKIP) && evidence.hasNamesBelow(line)) {
+            notes.accept(Note.refusal("both line " + line + " and the next one may name the columns. To take the next"
+                    + " one, use -D rondo.csv=skip=" + line + ". If that is a row, use -D rondo.csv=header=true"));
         } else if (options.header() && !hasHeader && isInDoubt(head.row(best.syntax(), start), best.rows())) {
             String doubt = "line " + line
                     + " is taken for the header, although little sets it apart. If it is a row, use -D rondo.csv=header=false, and otherwise -D rondo.csv=header=true";

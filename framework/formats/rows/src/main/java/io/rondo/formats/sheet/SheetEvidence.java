@@ -35,6 +35,31 @@ record SheetEvidence(Area area, List<SheetRow> head) implements HeaderEvidence {
                 || above.stream().filter(row -> row.filled().count() > 1).count() > MAX_WIDE_TITLES;
     }
 
+    /** Names are all text, and one of them stands above a column of mostly numbers or dates. */
+    @Override
+    public boolean hasNamesBelow(int line) {
+        List<SheetRow> below = head.stream().filter(row -> row.number() > line).toList();
+        return below.size() > 2
+                && below.get(0).filled().allMatch(Cell::isText)
+                && below.get(0).filled().count() > 1
+                && IntStream.range(0, below.get(0).cells().size()).anyMatch(column -> namesValues(below, column));
+    }
+
+    private static boolean namesValues(List<SheetRow> table, int column) {
+        Cell first = table.get(0).cell(column);
+        List<Cell> below = cellsBelowFirst(table, column);
+        long texts = below.stream().filter(Cell::isText).count();
+        return !first.isBlank() && !below.contains(first) && 2 * texts < below.size();
+    }
+
+    private static List<Cell> cellsBelowFirst(List<SheetRow> table, int column) {
+        return table.stream()
+                .skip(1)
+                .map(row -> row.cell(column))
+                .filter(cell -> !cell.isBlank())
+                .toList();
+    }
+
     @Override
     public Optional<Note.Level> doubtAbout(int line) throws IOException {
         List<SheetRow> table = head.stream().filter(row -> row.number() >= line).toList();
@@ -47,11 +72,7 @@ record SheetEvidence(Area area, List<SheetRow> head) implements HeaderEvidence {
     /** Whether a column's first cell is its only text, or none of its categories. */
     private static boolean beginsWithName(List<SheetRow> table, int column) {
         Cell first = table.get(0).cell(column);
-        List<Cell> below = table.stream()
-                .skip(1)
-                .map(row -> row.cell(column))
-                .filter(cell -> !cell.isBlank())
-                .toList();
+        List<Cell> below = cellsBelowFirst(table, column);
         if (first.isBlank() || below.isEmpty() || below.contains(first)) {
             return false;
         }
