@@ -43,6 +43,8 @@ public final class Aggregates {
      * The result of {@code of}, which may be null, for the value with the largest result of {@code by}: {@code
      * maxBy(Sale::amount, Sale::time)} is the latest amount. Values for which {@code by} gives null are skipped, and NaN is
      * the largest number. Ties are broken by the bytes of the results, so each run gives the same one.
+     *
+     * <p>If you need only the whole value and no other aggregate, {@link Grouped#top} with a count of 1 is faster.
      */
     public static <V, R, C> Aggregate<V, R> maxBy(Function1<? super V, R> of, Function1<? super V, C> by) {
         return new Aggregate<>(Kind.MAX_BY, of, List.of(required(by, "maxBy")));

@@ -36,7 +36,8 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * Its reject has a file and a line if the record comes straight from an input of lines or rows, or through filters.
      *
      * @param exceptions at least one class, which stands for its subclasses too. An {@link java.io.IOException} may be
-     *     a failed read, so it rejects a record only if a subclass of it is named.
+     *     a failed read, so it rejects a record only if a subclass of it is named. Naming {@code Exception} or
+     *     {@code RuntimeException} does not cover it, even if it is wrapped.
      */
     default <R> WithRejects<K, R> mapWithRejects(
             Function1<? super V, R> function, RejectLimit limit, Class<?>... exceptions) {
@@ -90,6 +91,11 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     /**
      * Declares that the step before this call needs all its records in one task, in their order, since it keeps state
      * from one to the next: {@code rows.map(gaps::fill).sequential()}. Steps up to the next shuffle run in that task too.
+     *
+     * <p>If the step has several splits of input, its records are shuffled to the single task, so their type must be known.
+     * If a later {@link Mapper} asks for its input file, or if the job keeps rejects, the single task reads the files itself
+     * instead. That is not possible for a union, a connector, or more than 2,000 splits or files, and such a job gets a
+     * warning.
      *
      * @throws IllegalPlan if that step has no function, mapper, reducer or command that one task could run in turn, as
      *     with a fold or {@link #mapConcurrent}
@@ -198,7 +204,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
 
     /**
      * Like {@link #sortedBy}, by several functions, each with its own direction and place for nulls: {@code
-     * orderBy(desc(Sale::amount).thenAsc(Sale::shop))}.
+     * orderBy(desc(Sale::amount).thenAsc(Sale::shop))}. Records that tie in all the functions come in any order.
      */
     default Dataset<K, V> orderBy(SortOrder<? super V> order) {
         throw LaterSteps.missing(this, "orderBy");
@@ -457,6 +463,8 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * Writes each record to a directory for its value of a column, as Hive and Spark do: {@code write(output,
      * "country", Sale::country)} fills {@code country=NL}. A component of that name is left out of files with columns,
      * since readers take it from the directory.
+     *
+     * <p>A task buffers its records, up to 8 MiB in memory and the rest on disk, and then writes one file at a time.
      *
      * @param value gives text, a number, a boolean, an enum, a UUID or a value of {@code java.time}. Null and the empty
      *     string become {@code __HIVE_DEFAULT_PARTITION__}, which is read as null.

@@ -92,7 +92,10 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
     /** The values of each group with the largest results of the function; see {@link Dataset#top}. */
     <O> Dataset<K, V> top(int count, Function1<? super V, O> order);
 
-    /** One result for each group, whose values can be iterated over once. */
+    /**
+     * One result for each group. The values are streamed, so a group may be larger than the heap, and a second pass over it
+     * fails the job. Unlike with an aggregate, all records go through the shuffle.
+     */
     <R> Dataset<K, R> mapGroups(Function1<Iterable<V>, R> function);
 
     /**

@@ -64,7 +64,8 @@ public record Input<K, V>(
 
     /**
      * Only those of the files that no committed run has read. The list of what was read, the position, is committed by
-     * the same decision as the job's outputs. If no incremental input has anything new, the job does not run.
+     * the same decision as the job's outputs. If no incremental input has anything new, the job normally does
+     * not run.
      *
      * @param path where the position is kept: a path of its own, as that of an output
      * @throws IllegalPlan if the path is empty, or a position was named before

@@ -45,6 +45,10 @@ public record Output<K, V>(String path, OutputFormat<K, V> format, Optional<Save
     /**
      * The same output, to which a job may add files with more columns than the earlier ones have, if the record marks
      * each new component as optional. The earlier files stay as they are, and that record reads them with nulls.
+     * Keep the call for as long as the directory has such files.
+     *
+     * <p>Other readers must match columns by name: DuckDB does so with {@code union_by_name}, and Spark, for Parquet, with
+     * {@code mergeSchema}.
      *
      * @throws IllegalArgumentException if the format has no columns
      */

@@ -31,6 +31,10 @@ public interface Plan {
     /**
      * The time at which the job was submitted, by the client's clock and in whole milliseconds. It is the same in every
      * task and attempt. Call it in {@code define}, and let functions capture the result.
+     *
+     * <p>A program that reads the clock itself gets a warning, because each task would see another time. The check covers
+     * {@code define}, the helpers that it calls and the class's initializers, but not jobs that are lambdas. If the time is
+     * only logged, or is read under a condition, the job gets a notice, which {@code --fail-on-warning} lets pass.
      */
     default Instant startTime() {
         throw LaterSteps.missing(this, "startTime");

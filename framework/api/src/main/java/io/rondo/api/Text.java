@@ -17,6 +17,9 @@ public final class Text {
      * Each line without its end, under the byte offset at which it begins. Compressed files are decompressed,
      * such as {@code a.gz}.
      *
+     * <p>A line ends with LF, CR LF or CR. The keys increase within a compressed file, but they are true offsets only in the
+     * file's first split. Avro, Parquet and SequenceFiles are refused.
+     *
      * @param paths as in {@link Input}
      */
     public static Input<Long, String> lines(String... paths) {
@@ -25,6 +28,7 @@ public final class Text {
 
     /**
      * The same without making strings, which is faster. Each line is a view that is valid until the next one is read.
+     * Call its {@code copy} method to keep it.
      */
     public static Input<Long, ByteView> byteLines(String... paths) {
         return new Input<>(List.of(paths), new ByteLines(), Long.class, ByteView.class);

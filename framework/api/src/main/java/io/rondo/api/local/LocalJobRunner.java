@@ -34,7 +34,8 @@ public final class LocalJobRunner {
         /**
          * The part files of an output, one after the other, as text.
          *
-         * @param output {@code main} for the plan's first
+         * @param output {@code main}, {@code main-2}, {@code main-3} and so on, in the order of the program's
+         *     {@code write} calls
          */
         public String text(String output) {
             StringBuilder text = new StringBuilder();
