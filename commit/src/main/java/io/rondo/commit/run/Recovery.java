@@ -57,6 +57,7 @@ public final class Recovery {
     private final Map<RunPlace, Recovered> unreported = new LinkedHashMap<>();
 
     private final List<RunRecord> published = new ArrayList<>();
+    private final List<RunRecord> publishedEarlier = new ArrayList<>();
     private boolean patient = true;
 
     /** Gives the sinks of a run, or throws why it cannot. They are closed after use. */
@@ -81,12 +82,18 @@ public final class Recovery {
         RunSearch search = RunSearch.forJob(sites, directories, sinks);
         search.refuseForeign();
         recoverAll(search, (run, own) -> sinks);
+        publishedEarlier.addAll(search.cleaned());
         return List.copyOf(unreported.values());
     }
 
     /** The runs of {@link #before}, and the unreported ones of jobs that share only some tables. */
     List<RunRecord> published() {
         return published;
+    }
+
+    /** The unreported runs that share some tables with the job, and that an earlier recovery has finished. */
+    List<RunRecord> publishedEarlier() {
+        return publishedEarlier;
     }
 
     /** Recovers the runs of an output and those that have their places in it, or the run whose place this is. */

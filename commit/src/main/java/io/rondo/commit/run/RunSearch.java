@@ -54,6 +54,9 @@ final class RunSearch {
     /** Of those, the ones that may as well be published after the job. */
     private final Set<String> commuting = new HashSet<>();
 
+    /** The runs that write one of the job's tables, and have left nothing to recover. */
+    private final List<RunRecord> cleaned = new ArrayList<>();
+
     private RunSearch(RunSites sites, List<String> named) {
         this.sites = sites;
         this.named = named;
@@ -113,6 +116,10 @@ final class RunSearch {
         return found.values();
     }
 
+    List<RunRecord> cleaned() {
+        return cleaned;
+    }
+
     /** Who had reserved the searched outputs, by their URIs. */
     Map<String, ForeignOutput.Owner> holders() {
         return holders;
@@ -167,7 +174,12 @@ final class RunSearch {
         } else if (!found.containsKey(place.id())) {
             RunLog log = new RunLog(place);
             Optional<RunRecord> run = log.recordIfReadable().filter(sinks::overlap);
-            if (run.isPresent() && place.isAt(run.get().place()) && !log.isCleaned()) {
+            if (run.isEmpty() || !place.isAt(run.get().place())) {
+                return;
+            }
+            if (log.isCleaned()) {
+                cleaned.add(run.get());
+            } else {
                 overlapping.add(place.id());
                 if (sinks.commuteWith(run.get())) {
                     commuting.add(place.id());

@@ -124,7 +124,7 @@ public final class RunStart implements PlanningListener {
                 || !readsOutput && submission.outputs().stream().allMatch(RunStart::replaces)) {
             return Optional.empty();
         }
-        if (sinks.groups().isEmpty() && !sites.allExist(submission.outputs())) {
+        if (sinks.groups().isEmpty() && !sites.allExist(results(submission))) {
             return Optional.empty(); // what was removed since is wanted anew, as after any success
         }
         return finished.stream()
@@ -154,12 +154,15 @@ public final class RunStart implements PlanningListener {
 
     /** Only the user knows whether a run with another input is a second try, or has rows of its own. */
     private void checkRepeatedAppend(JobSubmission submission) {
-        for (RunRecord run : recovery.published()) {
+        Predicate<RunRecord> refuses = run -> submission.settings().containsKey(JobPlan.APPENDS_ONCE)
+                && run.name().equals(submission.name());
+        List<RunRecord> runs = new ArrayList<>(recovery.published());
+        recovery.publishedEarlier().stream().filter(refuses).forEach(runs::add);
+        for (RunRecord run : runs) {
             if (!appendsAfter(run, submission)) {
                 continue;
             }
-            if (submission.settings().containsKey(JobPlan.APPENDS_ONCE)
-                    && run.name().equals(submission.name())) {
+            if (refuses.test(run)) {
                 throw RondoException.user(
                         "output-exists",
                         "The rows of a run that died after its commit are now in the target. This run may read the same"

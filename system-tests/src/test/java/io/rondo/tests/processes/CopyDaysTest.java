@@ -8,6 +8,8 @@ import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.cli.CopyCommand;
 import io.rondo.cli.SubmitCommand;
+import io.rondo.client.engine.LocalDirectory;
+import io.rondo.client.engine.ReproducibleJar;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.formats.Csv;
@@ -47,16 +49,16 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs one {@code bin/copy} on each day of a {@link ChangingDatabase}, and kills it on some.
@@ -154,14 +156,18 @@ class CopyDaysTest {
         assertEquals(content(source, "t"), copyOf("t"));
     }
 
-    @Test
-    void anAppendThatWasKilledAfterItsDecisionIsNotRepeated() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAppendThatWasKilledAfterItsDecisionIsNotRepeated(boolean gainsTable) throws Exception {
         try (Postgres source = Postgres.withDefaults()) {
             target = "jdbc:sqlite:" + directory.resolve("target.db");
             copy = source.url() + " " + target + " --append -D rondo.run-directory=" + directory.resolve("runs")
                     + " --rejects " + directory;
             Clients.sql(source.url(), "CREATE TABLE t AS SELECT 1 AS id");
             assertTrue(kill("RUN_DECIDED", "copy " + copy + "/first/bad"));
+            if (gainsTable) {
+                Clients.sql(source.url(), "CREATE TABLE u AS SELECT 1 AS id");
+            }
             String refusal = refusalOf(copy + "/second/bad").orElseThrow();
             assertTrue(refusalOf(copy + "/third/bad").orElseThrow().contains("has appended nothing"));
             assertEquals(1, copyOf("t").rows().size());
@@ -228,11 +234,26 @@ class CopyDaysTest {
     void aRunIsFinishedAfterItsFilesHaveGone(String killed, String next) throws Exception {
         Path file =
                 Files.writeString(Files.createDirectory(directory.resolve("in")).resolve("a.csv"), "id,n\n1,2\n");
-        new JarOutputStream(Files.newOutputStream(directory.resolve("job.jar")), new Manifest()).close();
+        var classes = ReproducibleJar.filesOf(Path.of("target", "test-classes"));
+        classes.keySet().removeIf(name -> !name.contains(CopyDaysTest.class.getSimpleName()));
+        ReproducibleJar.write(classes, directory.resolve("job.jar"));
         assertTrue(kill("RUN_DECIDED", killed.replace("@", directory + "/")));
         Files.delete(file);
+        LocalDirectory.make().close(); // removes the dead run's temporary files, as any other command may
         Commands.run(0, next.replace("@", directory + "/"));
         assertEquals(List.of("2"), Clients.sqlite(directory.resolve("a.db"), "SELECT n FROM t;"));
+    }
+
+    @Test
+    void filesAreNotAppendedAgainThoughTheRejectsGoElsewhere() throws Exception {
+        Files.writeString(directory.resolve("in.csv"), "id,n\n1,2\n");
+        String command = "copy @in.csv @out --format csv --append --rejects @bad/".replace("@", directory + "/");
+        assertTrue(kill("RUN_DECIDED", command + "monday"));
+        Commands.run(0, command + "tuesday");
+        try (Stream<Path> files = Files.list(directory.resolve("out"))) {
+            assertEquals(
+                    1, files.filter(file -> file.toString().endsWith(".csv")).count());
+        }
     }
 
     private String catalog() {
