@@ -208,7 +208,7 @@ class EveryCommandTest {
                 cluster.kill("master-" + leader);
                 String worstOrder = String.join(
                         ",",
-                        "nowhere.invalid:7000",
+                        "x".repeat(64) + ".invalid:7000", // too long for DNS, so no server is asked
                         masters.get(leader),
                         masters.get(frozen),
                         masters.get((leader + 2) % 3));
