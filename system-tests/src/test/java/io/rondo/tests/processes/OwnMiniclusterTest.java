@@ -105,6 +105,7 @@ class OwnMiniclusterTest {
             assertFails("progress", rondo.job(Sick.class, "hang", "rondo:/out").setting("rondo.task-timeout", "1s"));
         }
         Files.writeString(directory.resolve("in"), "a a\n");
+        assertPrints(2, "--cluster mini", SubmitCommand.class, "--cluster " + address + " examples wordcount in out");
         assertPrints(0, "", SubmitCommand.class, "--cluster mini -D rondo.reducers=1 examples wordcount in out");
         assertEquals("a\t2\n", Files.readString(directory.resolve("out/part-r-00000")));
         assertPrints(0, "", FsCommand.class, "-put in");

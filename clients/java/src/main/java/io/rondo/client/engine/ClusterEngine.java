@@ -3,6 +3,7 @@ package io.rondo.client.engine;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RemoteStore;
@@ -62,11 +63,14 @@ public final class ClusterEngine implements Engine {
 
     private static ClusterEngine on(RemoteStore opened, Settings settings) {
         RemoteStore remote = opened.mustAnswer();
+        // A command with an address means the same on every cluster, so that one can rehearse it on a minicluster.
+        boolean sameMachine = settings.namesMinicluster()
+                && remote.addresses().stream().allMatch(master -> Address.isLoopback(master.host()));
         return new ClusterEngine(
                 remote.store(),
                 new Storages(remote.store()),
                 JobClient.connect(remote.addresses(), remote.rpc()),
-                new PathResolution(false, remote.addresses(), remote.isOwnMinicluster()),
+                new PathResolution(false, remote.addresses(), sameMachine),
                 settings,
                 remote::close);
     }

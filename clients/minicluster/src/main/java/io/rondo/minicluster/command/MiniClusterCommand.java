@@ -181,7 +181,8 @@ public final class MiniClusterCommand extends DaemonCommand {
         String option = "--cluster " + ShellWords.quoted(addresses);
         System.out.println("The cluster runs. Try:\n  bin/fs " + option + " -ls /\n  bin/submit " + option
                 + " examples pi 4 100000 rondo:/pi\n  bin/jobs " + option
-                + " list\nWhile it is your only minicluster, its address is also mini, and bin/fs, bin/jobs and bin/ring need none."
+                + " list\nWhile it is your only minicluster, bin/fs, bin/jobs and bin/ring need no address,"
+                + " and bin/submit --cluster mini also takes plain paths."
                 + (settings.text(SettingKey.BIND).equals("127.0.0.1") ? "" : "\nIt listens beyond this machine."));
         return addresses;
     }

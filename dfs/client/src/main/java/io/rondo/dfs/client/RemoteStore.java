@@ -175,13 +175,6 @@ public final class RemoteStore implements AutoCloseable {
         return addresses;
     }
 
-    /** Whether this is a minicluster of this user on loopback, all of whose tasks see this machine's files. */
-    public boolean isOwnMinicluster() {
-        return RunningMiniclusters.all().stream()
-                .flatMap(masters -> addresses(masters).stream())
-                .anyMatch(master -> addresses.contains(master) && Address.isLoopback(master.host()));
-    }
-
     public RpcNetwork rpc() {
         return rpc;
     }

@@ -65,15 +65,28 @@ public final class Settings {
     /** The file that each value was read from, by key. */
     private final Map<String, String> files;
 
+    private final boolean namesMinicluster;
+
     private Settings(EnumMap<SettingKey, String> given, Map<String, String> files) {
         this.files = files;
         this.given = given;
+        this.namesMinicluster = RunningMiniclusters.NAME.equals(given.get(SettingKey.CLUSTER));
+        given.computeIfPresent(SettingKey.CLUSTER, (key, cluster) -> RunningMiniclusters.resolve(cluster));
     }
 
     public static Settings of(Map<String, String> values) {
+        return new Settings(parsed(values), Map.of());
+    }
+
+    /** Whether the cluster was given as {@link RunningMiniclusters#NAME}, and not by an address. */
+    public boolean namesMinicluster() {
+        return namesMinicluster;
+    }
+
+    private static EnumMap<SettingKey, String> parsed(Map<String, String> values) {
         EnumMap<SettingKey, String> given = new EnumMap<>(SettingKey.class);
         values.forEach((key, value) -> put(given, find(key), value.strip()));
-        return new Settings(given, Map.of());
+        return given;
     }
 
     private static void put(EnumMap<SettingKey, String> given, SettingKey key, String value) {
@@ -99,12 +112,11 @@ public final class Settings {
         all.keySet().removeAll(values.keySet());
         EnumMap<SettingKey, String> given;
         try {
-            given = of(all).given;
+            given = parsed(all);
         } catch (RondoException e) {
             throw new RondoException(e.kind(), e.code(), e.getMessage() + " It is set in " + file + ".", e);
         }
-        given.putAll(of(values).given);
-        given.computeIfPresent(SettingKey.CLUSTER, (key, cluster) -> RunningMiniclusters.resolve(cluster));
+        given.putAll(parsed(values));
         Map<String, String> files = new TreeMap<>();
         for (String key : all.keySet()) {
             files.put(key, file.toString());

@@ -28,6 +28,9 @@ public record PathResolution(boolean local, List<Address> masters, boolean sameM
 
     private static final Pattern WITH_HOST = Pattern.compile("(rondo|file)://([^/]*)(/.*)?", Pattern.DOTALL);
 
+    private static final String OTHER_WAYS = ", or write file:/… for a directory that every worker sees."
+            + " Your own minicluster takes plain paths with --cluster mini.";
+
     public PathResolution {
         masters = List.copyOf(masters);
     }
@@ -64,7 +67,7 @@ public record PathResolution(boolean local, List<Address> masters, boolean sameM
                             + " is a file of this machine, which the cluster's workers do not see. Put an input"
                             + " into the store with: bin/fs -put " + ShellWords.path(path) + " " + stored
                             + " and use " + stored
-                            + ", or write file:/… for a directory that every worker sees.");
+                            + OTHER_WAYS);
         }
         return stripSlash(Path.of(path).toAbsolutePath().normalize().toUri().toString());
     }
@@ -77,7 +80,7 @@ public record PathResolution(boolean local, List<Address> masters, boolean sameM
                     "path-local",
                     "The output " + path + " is on this machine, where the cluster's workers cannot write. Write to "
                             + stored + " and fetch the result with: bin/fs -get " + stored + " " + ShellWords.path(path)
-                            + ", or write file:/… for a directory that every worker sees.");
+                            + OTHER_WAYS);
         }
         return uri(path);
     }
