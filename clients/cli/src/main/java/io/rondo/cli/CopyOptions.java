@@ -73,7 +73,7 @@ final class CopyOptions {
                 .addOption(option(
                         "property",
                         "KEY=VALUE",
-                        "a property of that catalog, or its name as name=lake; may be repeated"))
+                        "a property of an Iceberg catalog, or its name as name=lake; may be repeated"))
                 .addOption(option("secret", "KEY=VARIABLE", "a property whose value is in the environment"));
     }
 

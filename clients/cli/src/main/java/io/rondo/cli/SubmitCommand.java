@@ -125,7 +125,7 @@ public final class SubmitCommand extends Command {
         options.addOption(option("overwrite", null, "replace existing outputs when the job succeeds"));
         options.addOption(option("append", null, "add the job's files to existing output directories"));
         options.addOption(
-                option("overwrite-partitions", null, "replace only the directories by value that the job writes to"));
+                option("overwrite-partitions", null, "replace only the partitions that the job writes to"));
         options.addOption(
                 option("incremental", "PATH", "read only new files, and keep the list of those read at this path"));
         options.addOption(
