@@ -1,5 +1,6 @@
 package io.rondo.client.engine;
 
+import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
@@ -64,7 +65,7 @@ public final class ClusterEngine implements Engine {
     private static ClusterEngine on(RemoteStore opened, Settings settings) {
         RemoteStore remote = opened.mustAnswer();
         // A command with an address means the same on every cluster, so that one can rehearse it on a minicluster.
-        boolean sameMachine = settings.namesMinicluster()
+        boolean sameMachine = RunningMiniclusters.isNamedIn(settings)
                 && remote.addresses().stream().allMatch(master -> Address.isLoopback(master.host()));
         return new ClusterEngine(
                 remote.store(),

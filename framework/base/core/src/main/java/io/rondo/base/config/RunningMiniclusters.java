@@ -89,6 +89,11 @@ public final class RunningMiniclusters {
         return all().isEmpty() ? "" : NAME;
     }
 
+    /** Whether the cluster was given as {@link #NAME}, which settings replace by its addresses. */
+    public static boolean isNamedIn(Settings settings) {
+        return settings.namesMinicluster();
+    }
+
     /** Replaces {@link #NAME} by addresses if it stands for one cluster. It is an error only once it is called. */
     public static String resolve(String cluster) {
         List<String> running = cluster.equals(NAME) ? all() : List.of();

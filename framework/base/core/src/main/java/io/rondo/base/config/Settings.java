@@ -78,8 +78,7 @@ public final class Settings {
         return new Settings(parsed(values), Map.of());
     }
 
-    /** Whether the cluster was given as {@link RunningMiniclusters#NAME}, and not by an address. */
-    public boolean namesMinicluster() {
+    boolean namesMinicluster() {
         return namesMinicluster;
     }
 
