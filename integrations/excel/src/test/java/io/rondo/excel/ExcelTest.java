@@ -507,6 +507,15 @@ class ExcelTest {
     }
 
     @Test
+    void aCopyKeepsASpaceAmongNumbers() throws Exception {
+        record Id(Long id) {}
+        Path file = workbook("", "name='A'", towns("Kiel") + row(3, number("2", 0)) + row(4, text(" "), text("Graz")));
+        assertEquals("Row[id= , name=Graz]", copied(file, "", "").get(2));
+        assertEquals("Row[id=null, name=Graz]", copied(file, "", "null= null=\" \"").get(2));
+        assertEquals(new Id(null), rows(file, Excel.rows("in", Id.class)).get(2));
+    }
+
+    @Test
     void aHeaderNeedsEvidence() throws Exception {
         String first = row(1, text("Read me")) + row(2, text("Aim"), text("A dashboard"));
         String second = row(3, text("Source"), text("The census"));

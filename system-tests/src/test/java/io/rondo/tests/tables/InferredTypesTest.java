@@ -1,6 +1,8 @@
 package io.rondo.tests.tables;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +20,8 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,12 +36,18 @@ class InferredTypesTest {
     @TempDir
     Path directory;
 
+    private final List<String> notes = new ArrayList<>();
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Double        | 1.5                       | $12.50
             Double        | 1.5                       | 7.25-
             Long          | 12                        | NA
             Long          | 12                        | 1,234
+            Long          | 12                        | ' '
+            Double        | 1.5                       | '\u00a0'
+            Boolean       | TRUE                      | '  '
+            LocalDate     | 2024-01-31                | ' '
             Double        | 1.5                       | #N/A
             Long          | 12                        | 1234567890123456789012345
             Double        | 1.5                       | 0.1234567890123456789012
@@ -53,6 +63,46 @@ class InferredTypesTest {
     void aValueThatWouldChangeStaysTextOrIsRefused(String type, String usual, String other) throws Exception {
         assertKept(type, usual, other);
         assertEquals(String.class, describe(100).schema().typeOf("v"));
+    }
+
+    @Test
+    void aChosenTypeReadsSpacesAsNull() throws Exception {
+        record Count(Long v) {}
+        assertNull(RowType.of(Count.class).scalars("a test").get(0).parse(" "));
+        Files.writeString(directory.resolve("in.csv"), "id,v\n1,2\n2,3\n3,4\n4, \n");
+        Table early = describe(2);
+        assertNull(lastValue(early.withSchema(early.schema().with("v", Long.class))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''          | null= null=NA null=" "
+            header=true | header=true null= null=NA null=" "
+            null=NA     | null=NA null=" "
+            """)
+    void oneNoticeNamesTheOptionThatConvertsAllColumnsWithTextsForNull(String given, String advised) throws Exception {
+        Files.writeString(directory.resolve("in.csv"), "id,a,b,v\n1,2,2024-01-31,1.5\n2,3,NA,NA\n3,NA,, \n");
+        describe(100, given);
+        assertOneNote("-D rondo.csv='" + advised + "'");
+        Table table = describe(100, advised);
+        assertEquals(List.of(), notes);
+        assertEquals(
+                List.of(Long.class, Long.class, LocalDate.class, Double.class),
+                table.schema().names().stream().map(table.schema()::typeOf).toList());
+        assertNull(lastValue(table));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"yes, NA, '', Boolean", "1, '\"NA\"', null=NA, Long", "1, '\"\n\"', '', Long"})
+    void aTypeIsAdvisedWhereNoTextForNullHelps(String usual, String other, String given, String type) throws Exception {
+        Files.writeString(directory.resolve("in.csv"), "id,v\n1," + other + "\n2," + usual + "\n");
+        describe(100, given);
+        assertOneNote("--type v=" + type);
+        assertFalse(notes.get(0).contains("null="), notes::toString);
+    }
+
+    private void assertOneNote(String part) {
+        assertTrue(notes.size() == 1 && notes.get(0).contains(part), notes::toString);
     }
 
     @Test
@@ -86,13 +136,18 @@ class InferredTypesTest {
     }
 
     private Table describe(int sample) throws IOException {
+        return describe(sample, "");
+    }
+
+    private Table describe(int sample, String options) throws IOException {
+        notes.clear();
         Table table = FileTable.describe(
                 directory.resolve("in.csv").toString(),
                 Optional.empty(),
                 OptionalInt.of(sample),
                 "",
-                Map.of(),
-                note -> {});
+                Map.of("rondo.csv", options),
+                note -> notes.add(note.text()));
         return Table.decode(Table.encode(List.of(table))).get(0);
     }
 

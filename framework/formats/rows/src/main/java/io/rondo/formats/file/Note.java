@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * A remark on what was found in a file, and what it means to a reader that must lose nothing.
  *
- * @param textColumn the column of which it says that it is left as text
+ * @param textColumn the column of which it says that it is left as text; {@code *} for several
  */
 public record Note(Level level, String text, Optional<String> textColumn) {
     public enum Level {

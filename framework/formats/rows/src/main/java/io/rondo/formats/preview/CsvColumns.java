@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,13 +156,21 @@ class CsvColumns extends GuessedSample<List<String>> {
                     + " columns are looked at. A record can name any of them."));
         }
         List<Shape.Member> members = new ArrayList<>();
+        Map<String, Doubt> doubts = new LinkedHashMap<>();
         for (String name : names) {
             boolean optional = filesWith.get(name) < files;
             members.add(new Shape.Member(
                     name,
-                    guesses.get(name).result(allRows && !optional, doubt -> notes.accept(doubt.about(name, request))),
+                    guesses.get(name).result(allRows && !optional, doubt -> doubts.put(name, doubt)),
                     optional));
         }
+        var advice = new NullAdvice(options);
+        doubts.forEach((name, doubt) -> {
+            if (!advice.take(name, doubt)) {
+                notes.accept(doubt.about(name, request));
+            }
+        });
+        advice.note().ifPresent(notes);
         return new Shape.Struct(members);
     }
 

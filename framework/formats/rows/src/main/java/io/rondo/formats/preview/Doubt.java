@@ -13,14 +13,15 @@ import java.util.stream.Stream;
  * @param reason a clause
  * @param patterns with each of which that type reads the column; none if it needs none
  * @param isNested whether the column lies within another, where only a record can give it a type
+ * @param nullTexts texts such as NA, if only they keep the column from having that type
  */
-record Doubt(String reason, Class<?> type, List<String> patterns, boolean isNested) {
+record Doubt(String reason, Class<?> type, List<String> patterns, boolean isNested, List<String> nullTexts) {
     Doubt(String reason, Class<?> type, String... patterns) {
-        this(reason, type, List.of(patterns), false);
+        this(reason, type, List.of(patterns), false, List.of());
     }
 
     Doubt nested() {
-        return new Doubt(reason, type, patterns, true);
+        return new Doubt(reason, type, patterns, true, nullTexts);
     }
 
     Note about(String column, Preview.Request request) {
@@ -44,7 +45,8 @@ record Doubt(String reason, Class<?> type, List<String> patterns, boolean isNest
                         .collect(Collectors.joining(" or "));
     }
 
-    private String options(String column) {
+    /** The options of {@code bin/copy} that give the column its type. */
+    String options(String column) {
         return (patterns.isEmpty() ? Stream.of("") : patterns.stream().map(":"::concat))
                 .map(pattern -> "--type " + Connectors.shellWord(column + "=" + type.getSimpleName() + pattern))
                 .collect(Collectors.joining(" or "));

@@ -15,8 +15,10 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -103,8 +105,11 @@ final class TypeGuess {
 
     private final boolean lossless;
 
-    /** The first text that each candidate reads, but changes. Empty unless the guess is lossless. */
+    /** The first text that each candidate reads as another value. Empty unless the guess is lossless. */
     private final Map<Candidate, String> changed = new HashMap<>();
+
+    /** The texts that each candidate would turn into null. Empty unless the guess is lossless. */
+    private final Map<Candidate, Set<String>> nulled = new HashMap<>();
 
     /**
      * @param commaIsUsual whether the file is of a kind that has decimal commas
@@ -183,7 +188,11 @@ final class TypeGuess {
             if (lossless
                     && !changed.containsKey(candidate)
                     && ((quoted && value == null) || Losses.changes(text, style, value))) {
-                changed.put(candidate, text);
+                if (value == null) {
+                    nulled.computeIfAbsent(candidate, first -> new LinkedHashSet<>()).add(text);
+                } else {
+                    changed.put(candidate, text);
+                }
             }
         }
         return usual;
@@ -201,7 +210,7 @@ final class TypeGuess {
         }
         Candidate best = left.stream()
                 .filter(candidate -> !changed.containsKey(candidate))
-                .findFirst()
+                .min(Comparator.comparing(nulled::containsKey))
                 .orElse(left.get(0));
         Optional<Doubt> doubt = ambiguityOf(best.parser).or(() -> changeBy(best));
         if (doubt.isPresent()) {
@@ -224,7 +233,7 @@ final class TypeGuess {
                             : "its numbers can be read in two ways",
                     BigDecimal.class,
                     patterns,
-                    false));
+                    false, List.of()));
         }
         return new Shape.Scalar(String.class);
     }
@@ -252,12 +261,14 @@ final class TypeGuess {
     private Optional<Doubt> changeBy(Candidate best) {
         ScalarType type = best.parser;
         List<String> patterns = type.pattern().isEmpty() ? List.of() : List.of(type.pattern());
+        List<String> nullTexts = changed.containsKey(best) ? List.of() : List.copyOf(nulled.getOrDefault(best, Set.of()));
         return Optional.ofNullable(changed.get(best))
+                .or(() -> nullTexts.stream().findFirst())
                 .map(text -> new Doubt(
                         "the type " + type + " would change " + RecordSource.literal(text),
                         type.javaClass(),
                         patterns,
-                        false));
+                        false, nullTexts));
     }
 
     /** Nan and Inf are also names. */

@@ -20,11 +20,11 @@ public final class Losses {
 
     private Losses() {}
 
-    /** @param value what a parser has made of the text; null for NA and its kin */
+    /** @param value what a parser has made of the text; null for spaces, NA and its kin */
     public static boolean changes(String text, NumberStyle style, Object value) {
         String bare = TextParsers.stripped(text);
         if (value == null) {
-            return !bare.isEmpty();
+            return !text.isEmpty();
         } else if (value instanceof Boolean) {
             return !bare.equalsIgnoreCase(value.toString());
         } else if (value instanceof Long) {

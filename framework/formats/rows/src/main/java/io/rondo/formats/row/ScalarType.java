@@ -221,7 +221,7 @@ public final class ScalarType implements ColumnType {
             UnfitText.require(!isLossless() || !Losses.changes(bare, style, value));
             return value;
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
-            if (meansNull(bare)) {
+            if (meansNull(bare) && !(isLossless() && Losses.changes(text, style, null))) {
                 return null;
             }
             throw BadValue.unfit(text, this, e);
@@ -231,7 +231,7 @@ public final class ScalarType implements ColumnType {
     private boolean meansNull(String text) {
         boolean words =
                 javaClass.isEnum() || javaClass == Character.class || javaClass == ZoneId.class || kind == Kind.BYTES;
-        return nullable() && !isKey && (text.isEmpty() || (!words && !isLossless() && isNoValue(text)));
+        return nullable() && !isKey && (text.isEmpty() || (!words && isNoValue(text)));
     }
 
     static boolean isNoValue(String text) {
