@@ -37,6 +37,7 @@ class InferredTypesTest {
     Path directory;
 
     private final List<String> notes = new ArrayList<>();
+    private String name = "in.csv";
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -65,11 +66,35 @@ class InferredTypesTest {
         assertEquals(String.class, describe(100).schema().typeOf("v"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            id,v/1,2 | id,v/1,007       | 007
+            id,v/1,2 | id,v/1,NA        | NA
+            id,v/1,2 | id,v,extra/1,2,3 | extra
+            {"v":1}  | {"v":1,"extra":2} | extra
+            """)
+    void aFileThatWasNotSampledLosesNothing(String sampled, String other, String lost) throws Exception {
+        name = sampled.startsWith("{") ? "in.json" : name;
+        Files.writeString(directory.resolve(name), sampled.replace('/', '\n'));
+        Table table = describe(100);
+        Files.writeString(directory.resolve(name), other.replace('/', '\n'));
+        String message = assertThrows(IOException.class, () -> lastValue(table)).getMessage();
+        assertTrue(message.contains(lost), message);
+    }
+
+    @Test
+    void aChosenTypeConvertsCodesWhateverTheSample() throws Exception {
+        Files.writeString(directory.resolve(name), "id,v\n1,2\n2,3\n3,4\n4,007\n");
+        for (Table table : List.of(describe(2), describe(100))) {
+            assertEquals(7L, lastValue(table.withSchema(table.schema().with("v", Long.class))));
+        }
+    }
+
     @Test
     void aChosenTypeReadsSpacesAsNull() throws Exception {
         record Count(Long v) {}
         assertNull(RowType.of(Count.class).scalars("a test").get(0).parse(" "));
-        Files.writeString(directory.resolve("in.csv"), "id,v\n1,2\n2,3\n3,4\n4, \n");
+        Files.writeString(directory.resolve(name), "id,v\n1,2\n2,3\n3,4\n4, \n");
         Table early = describe(2);
         assertNull(lastValue(early.withSchema(early.schema().with("v", Long.class))));
     }
@@ -81,7 +106,7 @@ class InferredTypesTest {
             null=NA     | null=NA null=" "
             """)
     void oneNoticeNamesTheOptionThatConvertsAllColumnsWithTextsForNull(String given, String advised) throws Exception {
-        Files.writeString(directory.resolve("in.csv"), "id,a,b,v\n1,2,2024-01-31,1.5\n2,3,NA,NA\n3,NA,, \n");
+        Files.writeString(directory.resolve(name), "id,a,b,v\n1,2,2024-01-31,1.5\n2,3,NA,NA\n3,NA,, \n");
         describe(100, given);
         assertOneNote("-D rondo.csv='" + advised + "'");
         Table table = describe(100, advised);
@@ -95,7 +120,7 @@ class InferredTypesTest {
     @ParameterizedTest
     @CsvSource({"yes, NA, '', Boolean", "1, '\"NA\"', null=NA, Long", "1, '\"\n\"', '', Long"})
     void aTypeIsAdvisedWhereNoTextForNullHelps(String usual, String other, String given, String type) throws Exception {
-        Files.writeString(directory.resolve("in.csv"), "id,v\n1," + other + "\n2," + usual + "\n");
+        Files.writeString(directory.resolve(name), "id,v\n1," + other + "\n2," + usual + "\n");
         describe(100, given);
         assertOneNote("--type v=" + type);
         assertFalse(notes.get(0).contains("null="), notes::toString);
@@ -127,7 +152,7 @@ class InferredTypesTest {
 
     private void assertKept(String type, String usual, String other) throws Exception {
         Files.writeString(
-                directory.resolve("in.csv"), "id\tv\n" + ("1\t" + usual + "\n").repeat(3) + "2\t" + other + "\n");
+                directory.resolve(name), "id\tv\n" + ("1\t" + usual + "\n").repeat(3) + "2\t" + other + "\n");
         assertEquals(other, lastValue(describe(100)).toString());
         Table early = describe(2);
         assertEquals(type, early.schema().typeOf("v").getSimpleName());
@@ -142,7 +167,7 @@ class InferredTypesTest {
     private Table describe(int sample, String options) throws IOException {
         notes.clear();
         Table table = FileTable.describe(
-                directory.resolve("in.csv").toString(),
+                directory.resolve(name).toString(),
                 Optional.empty(),
                 OptionalInt.of(sample),
                 "",
@@ -152,7 +177,7 @@ class InferredTypesTest {
     }
 
     private Object lastValue(Table table) throws Exception {
-        Path file = directory.resolve("in.csv");
+        Path file = directory.resolve(name);
         var slice = new FileSlice(file.toUri().toString(), "", 0, Files.size(file), Files.size(file), List.of());
         Object last = null;
         try (var reader = Rows.input("in", table).format().open(new LocalStorage().open(slice), slice)) {

@@ -209,10 +209,10 @@ class RowsTest {
 
     @Test
     void tasksKeepTheSchemaOfTheSubmission() throws Exception {
-        assertEquals(List.of("{id:3,town:Rome,net:1.5,a.b/c:y}"), run("0", (plan, rows) -> {
+        assertEquals(List.of("{id:3,town:Rome,net:2.0,a.b/c:y}"), run("0", (plan, rows) -> {
             assertDoesNotThrow(() -> {
-                if (!Files.readString(directory.resolve("in")).startsWith("more")) {
-                    input("more,id,town,net,a.b/c\n0,3,Rome,1.5,y\n");
+                if (!Files.readString(directory.resolve("in")).startsWith("town")) {
+                    input("town,id,net,a.b/c\nRome,3,2,y\n");
                 }
             });
             return rows;

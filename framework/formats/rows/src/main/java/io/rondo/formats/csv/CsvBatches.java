@@ -12,6 +12,8 @@ import io.rondo.formats.row.ScalarType;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Reads a slice of a CSV file. Each slice finds the dialect in the head of the file, so all of them agree. The quotes,
@@ -80,6 +82,15 @@ final class CsvBatches implements SliceBatches {
 
     List<String> names() {
         return dialect.header().names();
+    }
+
+    /** The first name in the header that no field reads. */
+    Optional<String> unreadColumn() {
+        return IntStream.range(0, names().size())
+                .filter(column -> !dialect.header().isRead(column))
+                .mapToObj(names()::get)
+                .filter(name -> !name.isBlank())
+                .findFirst();
     }
 
     @Override

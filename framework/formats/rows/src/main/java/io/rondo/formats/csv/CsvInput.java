@@ -5,11 +5,14 @@ import io.rondo.api.io.InputFile;
 import io.rondo.api.io.InputFormat;
 import io.rondo.formats.file.RowInput;
 import io.rondo.formats.file.SliceBatches;
+import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
+import io.rondo.formats.shape.Sampled;
 import io.rondo.plan.format.Configurable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads CSV files as records. */
 public final class CsvInput<R> extends RowInput<R> implements Configurable<Long, R> {
@@ -39,7 +42,13 @@ public final class CsvInput<R> extends RowInput<R> implements Configurable<Long,
 
     @Override
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
-        return new CsvBatches(file, slice, columns, options);
+        var batches = new CsvBatches(file, slice, columns, options);
+        Optional<String> lost = Sampled.class.isAssignableFrom(type.javaClass()) ? batches.unreadColumn() : Optional.empty();
+        if (lost.isPresent()) {
+            batches.close();
+            throw new BadValue("it has the column " + lost.get() + ", which the files of the sample lack. Include it in the sample, or read it apart");
+        }
+        return batches;
     }
 
     @Override

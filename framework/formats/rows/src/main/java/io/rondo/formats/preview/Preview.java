@@ -53,12 +53,12 @@ public record Preview(
     /**
      * What a reader without a record needs.
      *
-     * @param partial whether the types are guessed from only some of the rows
+     * @param guessed whether the types are guessed from rows, and not declared by the files
      * @param files how many were looked at
      * @param notes those that do not concern the record
      *
      */
-    public record Findings(Shape.Struct columns, TableLayout layout, boolean partial, int files, List<Note> notes) {}
+    public record Findings(Shape.Struct columns, TableLayout layout, boolean guessed, int files, List<Note> notes) {}
 
     /** @param type as Java names it */
     public record Column(String name, String type, boolean fromDirectory) {}
@@ -143,7 +143,7 @@ public record Preview(
                 columns.isEmpty() ? "" : source(record, sample.imports()),
                 "plan.read(" + sample.input(RecordSource.literal(request.path())) + named + ")" + sample.afterRead(),
                 notes.stream().map(Note::text).distinct().toList(),
-                new Findings(new Shape.Struct(members), sample.layout(), sample.isPartial(), seen, remarks));
+                new Findings(new Shape.Struct(members), sample.layout(), sample instanceof GuessedSample, seen, remarks));
     }
 
     private static Sample sample(FileFormat format, FileSlice first, Request request) {

@@ -76,11 +76,11 @@ public final class FileTable {
                     "Its files have different columns, and seem to be several tables. Name one of them, or write "
                             + path.replaceFirst("/+$", "") + "/* in quotes to read all as one.");
         }
-        // A sheet has no fixed width, so its reader always looks out for other columns.
-        var schema = new Schema(found.columns().members(), found.partial() || preview.format() == FileFormat.EXCEL);
+        // Even if the sample has all rows, the job may read files that it has not seen.
+        var schema = new Schema(found.columns().members(), found.guessed());
         Table table = new Table(
                 nameOf(path),
-                Shapes.lossless(schema, type -> found.partial() && type != String.class),
+                Shapes.lossless(schema, type -> found.guessed() && type != String.class),
                 List.of(),
                 found.layout().words());
         RowInput<Row> input = found.layout().input(table.schema().rowClass());

@@ -49,7 +49,7 @@ public final class GeneratedRows {
         List<RowClassWriter.Part> parts = new ArrayList<>();
         for (Shape.Member member : schema.members()) {
             parts.add(new RowClassWriter.Part(
-                    member.name(), signature(member.shape(), sampled, nested), annotations(member, sampled)));
+                    member.name(), signature(member.shape(), sampled, nested), annotations(member)));
         }
         List<Class<?>> interfaces = sampled ? List.of(Row.class, Sampled.class) : List.of(Row.class);
         return GeneratedClass.define(
@@ -70,7 +70,7 @@ public final class GeneratedRows {
         return Shapes.classOf(shape).descriptorString();
     }
 
-    private static Map<Class<?>, Map<String, Object>> annotations(Shape.Member member, boolean sampled) {
+    private static Map<Class<?>, Map<String, Object>> annotations(Shape.Member member) {
         Shape.Scalar scalar = Shapes.innermost(member.shape());
         Map<String, Object> column = Map.of(
                 "value",
@@ -80,7 +80,7 @@ public final class GeneratedRows {
                 "pattern",
                 scalar.pattern(),
                 "strict",
-                (sampled || member.lossless()) && Number.class.isAssignableFrom(scalar.type()));
+                member.lossless() && Number.class.isAssignableFrom(scalar.type()));
         Map<Class<?>, Map<String, Object>> all = new LinkedHashMap<>(Map.of(Column.class, column));
         if (scalar.precision() > 0) {
             all.put(Decimal.class, Map.of("precision", scalar.precision(), "scale", scalar.scale()));
