@@ -511,7 +511,8 @@ class ExcelTest {
         record Id(Long id) {}
         Path file = workbook("", "name='A'", towns("Kiel") + row(3, number("2", 0)) + row(4, text(" "), text("Graz")));
         assertEquals("Row[id= , name=Graz]", copied(file, "", "").get(2));
-        assertEquals("Row[id=null, name=Graz]", copied(file, "", "null= null=\" \"").get(2));
+        assertEquals(
+                "Row[id=null, name=Graz]", copied(file, "", "null= null=\" \"").get(2));
         assertEquals(new Id(null), rows(file, Excel.rows("in", Id.class)).get(2));
     }
 

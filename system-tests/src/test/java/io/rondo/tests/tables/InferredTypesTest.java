@@ -151,8 +151,7 @@ class InferredTypesTest {
     }
 
     private void assertKept(String type, String usual, String other) throws Exception {
-        Files.writeString(
-                directory.resolve(name), "id\tv\n" + ("1\t" + usual + "\n").repeat(3) + "2\t" + other + "\n");
+        Files.writeString(directory.resolve(name), "id\tv\n" + ("1\t" + usual + "\n").repeat(3) + "2\t" + other + "\n");
         assertEquals(other, lastValue(describe(100)).toString());
         Table early = describe(2);
         assertEquals(type, early.schema().typeOf("v").getSimpleName());

@@ -68,11 +68,14 @@ record SourceTables(CopyArguments given) {
 
     private void tell(Note note) {
         Set<String> typed = given.pairs("type").keySet();
-        if (note.textColumn().isEmpty()) {
+        if (note.textColumns().isEmpty()) {
             note.tell();
-        } else if (!typed.contains("*") && !typed.contains(note.textColumn().get())) {
+        } else if (!typed.contains("*") && !typed.containsAll(note.textColumns())) {
             boolean appends = given.has("append") || given.has("incremental");
-            (appends ? Note.warning(note.text() + " Without --type, it may have another type in other runs.") : note)
+            (appends
+                            ? Note.warning(
+                                    note.text() + " Without --type, a column may have another type in other runs.")
+                            : note)
                     .tell();
         }
     }

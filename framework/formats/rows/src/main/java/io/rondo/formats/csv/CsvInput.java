@@ -43,10 +43,12 @@ public final class CsvInput<R> extends RowInput<R> implements Configurable<Long,
     @Override
     protected SliceBatches batches(InputFile file, FileSlice slice, RowType<R> columns) throws IOException {
         var batches = new CsvBatches(file, slice, columns, options);
-        Optional<String> lost = Sampled.class.isAssignableFrom(type.javaClass()) ? batches.unreadColumn() : Optional.empty();
+        Optional<String> lost =
+                Sampled.class.isAssignableFrom(type.javaClass()) ? batches.unreadColumn() : Optional.empty();
         if (lost.isPresent()) {
             batches.close();
-            throw new BadValue("it has the column " + lost.get() + ", which the files of the sample lack. Include it in the sample, or read it apart");
+            throw new BadValue("it has the column " + lost.get()
+                    + ", which the files of the sample lack. Include it in the sample, or read it apart");
         }
         return batches;
     }

@@ -138,7 +138,10 @@ public record CsvPreview(
         for (int i = 0; i < width; i++) {
             boolean isNull = i >= row.width()
                     || (nullTexts.contains(row.values().get(i))
-                            && row.raw().get(i).strip().equals(row.values().get(i).strip()));
+                            && row.raw()
+                                    .get(i)
+                                    .strip()
+                                    .equals(row.values().get(i).strip()));
             cells.add(isNull ? null : row.values().get(i));
         }
         return cells;

@@ -1,14 +1,14 @@
 package io.rondo.formats.file;
 
 import io.rondo.engine.executed.connector.Connectors;
-import java.util.Optional;
+import java.util.List;
 
 /**
  * A remark on what was found in a file, and what it means to a reader that must lose nothing.
  *
- * @param textColumn the column of which it says that it is left as text; {@code *} for several
+ * @param textColumns the columns of which it says that they are left as text
  */
-public record Note(Level level, String text, Optional<String> textColumn) {
+public record Note(Level level, String text, List<String> textColumns) {
     public enum Level {
         /** Nothing is lost. */
         NOTICE,
@@ -19,7 +19,7 @@ public record Note(Level level, String text, Optional<String> textColumn) {
     }
 
     public Note(Level level, String text) {
-        this(level, text, Optional.empty());
+        this(level, text, List.of());
     }
 
     public static Note notice(String text) {

@@ -160,9 +160,7 @@ class CsvColumns extends GuessedSample<List<String>> {
         for (String name : names) {
             boolean optional = filesWith.get(name) < files;
             members.add(new Shape.Member(
-                    name,
-                    guesses.get(name).result(allRows && !optional, doubt -> doubts.put(name, doubt)),
-                    optional));
+                    name, guesses.get(name).result(allRows && !optional, doubt -> doubts.put(name, doubt)), optional));
         }
         var advice = new NullAdvice(options);
         doubts.forEach((name, doubt) -> {

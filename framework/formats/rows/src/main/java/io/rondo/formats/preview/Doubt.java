@@ -3,7 +3,6 @@ package io.rondo.formats.preview;
 import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.file.Note;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,7 +33,7 @@ record Doubt(String reason, Class<?> type, List<String> patterns, boolean isNest
                 isNested
                         ? fact
                         : fact + " To convert it, choose its type, as with " + options(column) + " in bin/copy.",
-                Optional.of(column));
+                List.of(column));
     }
 
     private String declarations() {

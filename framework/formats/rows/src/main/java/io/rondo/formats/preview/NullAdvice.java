@@ -24,7 +24,8 @@ final class NullAdvice {
 
     /** Takes a column if the option would convert it, and returns whether it would. */
     boolean take(String column, Doubt doubt) {
-        boolean helps = !doubt.nullTexts().isEmpty() && doubt.nullTexts().stream().allMatch(this::canBeAdded);
+        boolean helps =
+                !doubt.nullTexts().isEmpty() && doubt.nullTexts().stream().allMatch(this::canBeAdded);
         if (helps) {
             doubts.put(column, doubt);
         }
@@ -42,16 +43,22 @@ final class NullAdvice {
         }
         List<String> columns = List.copyOf(doubts.keySet());
         String first = columns.get(0);
-        List<String> texts = doubts.values().stream().flatMap(doubt -> doubt.nullTexts().stream()).distinct().toList();
+        List<String> texts = doubts.values().stream()
+                .flatMap(doubt -> doubt.nullTexts().stream())
+                .distinct()
+                .toList();
         String subject = columns.size() == 1
                 ? "The column " + RecordSource.literal(first) + " is"
                 : columns.size() + " columns, such as " + RecordSource.literal(first) + ", are";
         return Optional.of(new Note(
                 Note.Level.NOTICE,
-                subject + " left as text to keep " + texts.stream().map(RecordSource::literal).collect(Collectors.joining(" and "))
-                        + ". To read such cells as null in all columns, use -D rondo.csv=" + Connectors.shellWord(settingWith(texts))
-                        + ". To convert one column, choose its type, as with " + doubts.get(first).options(first) + " in bin/copy.",
-                Optional.of(columns.size() == 1 ? first : "*")));
+                subject + " left as text to keep "
+                        + texts.stream().map(RecordSource::literal).collect(Collectors.joining(" and "))
+                        + ". To read such cells as null in all columns, use -D rondo.csv="
+                        + Connectors.shellWord(settingWith(texts))
+                        + ". To convert one column, choose its type, as with "
+                        + doubts.get(first).options(first) + " in bin/copy.",
+                columns));
     }
 
     /** Once the setting lists texts for null, it must list the empty one too. */

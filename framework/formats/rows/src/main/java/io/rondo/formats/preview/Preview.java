@@ -143,7 +143,8 @@ public record Preview(
                 columns.isEmpty() ? "" : source(record, sample.imports()),
                 "plan.read(" + sample.input(RecordSource.literal(request.path())) + named + ")" + sample.afterRead(),
                 notes.stream().map(Note::text).distinct().toList(),
-                new Findings(new Shape.Struct(members), sample.layout(), sample instanceof GuessedSample, seen, remarks));
+                new Findings(
+                        new Shape.Struct(members), sample.layout(), sample instanceof GuessedSample, seen, remarks));
     }
 
     private static Sample sample(FileFormat format, FileSlice first, Request request) {

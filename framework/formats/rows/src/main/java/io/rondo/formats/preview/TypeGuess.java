@@ -189,7 +189,8 @@ final class TypeGuess {
                     && !changed.containsKey(candidate)
                     && ((quoted && value == null) || Losses.changes(text, style, value))) {
                 if (value == null) {
-                    nulled.computeIfAbsent(candidate, first -> new LinkedHashSet<>()).add(text);
+                    nulled.computeIfAbsent(candidate, first -> new LinkedHashSet<>())
+                            .add(text);
                 } else {
                     changed.put(candidate, text);
                 }
@@ -233,7 +234,8 @@ final class TypeGuess {
                             : "its numbers can be read in two ways",
                     BigDecimal.class,
                     patterns,
-                    false, List.of()));
+                    false,
+                    List.of()));
         }
         return new Shape.Scalar(String.class);
     }
@@ -261,14 +263,16 @@ final class TypeGuess {
     private Optional<Doubt> changeBy(Candidate best) {
         ScalarType type = best.parser;
         List<String> patterns = type.pattern().isEmpty() ? List.of() : List.of(type.pattern());
-        List<String> nullTexts = changed.containsKey(best) ? List.of() : List.copyOf(nulled.getOrDefault(best, Set.of()));
+        List<String> nullTexts =
+                changed.containsKey(best) ? List.of() : List.copyOf(nulled.getOrDefault(best, Set.of()));
         return Optional.ofNullable(changed.get(best))
                 .or(() -> nullTexts.stream().findFirst())
                 .map(text -> new Doubt(
                         "the type " + type + " would change " + RecordSource.literal(text),
                         type.javaClass(),
                         patterns,
-                        false, nullTexts));
+                        false,
+                        nullTexts));
     }
 
     /** Nan and Inf are also names. */
