@@ -517,6 +517,18 @@ class ExcelTest {
     }
 
     @Test
+    void aCopyWarnsOfTotalsAlsoIfTheirTableIsNamed() throws Exception {
+        declare("displayName='Towns' ref='A1:B3' totalsRowCount='1'");
+        Path file = workbook("", "name='A'", towns("Kiel") + row(3, number("1", 0), text("Total")));
+        for (String sheet : List.of("", "Towns")) {
+            try (Warnings.Watch warnings = Warnings.watch(false)) {
+                assertEquals(1, copied(file, sheet, "").size());
+                assertTrue(warnings.given().toString().contains("the totals"), sheet);
+            }
+        }
+    }
+
+    @Test
     void aHeaderNeedsEvidence() throws Exception {
         String first = row(1, text("Read me")) + row(2, text("Aim"), text("A dashboard"));
         String second = row(3, text("Source"), text("The census"));

@@ -109,7 +109,9 @@ public final class SheetPreview {
     /** Tells of the cells that a declared table leaves out. {@link DataRows} tells of those below it. */
     private void noteCellsAround(SheetTable table) throws IOException {
         Area area = table.area();
-        area.tables().stream()
+        area.workbook().tables(area.sheet()).stream()
+                .filter(declared ->
+                        area.tables().contains(declared) || area.range().equals(declared.withoutTotals()))
                 .filter(declared -> declared.totalsRows() > 0)
                 .forEach(declared -> notes.add(Note.warning("the totals of the table " + declared + " are left out")));
         if (table.declared().isEmpty()) {
