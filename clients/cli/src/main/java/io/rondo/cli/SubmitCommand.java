@@ -124,8 +124,7 @@ public final class SubmitCommand extends Command {
                 option("reject-files", null, "list a file that cannot be read among the bad rows, and go on"));
         options.addOption(option("overwrite", null, "replace existing outputs when the job succeeds"));
         options.addOption(option("append", null, "add the job's files to existing output directories"));
-        options.addOption(
-                option("overwrite-partitions", null, "replace only the partitions that the job writes to"));
+        options.addOption(option("overwrite-partitions", null, "replace only the partitions that the job writes to"));
         options.addOption(
                 option("incremental", "PATH", "read only new files, and keep the list of those read at this path"));
         options.addOption(
