@@ -179,7 +179,7 @@ class ScriptsTest {
     void aJobWaitsInAQueueFromAFileUntilItsLimitIsRaised() throws Exception {
         Path file = Files.writeString(
                 directory.resolve("queues"),
-                "\uFEFF# ours\r\n\nnight share=2 limit=0 # closed\nother submitters=nobody\n");
+                "\uFEFF# ours\r\n\nnight share=2 limit=0 # closed\nother submitters=somebody-else\n");
         assertJobsExit(ExitCode.SUCCEEDED, "queue", "load", file.toString());
         assertOneDocument("\"queue\":\"night\",\"share\":2,\"limit\":0");
         assertEquals(ExitCode.BAD_USE, submitTo("nite"));
