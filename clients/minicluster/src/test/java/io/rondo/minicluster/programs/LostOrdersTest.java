@@ -16,9 +16,9 @@ class LostOrdersTest {
     void theWarningNamesBothSteps() throws Exception {
         ofSteps(all -> all.sortedByDescending(n -> n).map(n -> -n).distinct().limit(2))
                 .assertWarns("^distinct at LostOrdersTest.java:\\d+ .* sortedByDescending at LostOrdersTest.java:");
-        ofSteps(all -> all.keyBy(n -> n).sorted().distinct()).assertWarns("^distinct .* sorted ");
-        ofSteps(all -> joined(all.top(2, n -> n), all)).assertWarns("^join .* top ");
-        ofSteps(all -> joined(all.sortedBy(n -> n).limit(2), all)).assertWarns("^join ");
+        ofSteps(all -> all.sortedByDescending(n -> n).distinct()).assertWarns("^distinct .* sortedByDescending ");
+        ofSteps(all -> joined(all.top(2, n -> n), all).limit(1)).assertWarns("^join .* top ");
+        ofSteps(all -> joined(all.sortedBy(n -> n), all)).assertWarns("^join ");
         ofSteps(all -> all.sortedBy(n -> n).union(all)).assertWarns("^union ");
         ofSteps(all -> all.sortedBy(n -> n).groupBy(n -> n).count().limit(1)).assertWarns("order of sortedBy ");
         ofSteps(all -> all.sortedBy(n -> n).write(Text.values("all")).distinct().limit(1))
@@ -32,6 +32,14 @@ class LostOrdersTest {
                         .mapGroups(group -> group.iterator().next()))
                 .assertNotices("order of sortedBy ");
         ofSteps(all -> all.sortedBy(n -> n).distinct().groupBy(n -> 1).count()).assertNotices("order of sortedBy ");
+    }
+
+    @Test
+    void aSortThatChoosesRecordsOrPreparesDistinctGetsANotice() throws Exception {
+        ofSteps(all -> all.keyBy(n -> n).sorted().distinct()).assertNotices("^distinct .* sorted ");
+        ofSteps(all -> all.sortedBy(n -> n).distinct()).assertNotices("^distinct .* sortedBy ");
+        ofSteps(all -> joined(all.top(2, n -> n), all)).assertNotices("^join .* top ");
+        ofSteps(all -> joined(all.sortedBy(n -> n).limit(2), all)).assertNotices("^join ");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.lang.reflect.Proxy;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.Year;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -107,6 +108,17 @@ class ParametersTest {
         }
     }
 
+    static final class ReadsYear implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            write(
+                    plan,
+                    Year.now(ZoneOffset.UTC),
+                    LocalDate.now(ZoneOffset.UTC).minusYears(1).getYear(),
+                    Calendar.getInstance().get(Calendar.YEAR));
+        }
+    }
+
     private static void write(Plan plan, Object... values) {
         plan.createDataset(List.of(Arrays.toString(values)), String.class).write(Text.values("out"));
     }
@@ -160,7 +172,7 @@ class ParametersTest {
     @Test
     void aDefineThatReadsTheClockIsWarnedOf() throws Exception {
         Observed.of(new ReadsClock())
-                .assertWarns("ReadsClock.today at ParametersTest.java:43 .* LocalDate.now.*plan.startTime.*args.named");
+                .assertWarns("ReadsClock.today at ParametersTest.java:44 .* LocalDate.now.*plan.startTime.*args.named");
         Observed.of(new ReadsClockForEachRecord()).assertQuietly("true");
         Observed.of(new StampsRows()).assertWarns("Instant.now");
         Observed.of(new StampsFromField()).assertWarns("nanoTime");
@@ -170,6 +182,14 @@ class ParametersTest {
     void aTimeThatIsOnlyLoggedOrMayBeUnusedGetsANotice() throws Exception {
         Observed.of(new LogsClock()).assertNotices("Instant.now");
         Observed.of(new ReplacesClock(), "2026-01-31").assertNotices("LocalDate.now");
+    }
+
+    @Test
+    void theCurrentYearGetsANotice() throws Exception {
+        Observed observed = Observed.of(new ReadsYear());
+        observed.assertNotices("Year.now");
+        observed.assertNotices("LocalDate.now");
+        observed.assertNotices("Calendar.getInstance");
     }
 
     @Test

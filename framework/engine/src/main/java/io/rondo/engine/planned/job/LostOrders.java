@@ -11,9 +11,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Warns of a sort whose order a later step throws away before the records are written, shown or limited. */
+/**
+ * Warns of a sort whose order a later step throws away before the records are written, shown or limited. Where the
+ * result is likely right, it gives a notice.
+ */
 final class LostOrders {
     private static final Set<String> SORTS = Set.of("sortedBy", "sortedByDescending", "orderBy");
+    private static final Set<String> ASCENDING = Set.of("sorted", "sortedBy");
     private static final Set<String> SELECTIONS = Set.of("top", "bottom", "limit", "show");
 
     /**
@@ -57,14 +61,25 @@ final class LostOrders {
         }
         for (Order order : lostBeforeEnd) {
             if (!used.get(order.sort.id())) {
-                if (groups(order.lostAt)) {
-                    Warnings.notice(message(order)); // the result of a group rarely depends on an order
+                if (isLikelyMeant(order)) {
+                    Warnings.notice(message(order));
                 } else {
                     warnings.add(message(order));
                 }
             }
         }
         return warnings;
+    }
+
+    /**
+     * Whether the program probably needs no order: the result of a group rarely depends on one, a sort that has chosen
+     * the records has done its work, and an ascending sort before {@code distinct} is the shell's {@code sort | uniq}.
+     */
+    private static boolean isLikelyMeant(Order order) {
+        return groups(order.lostAt)
+                || order.selects
+                || (order.lostAt.verb().equals("distinct")
+                        && ASCENDING.contains(order.sort.verb()));
     }
 
     private Order after(Step step, Order order) {

@@ -14,11 +14,13 @@ import io.rondo.engine.planned.usage.code.UnknownCode;
 import io.rondo.engine.planned.usage.code.ValueUses;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Calendar;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -26,11 +28,13 @@ import org.objectweb.asm.tree.MethodInsnNode;
 /**
  * Warns of a program that reads the clock while it is created or defined, which happens again in each task. It follows
  * calls within the program's own code, but does not enter lambdas, which run for each record. A reading
- * that is only logged, or that this run may not reach, gets a notice.
+ * that is only logged, that this run may not reach, or that gives only a year or a month, gets a notice.
  */
 public final class ClockReads {
     private static final String DEFINE =
             Type.getMethodDescriptor(Type.VOID_TYPE, Type.getType(Plan.class), Type.getType(Args.class));
+
+    private static final int MAX_CHAINED_CALLS = 4;
 
     private final Class<?> program;
     private final CallGraph calls = new CallGraph();
@@ -111,8 +115,7 @@ public final class ClockReads {
     private static boolean mayBeUnused(Callee method, MethodInsnNode call) {
         try {
             ValueUses uses = new ValueUses(method, true);
-            Set<AbstractInsnNode> results = call.name.equals("<init>") ? uses.operand(call, 0) : Set.of(call);
-            boolean reset = results.stream()
+            boolean reset = resultsOf(uses, call).stream()
                     .flatMap(result -> uses.of(result).stream())
                     .anyMatch(use -> use.operand() == 0
                             && use.instruction() instanceof MethodInsnNode next
@@ -129,6 +132,44 @@ public final class ClockReads {
         }
     }
 
+    /** Whether only the year or the month is used, which all tasks almost always agree on. */
+    private static boolean isCoarse(Callee method, MethodInsnNode call) {
+        try {
+            ValueUses uses = new ValueUses(method, true);
+            return call.owner.matches("java/time/Year(Month)?")
+                    || givesOnlyYearOrMonth(uses, resultsOf(uses, call), MAX_CHAINED_CALLS);
+        } catch (UnknownCode unreadable) {
+            return false;
+        }
+    }
+
+    /** Follows a time through calls such as {@code minusMonths}, which make another time of it. */
+    private static boolean givesOnlyYearOrMonth(ValueUses uses, Set<AbstractInsnNode> times, int calls) {
+        for (AbstractInsnNode time : times) {
+            for (ValueUses.Use use : uses.of(time)) {
+                if (use.operand() != 0 || !(use.instruction() instanceof MethodInsnNode next)) {
+                    return false;
+                }
+                boolean derives = calls > 0 && next.name.matches("(plus|minus|at|with)\\w*|toLocalDate");
+                if (!next.name.matches("<init>|getYear|getMonth(Value)?")
+                        && !getsYearOrMonthOfCalendar(next)
+                        && !(derives && givesOnlyYearOrMonth(uses, Set.of(next), calls - 1))) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static boolean getsYearOrMonthOfCalendar(MethodInsnNode call) {
+        int field = call.getPrevious().getOpcode() - Opcodes.ICONST_0;
+        return (call.name + call.desc).equals("get(I)I") && (field == Calendar.YEAR || field == Calendar.MONTH);
+    }
+
+    private static Set<AbstractInsnNode> resultsOf(ValueUses uses, MethodInsnNode call) {
+        return call.name.equals("<init>") ? uses.operand(call, 0) : Set.of(call);
+    }
+
     private void report(MethodInsnNode call, Callee method, Set<Callee> defining) {
         String type = call.owner.substring(call.owner.lastIndexOf('/') + 1);
         String owner = method.owner().getName();
@@ -138,7 +179,7 @@ public final class ClockReads {
                         + line.map(" at "::concat).orElse("") + " reads the clock with "
                         + (call.name.equals("<init>") ? "new " + type : type + "." + call.name)
                         + "(). Tasks run that code again, and get other times. Use plan.startTime(), or a parameter from args.named(…).";
-        if (mayBeUnused(method, call) || LoggedTime.isOnlyLogged(calls, program, defining, method, call)) {
+        if (mayBeUnused(method, call) || isCoarse(method, call) || LoggedTime.isOnlyLogged(calls, program, defining, method, call)) {
             Warnings.notice(message);
         } else {
             Warnings.give(message);

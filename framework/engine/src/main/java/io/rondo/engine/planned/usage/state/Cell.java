@@ -125,6 +125,39 @@ final class Cell {
         return false;
     }
 
+    /**
+     * Whether it may be the value of a cache of one entry: each write computes it from what a test has just compared
+     * with other cells, which are the last key or both bounds of a range. One bound alone marks an extreme or a session.
+     */
+    boolean mayCacheOneEntry() {
+        for (Write write : writes.values()) {
+            Set<Object> tested = new HashSet<>();
+            boolean orders = false;
+            for (Condition.Arm arm : write.control) {
+                tested.addAll(arm.condition().tested());
+                orders |= arm.condition().orders;
+            }
+            long keys = tested.stream()
+                    .filter(origin -> origin instanceof Cell cell && cell.holdsPartOfLastRecord())
+                    .count();
+            if (write.change != Change.ASSIGN
+                    || accumulates(write)
+                    || tested.contains(this)
+                    || keys < (orders ? 2 : 1)
+                    || !Traced.argumentsWithin(write.value, tested)) {
+                return false;
+            }
+        }
+        return !writes.isEmpty();
+    }
+
+    /** Whether each write replaces it, without building on what it held. */
+    boolean holdsPartOfLastRecord() {
+        return !isBoolean
+                && !writes.isEmpty()
+                && writes.values().stream().allMatch(write -> write.change == Change.ASSIGN && !accumulates(write));
+    }
+
     /** Whether a write stores a key's first value. That is a memo if the key determines the value, as an id does. */
     boolean fillsMissingKey(Write write) {
         return isFetched

@@ -218,6 +218,7 @@ public final class StateUse {
     /** @param observed where the values of a cache are used */
     private List<State> stateIn(Set<Object> origins, Set<Object> observed, Predicate<Cell.Write> counts) {
         Set<Object> all = Cell.closure(origins, origin -> true);
+        Set<Object> besideCaches = Cell.closure(origins, origin -> !(origin instanceof Cell cell && cell.mayCacheOneEntry()));
         List<State> found = new ArrayList<>();
         for (Object origin : all) {
             if (origin instanceof Cell cell && cell.outlivesCall()) {
@@ -230,7 +231,9 @@ public final class StateUse {
                     boolean isMemo = cell.isLatch || cell.isMemo(write);
                     boolean isInDoubt = !isMemo && (cell.fillsMissingKey(write) || write.growsBuffer());
                     if (isMemo || isInDoubt ? showsMisses(cell, all, observed) : !isHandedOn(write)) {
-                        found.add(new State(cell.name, write.kind, write.function));
+                        boolean mayBeCache = write.kind == Kind.OTHER
+                                && (cell.mayCacheOneEntry() || (cell.holdsPartOfLastRecord() && !besideCaches.contains(cell)));
+                        found.add(new State(cell.name, mayBeCache ? Kind.UNKNOWN : write.kind, write.function));
                     } else if (isInDoubt) {
                         found.add(new State(cell.name, Kind.UNKNOWN, write.function));
                     }
