@@ -47,6 +47,14 @@ final class JobReport {
                     .append(" succeeded in ")
                     .append(seconds(status))
                     .append(" s.");
+            Long read = status.counters().get("rondo.map-input-records");
+            if (read != null) {
+                text.append(" It read ")
+                        .append(Quantities.count(read, "record"))
+                        .append(" and wrote ")
+                        .append(Quantities.count(status.counters().getOrDefault("rondo.output-records", 0L)))
+                        .append('.');
+            }
             Long rejects = status.counters().get(CounterNames.REJECTED_ROWS);
             if (rejects != null) {
                 text.append(" It set ")

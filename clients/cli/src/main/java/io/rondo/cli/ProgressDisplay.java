@@ -19,14 +19,20 @@ import java.util.Map;
  * {@code --quiet}.
  */
 final class ProgressDisplay {
-    private static final int BAR = 24;
+    private static final int MAX_BAR = 24;
+    private static final int MIN_BAR = 8;
+
+    /** What a line needs beside its two bars, for the job, its stages and the first figure of its throughput. */
+    private static final int BESIDE_BARS = 60;
+
+    private static final int USUAL_COLUMNS = 80;
     private static final String NO_WRAP = "\u001b[?7l";
     private static final String WRAP = "\u001b[?7h";
     /** Without a terminal, a line is printed each time a stage has advanced by this much. */
     private static final int STEP_PERCENT = 20;
 
     private final PrintStream out;
-    private final boolean terminal;
+    private final int columns;
     private final boolean quiet;
     private JobState lastState;
     private final Map<String, Integer> lastPercents = new HashMap<>();
@@ -38,16 +44,28 @@ final class ProgressDisplay {
     /** What the last line said that the job waits for; null if nothing. */
     private JobWait.Reason lastReason;
 
-    /** @param out passes control characters, so all text is escaped here */
-    ProgressDisplay(PrintStream out, boolean terminal, boolean quiet) {
+    /**
+     * @param out passes control characters, so all text is escaped here
+     * @param columns the width of the terminal, or 0 if {@code out} is none
+     */
+    ProgressDisplay(PrintStream out, int columns, boolean quiet) {
         this.out = out;
-        this.terminal = terminal;
+        this.columns = columns;
         this.quiet = quiet;
+    }
+
+    /** The width of the terminal that the launcher has found on standard error, or 0 without one. */
+    static int terminalColumns() {
+        String columns = System.getenv("RONDO_TERMINAL");
+        if (columns == null) {
+            return 0;
+        }
+        return columns.matches("[1-9][0-9]{1,3}") ? Integer.parseInt(columns) : USUAL_COLUMNS;
     }
 
     /** Has this process say when it waits for a cluster's leader. On a terminal, the line replaces the bars. */
     static void tellOfLeaders() {
-        String clear = System.getenv("RONDO_TERMINAL") == null ? "" : "\r\u001b[K";
+        String clear = terminalColumns() == 0 ? "" : "\r\u001b[K";
         LeaderWait.tell(line -> Terminal.rawErrors().println(clear + ControlCharacters.escaped(line)));
     }
 
@@ -60,10 +78,12 @@ final class ProgressDisplay {
             return;
         }
         String wait = ControlCharacters.escaped(notice.lasting(status.waiting(), nanos));
+        boolean terminal = columns > 0;
         if (terminal) {
-            String moving = bars(status) + throughput.since(status, nanos);
-            // A line that wraps cannot be written over, so percentages replace the bars beside a wait.
-            out.print("\r\u001b[K" + (wait.isEmpty() ? moving : NO_WRAP + percents(status) + "; " + wait + WRAP));
+            String moving = moving(status, throughput.since(status, nanos));
+            String line = wait.isEmpty() ? moving : percents(status) + "; " + wait;
+            // A line that wraps cannot be written over, and the window may have shrunk since it was measured.
+            out.print("\r\u001b[K" + NO_WRAP + line.substring(0, Math.min(line.length(), columns - 1)) + WRAP);
             out.flush();
             barShown = true;
         } else {
@@ -109,19 +129,30 @@ final class ProgressDisplay {
         return ControlCharacters.escaped(status.job() + " " + word(status.state()) + ": " + String.join(", ", parts));
     }
 
-    private static String bars(JobStatus status) {
+    /** Bars if they fit, or else percentages, and then as many figures of the throughput as there is room for. */
+    private String moving(JobStatus status, String figures) {
+        String bars = bars(status, Math.max(MIN_BAR, Math.min(MAX_BAR, (columns - BESIDE_BARS) / 2)));
+        String progress = bars.length() < columns ? bars : percents(status);
+        String shown = figures;
+        while (!shown.isEmpty() && progress.length() + shown.length() >= columns) {
+            shown = shown.substring(0, Math.max(0, shown.lastIndexOf(", ")));
+        }
+        return progress + shown;
+    }
+
+    private static String bars(JobStatus status, int width) {
         StringBuilder text = new StringBuilder(status.job()).append(' ').append(word(status.state()));
         if (ShownStages.several(status)) {
             text.append("  ").append(ShownStages.count(status));
         }
         ShownStages.current(status)
-                .forEach(stage -> bar(text.append("  ").append(stage.name()).append(' '), stage.progress()));
+                .forEach(stage -> bar(text.append("  ").append(stage.name()).append(' '), stage.progress(), width));
         return ControlCharacters.escaped(text.toString());
     }
 
-    private static void bar(StringBuilder text, StageProgress stage) {
-        int full = percent(stage) * BAR / 100;
-        text.append('[').append("#".repeat(full)).append(".".repeat(BAR - full)).append("] ");
+    private static void bar(StringBuilder text, StageProgress stage, int width) {
+        int full = percent(stage) * width / 100;
+        text.append('[').append("#".repeat(full)).append(".".repeat(width - full)).append("] ");
         text.append(stage.done()).append('/').append(stage.tasks());
     }
 

@@ -67,7 +67,7 @@ final class ReportingEngine extends ForwardingEngine {
             running.put(
                     job,
                     new Running(
-                            new ProgressDisplay(Terminal.rawErrors(), System.getenv("RONDO_TERMINAL") != null, quiet),
+                            new ProgressDisplay(Terminal.rawErrors(), ProgressDisplay.terminalColumns(), quiet),
                             lasting));
             return job;
         });

@@ -45,7 +45,7 @@ class ProgressDisplayTest {
                 new JobWait(reason, 1, "slots: user.ann uses 6 of 6"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ProgressDisplay display =
-                new ProgressDisplay(new PrintStream(out, true, StandardCharsets.UTF_8), terminal, false);
+                new ProgressDisplay(new PrintStream(out, true, StandardCharsets.UTF_8), terminal ? 200 : 0, false);
         for (int second = 0; second < times; second++) {
             display.show(status, TimeUnit.SECONDS.toNanos(second));
         }

@@ -34,9 +34,13 @@ class ShownStagesTest {
     }
 
     private static String shown(boolean terminal, JobStatus... statuses) {
+        return shown(terminal ? 120 : 0, statuses);
+    }
+
+    private static String shown(int columns, JobStatus... statuses) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         ProgressDisplay display =
-                new ProgressDisplay(new PrintStream(bytes, true, StandardCharsets.UTF_8), terminal, false);
+                new ProgressDisplay(new PrintStream(bytes, true, StandardCharsets.UTF_8), columns, false);
         List.of(statuses).forEach(display::show);
         return bytes.toString(StandardCharsets.UTF_8);
     }
@@ -51,7 +55,21 @@ class ShownStagesTest {
     void theProgressOfSeveralStagesNamesThoseThatRun() {
         assertEquals("j1-1 running: 1/3 stages, reduce2 50%\n", shown(false, SEVERAL, SEVERAL));
         assertEquals(
-                "\r\u001b[Kj1-1 running  1/3 stages  reduce2 [############............] 1/2", shown(true, SEVERAL));
+                "\r\u001b[K\u001b[?7lj1-1 running  1/3 stages  reduce2 [############............] 1/2\u001b[?7h", shown(true, SEVERAL));
+    }
+
+    private static String visible(int columns, JobStatus status) {
+        return shown(columns, status).replaceAll("\r|\u001b\\[(K|\\?7[lh])", "");
+    }
+
+    @Test
+    void theProgressFitsAnyWidth() {
+        for (int columns = 10; columns < 200; columns++) {
+            assertTrue(visible(columns, PLAIN).length() < columns);
+            assertTrue(visible(columns, SEVERAL).length() < columns);
+        }
+        assertEquals("j1-1 running  1/3 stages  reduce2 [#####.....] 1/2", visible(80, SEVERAL));
+        assertEquals("j1-1 running: map 100%, reduce 50%", visible(40, PLAIN));
     }
 
     @Test

@@ -143,7 +143,8 @@ public final class ProcessLog {
         if (!LogLevels.isOfEngine(event.logger()) && (ofDaemon == null || inTask.getAsBoolean())) {
             System.err.print(event.inFull(OffsetDateTime.now(ZoneId.systemDefault())));
         } else if (ofDaemon == null && event.logger().equals(NOTICES)) {
-            System.err.println(ControlCharacters.escaped(event.message()));
+            String kind = event.level().compareTo(LogLevel.WARN) >= 0 ? "Warning: " : "Notice: ";
+            System.err.println(kind + ControlCharacters.escaped(event.message()));
         } else {
             (ofDaemon == null ? OfCommand.WRITER : ofDaemon).write(event);
             if (showsWarnings && event.level().compareTo(LogLevel.WARN) >= 0) {
