@@ -122,6 +122,7 @@ record OtherCharset(Optional<String> name) {
         return "the text is neither UTF-8 nor Windows-1252"
                 + name.map(known -> ", and seems to be " + known).orElse("")
                 + ". Name the file's character set, as in "
-                + CsvOption.advice("withCharset(Charset.forName(\"" + example + "\"))", "charset=" + example);
+                + CsvOption.advice("withCharset(Charset.forName(\"" + example + "\"))", "charset=" + example)
+                + (name.isEmpty() ? ". If it is a Western text after all, name windows-1252" : "");
     }
 }
