@@ -70,10 +70,11 @@ final class Explanation {
             StageReport report = new StageReport(new StageNumbers(graph).specs());
             ColumnReport columns = ColumnReport.of(graph);
             SkipReport skips = SkipReport.of(graph.plan(), job.splits(), storages);
+            StateReport state = StateReport.of(job.state());
             String name = graph.plan().name();
             return Printout.done(
                     ControlCharacters.escaped(name) + " has "
-                            + Quantities.count(graph.stages().size(), "stage") + ".\n" + report.text() + columns.text()
+                            + Quantities.count(graph.stages().size(), "stage") + ".\n" + report.text() + state.text() + columns.text()
                             + skips.text()
                             + text(job.news()),
                     new JsonObject()
@@ -84,6 +85,7 @@ final class Explanation {
                                     NodeDescription.allOf(graph).stream()
                                             .map(Explanation::operator)
                                             .toList())
+                            .with("state", state.json())
                             .with("columns", columns.json())
                             .with("skipped", skips.json())
                             .with(

@@ -121,6 +121,7 @@ class ExplainTest {
             reduce: 3 tasks; reads map
               Count.java:7  count
               Count.java:8  write out
+            Stateless, since the code keeps nothing: filter at Count.java:5, groupBy at Count.java:6
             """, explain(ExitCode.SUCCEEDED, "Count", input, "-Drondo.reducers=3"));
         try (Stream<Path> files = Files.list(data)) {
             assertEquals(List.of(input), files.toList());
@@ -156,11 +157,12 @@ class ExplainTest {
     void showsTheColumnsThatAJobReads() throws IOException {
         Path input = Files.writeString(data.resolve("in"), "shop,net price,remark\n");
         String text = explain(ExitCode.SUCCEEDED, "Totals", input);
-        assertTrue(text.endsWith("write out\nIt reads 2 of 3 columns of in: shop, net price\n"), text);
+        assertTrue(text.endsWith("aggregate at Count.java:16\nIt reads 2 of 3 columns of in: shop, net price\n"), text);
         String document = explain(ExitCode.SUCCEEDED, "Totals", input, "--json");
         assertTrue(
                 document.contains("\"columns\":[{\"path\":\"in\",\"read\":[\"shop\",\"net price\"],\"declared\":3}]"),
                 document);
+        assertTrue(document.contains("\"state\":[{\"step\":\"groupBy at Count.java:15\",\"stateless\":true,"), document);
         assertTrue(text.contains("read in [2 of 3 columns: shop, price]\n"), text);
         assertTrue(text.contains("groupBy [loop]\n"), text);
         assertEquals(text, explain(ExitCode.SUCCEEDED, "Totals", input, "--engine=spark"));

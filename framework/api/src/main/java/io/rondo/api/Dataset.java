@@ -112,6 +112,19 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
         throw LaterSteps.missing(this, "perTask");
     }
 
+    /**
+     * Declares that the step before this call keeps nothing from one record or group to the next, shares nothing that can
+     * change, and has no effect but its results, counters and log: {@code lines.map(Parse.class).stateless()}. Its class
+     * may still hold a parser, or a table that {@code setup} has read.
+     *
+     * <p>Rondo then fits the step's tasks to the machine. It needs no declaration where the bytecode proves all this, as
+     * for a {@link Mapper} without fields, {@code setup} and {@code cleanup}. {@code bin/submit --explain} says which
+     * steps need one. A wrong declaration makes the result depend on the machine.
+     */
+    default Dataset<K, V> stateless() {
+        throw LaterSteps.missing(this, "stateless");
+    }
+
     /** The same values under new keys. */
     <K2> Dataset<K2, V> keyBy(Function1<? super V, K2> key);
 

@@ -102,7 +102,8 @@ public final class SparkEngine implements Engine {
     private JobRequest withSlots(JobRequest request, int parallelism) {
         ReducerCount here = request.reducers();
         int slots = Math.max(parallelism, here.slots());
-        return request.on(slots, driver.onOneMachine() ? here.taskMemory() * here.slots() / slots : 0);
+        long taskMemory = driver.onOneMachine() ? here.taskMemory() * here.slots() / slots : 0;
+        return request.with(new ReducerCount(here.given(), slots, taskMemory));
     }
 
     private PlannedJob plan(JobRequest request, RunStart start) {

@@ -163,6 +163,12 @@ final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V>
     }
 
     @Override
+    public Dataset<K, V> stateless() {
+        flow.plan().declarations().declare(madeBy, StateScope.STATELESS);
+        return this;
+    }
+
+    @Override
     public <K2> Dataset<K2, V> keyBy(Function1<? super V, K2> key) {
         return new RecordedDataset<>(keyed("keyBy", key));
     }

@@ -5,8 +5,9 @@ import io.rondo.engine.recorded.graph.StateScope;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Applies {@code sequential} and {@code perTask} to all the steps that the program's preceding call has made. */
+/** Applies a {@link StateScope} to all the steps that the program's preceding call has made. */
 final class StateDeclarations {
     private final List<Step> steps;
 
@@ -34,17 +35,24 @@ final class StateDeclarations {
             Step step = steps.get(id);
             step.inputs().stream().filter(input -> !ends.get(input)).forEach(ofCall::set);
             if (step.state() != StateScope.UNDECLARED && step.state() != scope) {
-                throw new IllegalPlan(verb + " is declared both sequential and perTask. Leave out one of them.");
+                List<String> both = Stream.of(step.state(), scope)
+                        .sorted()
+                        .map(StateScope::method)
+                        .toList();
+                throw new IllegalPlan(
+                        verb + " is declared both " + String.join(" and ", both) + ". Leave out one of them.");
             } else if (step.canBeSequential()
-                    || (scope == StateScope.PER_TASK && !step.functions().isEmpty())) {
+                    || (scope.allowsCopies() && !step.functions().isEmpty())) {
                 steps.set(id, step.with(step.calls(), scope));
                 applies = true;
             }
         }
         if (!applies) {
-            throw new IllegalPlan((scope == StateScope.SEQUENTIAL ? "sequential" : "perTask")
+            throw new IllegalPlan(scope.method()
                     + " applies to the step before it, and cannot apply to " + verb
-                    + ". Keep the state in a step such as map or filter, and declare it right after that step.");
+                    + (scope == StateScope.STATELESS
+                            ? ". Declare it right after a step that runs your code, such as map or reduce."
+                            : ". Keep the state in a step such as map or filter, and declare it right after that step."));
         }
     }
 }

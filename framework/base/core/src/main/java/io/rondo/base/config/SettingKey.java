@@ -122,7 +122,7 @@ public enum SettingKey {
             "64m",
             SettingRule.POSITIVE_SIZE,
             "The input size of one map task. Smaller blocks are combined up to this size, and larger ones are cut."
-                    + " Unless it is set, splits get smaller to keep all slots busy."),
+                    + " Unless it is set, the splits of stateless steps get smaller to keep all slots busy."),
     MAX_RECORD_SIZE(
             "rondo.max-record-size",
             "0",

@@ -207,11 +207,11 @@ public final class Settings {
         return SettingValue.flag(text(key));
     }
 
-    /** Returns the settings that a job takes along to its tasks, except those with their default value. */
+    /** Returns the settings that a job takes along to its tasks, as far as they are given. An empty value gives none. */
     public Map<String, String> jobSettings() {
         Map<String, String> all = new TreeMap<>();
         for (SettingKey key : JOB_SETTINGS) {
-            if (!text(key).equals(key.defaultValue())) {
+            if (given.containsKey(key) && has(key)) {
                 all.put(key.key(), text(key));
             }
         }

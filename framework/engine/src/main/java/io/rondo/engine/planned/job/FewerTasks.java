@@ -10,6 +10,7 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * Gives a large job in this process fewer, longer tasks. A task that reads a few columns of a split is
@@ -26,11 +27,11 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
     /** The estimated bytes of a small result, for one slot. With more slots, a wrong estimate costs more. */
     private static final long SMALL_RESULT = 128 << 20;
 
-    /** Merges neighbouring splits of the inputs that are read as columns. */
-    List<List<InputSplit>> splits(List<List<InputSplit>> byInput) {
+    /** Merges neighbouring splits of the inputs that are read as columns, unless their splits are fixed. */
+    List<List<InputSplit>> splits(List<List<InputSplit>> byInput, IntPredicate isFixed) {
         List<List<InputSplit>> merged = new ArrayList<>(byInput);
         for (Step step : plan.steps()) {
-            if (step.action() instanceof Action.Read read && !layouts.reachesOutput(step) && readsColumns(step)) {
+            if (step.action() instanceof Action.Read read && !isFixed.test(read.input()) && !layouts.reachesOutput(step) && readsColumns(step)) {
                 List<InputSplit> splits = byInput.get(read.input());
                 if (splits.stream()
                         .allMatch(split ->

@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -80,8 +81,9 @@ final class InputSplitter {
      * Of an incremental input, only what is new.
      *
      * @param resolve turns a path of the plan into a URI
+     * @param isFixed whether an input's splits keep their size, whatever the slots are
      */
-    List<InputSplit> split(JobPlan plan, Function<String, String> resolve, Increments increments) {
+    List<InputSplit> split(JobPlan plan, Function<String, String> resolve, Increments increments, IntPredicate isFixed) {
         List<InputSplit> splits = new ArrayList<>();
         for (int input = 0; input < plan.inputs().size(); input++) {
             InputPlan<?, ?> description = plan.inputs().get(input);
@@ -96,7 +98,8 @@ final class InputSplitter {
                         files,
                         increments.files(input).orElseGet(() -> list(files, resolve, false, new HashSet<>())),
                         uncut,
-                        plan.numbers(input)));
+                        plan.numbers(input),
+                        isFixed.test(input)));
             }
         }
         requireTaskLimit(splits.size());
@@ -188,7 +191,7 @@ final class InputSplitter {
      * @param inOrder whether the splits must have the files in their order, wherever these lie
      */
     private List<InputSplit> fromFiles(
-            int input, Input<?, ?> description, List<Found> files, boolean uncut, boolean inOrder) {
+            int input, Input<?, ?> description, List<Found> files, boolean uncut, boolean inOrder, boolean fixed) {
         Packer packer = new Packer(
                 input,
                 inOrder,
@@ -196,7 +199,7 @@ final class InputSplitter {
                         files.stream().mapToLong(found -> found.file().length()).sum(),
                         description.format(),
                         splitBytes,
-                        slots));
+                        fixed ? 1 : slots));
         Optional<String> compression = WholeFiles.namedCompression(description, settings);
         try {
             for (Found found : files) {

@@ -167,7 +167,8 @@ public final class JobPlanner {
         if (outputs.isEmpty()) {
             throw new IllegalPlan("The program has checks, but nothing to commit if they hold. Write a dataset too.");
         }
-        List<InputSplit> splits = splitter.split(plan, paths::uri, increments);
+        StatefulSteps stateful = new StatefulSteps(plan, new PlanEffects(plan));
+        List<InputSplit> splits = splitter.split(plan, paths::uri, increments, stateful::fixesSplitsOf);
         OutputLocations.requireNoInputReplaced(
                 outputs, splits, input -> uris(plan.inputs().get(input)), this::hasSuccess);
         OutputLocations.requireOtherThanInputs(
@@ -175,13 +176,13 @@ public final class JobPlanner {
                         .filter(output -> checksOutputs && !output.isSink() && !output.mayExist())
                         .toList(),
                 inputs);
-        PlannedJob job = planned(plan, splits, outputs, increments.next(), replaced, request);
+        PlannedJob job = planned(stateful, splits, outputs, increments.next(), replaced, request);
         checkWarnings.run();
         listener.planned(job);
         return job;
     }
 
-    /** Splits follow the slots, unless the submitter has chosen their size. */
+    /** The splits of stateless steps follow the slots, unless the submitter has chosen their size. */
     private InputSplitter splitter(JobRequest request) {
         boolean chosen = request.settings().containsKey(SettingKey.SPLIT_SIZE.key())
                 || request.splitBytes() != bytes(SettingKey.SPLIT_SIZE, request);
@@ -234,7 +235,7 @@ public final class JobPlanner {
     }
 
     /** @param news of each incremental input */
-    public record Explained(StageGraph graph, List<InputSplit> splits, List<News> news) {}
+    public record Explained(StageGraph graph, List<InputSplit> splits, List<News> news, List<StatefulSteps.Verdict> state) {}
 
     /** The stages that {@link #plan} would make, and what is new. It looks at no output, and recovers no run. */
     public Explained explain(JobRequest request) {
@@ -242,9 +243,10 @@ public final class JobPlanner {
         InputSplitter splitter = splitter(request);
         Increments increments = increments(plan, request);
         increments.find(splitter, Purpose.EXPLAIN);
-        List<InputSplit> splits = splitter.split(plan, paths::uri, increments);
+        StatefulSteps stateful = new StatefulSteps(plan, new PlanEffects(plan));
+        List<InputSplit> splits = splitter.split(plan, paths::uri, increments, stateful::fixesSplitsOf);
         return new Explained(
-                planned(plan, splits, List.of(), List.of(), List.of(), request).graph(), splits, increments.news());
+                planned(stateful, splits, List.of(), List.of(), List.of(), request).graph(), splits, increments.news(), stateful.verdicts());
     }
 
     /** The local runner keeps its results in memory, so it reads everything and leaves its positions alone. */
@@ -269,12 +271,14 @@ public final class JobPlanner {
     }
 
     private PlannedJob planned(
-            JobPlan plan,
+            StatefulSteps stateful,
             List<InputSplit> splits,
             List<PlannedOutput> outputs,
             List<PositionPiece> positions,
             List<ReplacedInput> replaced,
             JobRequest request) {
+        JobPlan plan = stateful.plan();
+        PlanEffects effects = stateful.effects();
         checkFiles(request.files());
         LostOrders.warn(plan);
         ClockReads.warn(request.program().program().getClass());
@@ -282,16 +286,16 @@ public final class JobPlanner {
         plan.inputs().forEach(input -> byInput.add(new ArrayList<>()));
         splits.forEach(split -> byInput.get(split.input()).add(split));
         List<List<InputSplit>> ofTasks = byInput;
-        PlanEffects effects = new PlanEffects(plan);
         CopiedConstants.refuse(plan, effects);
         List<ObjectStep> objectSteps = ObjectSteps.of(plan, effects);
         FewerTasks.readAlone(plan, objectSteps, byInput);
-        JobSizes sizes = sizes(plan, byInput, objectSteps, request);
+        JobSizes sizes = sizes(stateful, byInput, objectSteps, request);
         ObjectStep.noteLargeInputs(plan, sizes, request.splitBytes());
+        stateful.noteReducersThatFollowSlots(byInput, request.reducers(), objectSteps);
         if (paths.local() && ReducerCount.bytes(splits) >= bytes(SettingKey.BATCH_THRESHOLD, request)) {
             FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps), request.reducers());
-            ofTasks = fewer.splits(byInput);
-            sizes = fewer.partitions(sizes(plan, ofTasks, objectSteps, request));
+            ofTasks = fewer.splits(byInput, stateful::fixesSplitsOf);
+            sizes = fewer.partitions(sizes(stateful, ofTasks, objectSteps, request));
         }
         StageGraph graph = cut(plan, effects, ofTasks, sizes, request);
         PlannedJob job = new PlannedJob(
@@ -301,11 +305,11 @@ public final class JobPlanner {
     }
 
     private JobSizes sizes(
-            JobPlan plan, List<List<InputSplit>> splits, List<ObjectStep> objectSteps, JobRequest request) {
+            StatefulSteps stateful, List<List<InputSplit>> splits, List<ObjectStep> objectSteps, JobRequest request) {
         long limit = bytes(SettingKey.BROADCAST_LIMIT, request);
         long foldBuffer = bytes(SettingKey.FOLD_BUFFER, request);
 
-        return SizeEstimates.of(plan, splits, request.reducers(), limit, foldBuffer, objectSteps);
+        return SizeEstimates.of(stateful.plan(), splits, request.reducers(), limit, foldBuffer, objectSteps, stateful);
     }
 
     private StageGraph cut(

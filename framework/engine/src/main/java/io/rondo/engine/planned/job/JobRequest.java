@@ -71,17 +71,11 @@ public record JobRequest(
 
     /** The same request for other slots and memory than this machine's. */
     public JobRequest on(int slots, long taskMemory) {
-        return new JobRequest(
-                program,
-                jars,
-                arguments,
-                libraries,
-                files,
-                settings,
-                mode,
-                splitBytes,
-                new ReducerCount(reducers.given(), slots, taskMemory),
-                user);
+        return with(new ReducerCount(reducers.given(), slots, taskMemory, reducers.submitterSlots()));
+    }
+
+    public JobRequest with(ReducerCount count) {
+        return new JobRequest(program, jars, arguments, libraries, files, settings, mode, splitBytes, count, user);
     }
 
     public JobRequest withSettings(Map<String, String> others) {

@@ -12,8 +12,9 @@ import java.util.List;
  * @param given the number if the submitter sets one, else 0
  * @param slots tasks that run at once, as far as the submitter knows
  * @param taskMemory the bytes that each of them has for tables, sorts and buffers; 0 if that is not known
+ * @param submitterSlots the slots of the submitter's machine or Spark application, which count for steps with state
  */
-public record ReducerCount(int given, int slots, long taskMemory) {
+public record ReducerCount(int given, int slots, long taskMemory, int submitterSlots) {
     /** For less input than this, a second reduce costs more than it saves. */
     private static final long MIN_BYTES = 32 << 20;
 
@@ -34,6 +35,10 @@ public record ReducerCount(int given, int slots, long taskMemory) {
     /** With more partitions, each map has only a few rows for each. */
     private static final int MAX_TO_FIT = 1_000;
 
+    public ReducerCount(int given, int slots, long taskMemory) {
+        this(given, slots, taskMemory, slots);
+    }
+
     public ReducerCount(int given, int slots) {
         this(given, slots, 0);
     }
@@ -48,7 +53,7 @@ public record ReducerCount(int given, int slots, long taskMemory) {
     }
 
     /**
-     * The number for a shuffle.
+     * The number for a shuffle that only stateless steps follow.
      *
      * @param bytes of the inputs that lead to it
      * @param work the same as {@link InputWork} counts it
@@ -61,6 +66,16 @@ public record ReducerCount(int given, int slots, long taskMemory) {
                 ? pieces(toFit, slots) * slots
                 : Math.max(toFit, Math.min(slots, pieces(work, MIN_BYTES)));
         return given > 0 ? given : (int) Math.max(forBytes(bytes), wanted);
+    }
+
+    /** The number for a shuffle that leads to a step with state. Programs rely on this rule, so it must not change. */
+    int orForState(long bytes) {
+        return given > 0 ? given : new ReducerCount(0, submitterSlots).forBytes(bytes);
+    }
+
+    /** Whether {@link #orForState} gives another number on a machine with other slots. */
+    boolean followsSlots(long bytes) {
+        return given == 0 && bytes > MIN_BYTES;
     }
 
     private long sortMemory() {

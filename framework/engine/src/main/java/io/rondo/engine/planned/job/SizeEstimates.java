@@ -4,6 +4,7 @@ import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.Layouts;
 import io.rondo.engine.planned.stage.ObjectStep;
+import io.rondo.engine.planned.usage.PlanEffects;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Form;
@@ -53,6 +54,18 @@ public final class SizeEstimates {
             long broadcastLimit,
             long foldBuffer,
             List<ObjectStep> objectSteps) {
+        StatefulSteps stateful = new StatefulSteps(plan, new PlanEffects(plan));
+        return of(plan, splits, reducers, broadcastLimit, foldBuffer, objectSteps, stateful);
+    }
+
+    static JobSizes of(
+            JobPlan plan,
+            List<List<InputSplit>> splits,
+            ReducerCount reducers,
+            long broadcastLimit,
+            long foldBuffer,
+            List<ObjectStep> objectSteps,
+            StatefulSteps stateful) {
         long[] inputBytes = splits.stream().mapToLong(ReducerCount::bytes).toArray();
 
         long[] inputWork = new long[inputBytes.length];
@@ -82,7 +95,8 @@ public final class SizeEstimates {
                     && !(step.action() instanceof Action.Broadcast)
                     && !layouts.isUnsorted(step);
             long sorted = sorts ? (long) (sent(step, estimates) * work / Math.max(1, bytes)) : 0;
-            int partitions = alone ? 1 : reducers.orFor(bytes, work, sorted);
+            int usual = stateful.fixesTasksOf(step) ? reducers.orForState(bytes) : reducers.orFor(bytes, work, sorted);
+            int partitions = alone ? 1 : usual;
             int chosen = sorts && !alone ? step.action().formatOf(0).partitions() : 0;
             if (reducers.areTooFewToSort(chosen > 0 ? chosen : partitions, sorted)) {
                 presorted.add(step.id());

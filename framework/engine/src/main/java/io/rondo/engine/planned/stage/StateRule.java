@@ -5,7 +5,10 @@ import io.rondo.api.Mapper;
 import io.rondo.api.Partitioner;
 import io.rondo.api.Reducer;
 import io.rondo.base.log.Warnings;
+import io.rondo.engine.planned.loading.Organisations;
+import io.rondo.engine.planned.usage.Effects;
 import io.rondo.engine.planned.usage.PlanEffects;
+import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.planned.usage.state.RunningCounts;
 import io.rondo.engine.planned.usage.state.StateUse;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -43,7 +46,7 @@ final class StateRule {
         }
         this.uses = changes ? StateUse.of(needed, this::functionsOf) : List.of();
         for (Step step : plan.steps()) {
-            if (step.state() == StateScope.PER_TASK && !plan.needed().get(step.id())) {
+            if (step.state().allowsCopies() && !plan.needed().get(step.id())) {
                 perTask.addAll(effects.of(step).functions());
             }
         }
@@ -63,8 +66,11 @@ final class StateRule {
 
     /** Gives the step's warnings and notices, and returns why it is sequential, if it is. */
     Optional<String> apply(Step step) {
-        if (step.state() == StateScope.PER_TASK) {
+        if (step.state().allowsCopies()) {
             return Optional.empty();
+        }
+        if (step.state() == StateScope.UNDECLARED) {
+            noteStaticFields(step);
         }
         List<StateUse> own = new ArrayList<>();
         boolean hasIdiom = false;
@@ -87,6 +93,23 @@ final class StateRule {
                 : Optional.empty();
     }
 
+    /** {@link StateUse} does not read mappers and reducers, whose authors may expect a JVM for each task. */
+    private void noteStaticFields(Step step) {
+        Effects own = effects.of(step);
+        for (Class<?> type : own.mappersAndReducers()) {
+            List<String> fields = own.staticFieldsThatMayChange().stream()
+                    .filter(field -> Organisations.of(field.getDeclaringClass().getName())
+                            .equals(Organisations.of(type.getName())))
+                    .map(Members::nameOf)
+                    .toList();
+            if (!fields.isEmpty() && said.add("static " + fields)) {
+                Warnings.notice(step.shown() + " uses the static field" + (fields.size() > 1 ? "s " : " ")
+                        + String.join(", ", fields)
+                        + ". Tasks in one process share static fields, and those in other processes have their own. Use an instance field for what changes or is not thread-safe, or else add .perTask() or .stateless() after the step.");
+            }
+        }
+    }
+
     private boolean hasIdiom(StateUse use) {
         return ObjectSteps.mayCount(use.step())
                 && isDirect(use)
@@ -97,7 +120,7 @@ final class StateRule {
     private Optional<StateUse.State> idiomIn(List<StateUse.State> states, StateUse use) {
         return states.stream()
                 .filter(state -> state.kind() == StateUse.Kind.IDIOM
-                        && state.writer().step().state() != StateScope.PER_TASK
+                        && !state.writer().step().state().allowsCopies()
                         && inOneTask.test(state.writer().step(), use.step()))
                 .findFirst();
     }
@@ -119,7 +142,7 @@ final class StateRule {
             Step writer = state.writer().step();
             if (state.kind() == StateUse.Kind.UNKNOWN) {
                 doubt = Optional.of("cannot tell whether " + state.name() + " only saves work");
-            } else if (writer.state() == StateScope.PER_TASK && !isSequential) {
+            } else if (writer.state().allowsCopies() && !isSequential) {
                 continue;
             } else if (!isSequential
                     && (writer.state() != StateScope.SEQUENTIAL || !isDirect(use) || !inOneTask.test(writer, step))) {

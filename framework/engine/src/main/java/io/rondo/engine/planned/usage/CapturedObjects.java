@@ -38,18 +38,23 @@ final class CapturedObjects {
 
     void visitAll(Iterable<Object> functions) {
         for (Object function : functions) {
-            if (function instanceof Class<?> type
-                    && (Mapper.class.isAssignableFrom(type) || Reducer.class.isAssignableFrom(type))) {
-                code.addObjectOf(type); // which the engine makes for this step alone
-            } else {
-                visit(function, true);
-            }
+            visit(function, true);
         }
+    }
+
+    private static boolean isMapperOrReducer(Class<?> type) {
+        return (Mapper.class.isAssignableFrom(type) || Reducer.class.isAssignableFrom(type))
+                && KnownClasses.isOfUser(type)
+                && !type.isHidden();
     }
 
     /** @param inEngine whether the engine holds the object, so that no function reaches it if it is a container */
     private void visit(Object object, boolean inEngine) {
         if (object == null || object instanceof TaskBinding || object instanceof Args || object instanceof Stateless) {
+            return;
+        } else if (inEngine && object instanceof Class<?> named && isMapperOrReducer(named)) {
+            effects.callsMapperOrReducer(named);
+            code.addConstructed(named); // which the engine makes for this step alone
             return;
         }
         Class<?> type = object.getClass();
@@ -63,6 +68,9 @@ final class CapturedObjects {
         }
         if (inEngine && KnownClasses.isOfUser(type)) {
             effects.calls(object);
+            if (isMapperOrReducer(type)) {
+                effects.callsMapperOrReducer(type);
+            }
         }
         depth++;
         if (type.isArray() || KnownClasses.isOfJdk(type)) {

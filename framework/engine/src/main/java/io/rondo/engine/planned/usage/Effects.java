@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.usage;
 
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -17,6 +18,8 @@ public final class Effects {
     private final Set<Constant> constantsCompared = new LinkedHashSet<>();
     private final Set<Constant> constantsPassed = new LinkedHashSet<>();
     private final List<Object> functions = new ArrayList<>();
+    private final Set<Class<?>> mappersAndReducers = new LinkedHashSet<>();
+    private final Set<Field> staticFieldsThatMayChange = new LinkedHashSet<>();
     private String shared;
     private boolean changes;
     private boolean logs;
@@ -74,7 +77,7 @@ public final class Effects {
     }
 
     /** Whether they may change something that another function reads. No function reads a log. */
-    boolean changesSharedState() {
+    public boolean changesSharedState() {
         return shared != null && changes;
     }
 
@@ -106,6 +109,24 @@ public final class Effects {
     /** The user's objects that the engine itself calls. */
     public List<Object> functions() {
         return Collections.unmodifiableList(functions);
+    }
+
+    /** The user's classes of mappers and reducers that the engine calls, whether it makes their instances or is given them. */
+    public Set<Class<?>> mappersAndReducers() {
+        return Collections.unmodifiableSet(mappersAndReducers);
+    }
+
+    void callsMapperOrReducer(Class<?> type) {
+        mappersAndReducers.add(type);
+    }
+
+    /** The static fields outside the JDK that the functions assign, or whose objects they may change. */
+    public Set<Field> staticFieldsThatMayChange() {
+        return Collections.unmodifiableSet(staticFieldsThatMayChange);
+    }
+
+    void mayChange(Field staticField) {
+        staticFieldsThatMayChange.add(staticField);
     }
 
     void calls(Object function) {

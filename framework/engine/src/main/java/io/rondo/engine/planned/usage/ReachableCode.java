@@ -74,6 +74,12 @@ final class ReachableCode {
         }
     }
 
+    /** Adds an object that the engine makes with the constructor without parameters. */
+    void addConstructed(Class<?> type) {
+        addObjectOf(type);
+        add(calls.declared(type, "<init>", "()V"));
+    }
+
     private void addOverriding(Class<?> type, Class<?> above) {
         // A record's own equals, hashCode and toString run only where the program calls them.
         if (above == null || above == Program.class || above == Record.class || above == Enum.class) {
@@ -189,7 +195,7 @@ final class ReachableCode {
             } else if (instruction instanceof InvokeDynamicInsnNode made) {
                 dynamic(owner, made);
             } else if (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC) {
-                access(owner, (FieldInsnNode) instruction, comparisons.takes(instruction));
+                access(method, (FieldInsnNode) instruction, comparisons.takes(instruction));
             } else if (opcode == Opcodes.AASTORE) {
                 uses = uses == null ? new ValueUses(method, false) : uses;
                 // An array's initialiser, as for the arguments of String.format, changes nothing that others have.
@@ -254,8 +260,8 @@ final class ReachableCode {
         }
     }
 
-    private void access(Class<?> caller, FieldInsnNode access, boolean inComparison) {
-        Class<?> named = Members.load(caller, access.owner);
+    private void access(Callee method, FieldInsnNode access, boolean inComparison) {
+        Class<?> named = Members.load(method.owner(), access.owner);
         if ((KnownClasses.isOfJdk(named) && named != System.class) || KnownClasses.isOfRondo(named)) {
             return;
         }
@@ -274,7 +280,24 @@ final class ReachableCode {
         if (!field.isSynthetic() && !(isFinal && KnownClasses.isConstant(field.getType()))) {
             effects.shares("the static field " + Members.nameOf(field));
             addWhatIsInitialised(field.getDeclaringClass());
+            if (named != System.class && !onlyReads(method, access, field)) {
+                effects.mayChange(field);
+            }
         }
+    }
+
+    /** Whether the instruction gets a constant, or an object of which the method only asks for elements or the size. */
+    private static boolean onlyReads(Callee method, FieldInsnNode access, Field field) {
+        return access.getOpcode() == Opcodes.GETSTATIC
+                && (KnownClasses.isConstant(field.getType())
+                        || new ValueUses(method, true).of(access).stream().allMatch(ReachableCode::onlyReads));
+    }
+
+    private static boolean onlyReads(ValueUses.Use use) {
+        int opcode = use.instruction().getOpcode();
+        return use.instruction() instanceof MethodInsnNode call
+                ? use.operand() == 0 && KnownClasses.onlyReads(call)
+                : opcode == Opcodes.ARRAYLENGTH || (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD);
     }
 
     /** Whether a static final field holds what {@code Map.of} or one of its kin has made of constants. */

@@ -56,7 +56,7 @@ class FewerTasksTest {
         List<InputSplit> tasks = new FewerTasks(plan, new Layouts(plan, List.of()), new ReducerCount(0, 2))
                 .splits(List.of(slices.stream()
                         .map(slice -> new InputSplit(0, List.of(slice)))
-                        .toList()))
+                        .toList()), input -> false)
                 .get(0);
         assertEquals(
                 slices, tasks.stream().flatMap(task -> task.slices().stream()).toList());

@@ -84,7 +84,7 @@ class InputSplitterTest {
                 Map.of(),
                 uri -> new LocalStorage(),
                 new PathResolution(true));
-        return splitter.split(plan, path -> path, none);
+        return splitter.split(plan, path -> path, none, input -> false);
     }
 
     /** The names of the files in each split. */

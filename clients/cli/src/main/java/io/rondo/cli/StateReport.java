@@ -1,0 +1,57 @@
+package io.rondo.cli;
+
+import io.rondo.base.text.ControlCharacters;
+import io.rondo.base.text.JsonObject;
+import io.rondo.engine.planned.job.StatefulSteps.Verdict;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Which steps are stateless and why, for {@code bin/submit --explain}. */
+record StateReport(List<Verdict> verdicts) {
+    /** One call of the program may make several steps. It is stateless if all of them are. */
+    static StateReport of(List<Verdict> ofSteps) {
+        Map<String, Verdict> byCall = new LinkedHashMap<>();
+        for (Verdict verdict : ofSteps) {
+            byCall.merge(verdict.step().shown(), verdict, (first, next) -> first.stateless() ? next : first);
+        }
+        return new StateReport(List.copyOf(byCall.values()));
+    }
+
+    /** Each line follows a line break. */
+    String text() {
+        Map<String, List<String>> statelessByReason = new LinkedHashMap<>();
+        List<String> stateful = new ArrayList<>();
+        for (Verdict verdict : verdicts) {
+            if (verdict.stateless()) {
+                statelessByReason
+                        .computeIfAbsent(verdict.reason(), reason -> new ArrayList<>())
+                        .add(verdict.step().shown());
+            } else {
+                stateful.add(verdict.step().shown() + " may keep state, since " + verdict.reason() + ".");
+            }
+        }
+        List<String> lines = new ArrayList<>();
+        statelessByReason.forEach(
+                (reason, steps) -> lines.add("Stateless, since " + reason + ": " + String.join(", ", steps)));
+        lines.addAll(stateful);
+        if (!stateful.isEmpty()) {
+            lines.add("Up to a step that may keep state, tasks are not fitted to the machine."
+                    + " If it keeps nothing, add .stateless() after it.");
+        }
+        return lines.stream()
+                .map(line -> "\n" + ControlCharacters.escaped(line))
+                .collect(Collectors.joining());
+    }
+
+    List<JsonObject> json() {
+        return verdicts.stream()
+                .map(verdict -> new JsonObject()
+                        .with("step", verdict.step().shown())
+                        .with("stateless", verdict.stateless())
+                        .with("reason", verdict.reason()))
+                .toList();
+    }
+}

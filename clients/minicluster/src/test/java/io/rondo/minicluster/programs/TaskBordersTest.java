@@ -1,0 +1,224 @@
+package io.rondo.minicluster.programs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Dataset;
+import io.rondo.api.Emitter;
+import io.rondo.api.Mapper;
+import io.rondo.api.Program;
+import io.rondo.api.Reducer;
+import io.rondo.api.SaveMode;
+import io.rondo.api.TaskContext;
+import io.rondo.api.Text;
+import io.rondo.base.config.Settings;
+import io.rondo.base.log.LogLevel;
+import io.rondo.base.log.ProcessLog;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.executed.sampling.KeySampler;
+import io.rondo.engine.planned.job.JobPlanner;
+import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.engine.planned.physical.Stage;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.text.SimpleDateFormat;
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Only stateless steps get tasks that are fitted to the machine. */
+class TaskBordersTest {
+    @TempDir
+    Path directory;
+
+    static class Words implements Mapper<Long, String, String, Long> {
+        private final Pattern spaces = Pattern.compile(" +");
+
+        @Override
+        public void map(Long offset, String line, Emitter<String, Long> out) {
+            spaces.splitAsStream(line).forEach(word -> out.emit(word, 1L));
+        }
+    }
+
+    static class Sum implements Reducer<String, Long, String, Long> {
+        @Override
+        public void reduce(String word, Iterable<Long> counts, Emitter<String, Long> out) {
+            Set<Long> distinct = new HashSet<>();
+            counts.forEach(distinct::add);
+            out.emit(word, (long) distinct.size());
+        }
+    }
+
+    static class AfterHeader extends Words {
+        private boolean header = true;
+
+        @Override
+        public void map(Long offset, String line, Emitter<String, Long> out) {
+            if (!header) {
+                super.map(offset, line, out);
+            }
+            header = false;
+        }
+    }
+
+    static final class Inherits extends AfterHeader {}
+
+    static final class WithSetup extends Words {
+        @Override
+        public void setup(TaskContext context) {}
+    }
+
+    static final class NumbersItself extends Words {
+        private static final AtomicInteger MADE = new AtomicInteger();
+        final int number = MADE.incrementAndGet();
+    }
+
+    static final class SharesFormat extends Words {
+        private static final SimpleDateFormat YEAR = new SimpleDateFormat("yyyy", Locale.ROOT);
+        private static final Set<String> STOP_WORDS = new HashSet<>(List.of("a"));
+
+        @Override
+        public void map(Long offset, String line, Emitter<String, Long> out) {
+            if (!STOP_WORDS.contains(line)) {
+                out.emit(YEAR.format(new Date(offset)), 1L);
+            }
+        }
+    }
+
+    static final class WithCleanup extends Sum {
+        @Override
+        public void cleanup(Emitter<String, Long> out) {
+            out.emit("end", 0L);
+        }
+    }
+
+    private record Planned(List<Integer> tasks, List<String> state, List<String> notices) {}
+
+    /** Plans a job on a sparse file, which nothing reads. */
+    private Planned plan(
+            int megabytes, Map<String, String> settings, Function<Dataset<Long, String>, Dataset<?, ?>> steps) {
+        Path input = directory.resolve(megabytes + ".txt");
+        try (RandomAccessFile file = new RandomAccessFile(input.toFile(), "rw")) {
+            file.writeBytes("a line of text\n".repeat(1000));
+            file.setLength(megabytes * 1_000_000L);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Program program = (plan, args) ->
+                steps.apply(plan.read(Text.lines(input.toString()))).write(Text.table("out"));
+        JobRequest request = JobRequest.of(
+                new LoadedProgram(program, LoadedProgram.beside(getClass(), List.of())), List.of(), List.of(), settings, Settings.of(Map.of()), SaveMode.ERROR_IF_EXISTS);
+        List<String> notices = new CopyOnWriteArrayList<>();
+        ProcessLog.divert(event -> event.level() == LogLevel.INFO && notices.add(event.message()));
+        try {
+            JobPlanner.Explained job = new JobPlanner(
+                            uri -> new LocalStorage(), new PathResolution(true), KeySampler::withRanges)
+                    .explain(request);
+            List<String> state = new ArrayList<>();
+            job.state().stream().filter(step -> !step.stateless()).forEach(step -> state.add(step.reason()));
+            return new Planned(job.graph().stages().stream().map(Stage::tasks).toList(), state, notices);
+        } finally {
+            ProcessLog.divert(event -> false);
+        }
+    }
+
+    private static Map<String, String> slots(int slots) {
+        return Map.of("rondo.slots", Integer.toString(slots), "rondo.worker-memory", "8g");
+    }
+
+    private void assertFitted(Function<Dataset<Long, String>, Dataset<?, ?>> steps) {
+        Planned planned = plan(150, slots(32), steps);
+        assertEquals(List.of(), planned.state());
+        assertEquals(8, planned.tasks().get(0));
+    }
+
+    private void assertFixed(String reason, Function<Dataset<Long, String>, Dataset<?, ?>> steps) {
+        for (int slots : new int[] {1, 2, 32}) {
+            assertEquals(1, plan(40, slots(slots), steps).tasks().get(0));
+            Planned planned = plan(150, slots(slots), steps);
+            assertEquals(3, planned.tasks().get(0));
+            assertTrue(planned.state().get(0).contains(reason), planned::toString);
+        }
+    }
+
+    @Test
+    void statelessCodeNeedsNoDeclaration() {
+        assertFitted(lines -> lines.map(Words.class).reduce(Sum.class));
+        assertFitted(lines -> lines.map(new Words(), String.class, Long.class));
+        assertFitted(lines -> lines.filter(line -> !line.isEmpty()).groupBy(String::length).count());
+    }
+
+    @Test
+    void aDeclarationIsBelieved() {
+        assertFitted(lines -> lines.map(WithSetup.class).stateless().reduce(WithCleanup.class).stateless());
+        assertFixed("declared perTask", lines -> lines.map(Words.class).perTask());
+        Observed.assertRefused(
+                "both perTask and stateless",
+                () -> Observed.ofSteps(all -> all.map(n -> n).stateless().perTask()));
+    }
+
+    @Test
+    void codeThatCouldSeeATasksBordersGetsWholeSplits() {
+        assertFixed("AfterHeader.header may change", lines -> lines.map(AfterHeader.class));
+        assertFixed("AfterHeader.header may change", lines -> lines.map(Inherits.class));
+        assertFixed("AfterHeader.header", lines -> lines.map(new AfterHeader(), String.class, Long.class));
+        assertFixed("WithSetup has a setup", lines -> lines.map(WithSetup.class));
+        assertFixed("NumbersItself.MADE", lines -> lines.map(NumbersItself.class));
+        assertFixed("SharesFormat.", lines -> lines.map(SharesFormat.class));
+        assertFixed("command", lines -> lines.pipe("tail -n +2"));
+        assertFixed("partitioner", lines -> lines.map(Words.class).partitionBy((word, all) -> all - 1).reduce(Sum.class));
+        assertFixed("a captured Random", lines -> {
+            Random random = new Random(42);
+            return lines.filter(line -> random.nextBoolean());
+        });
+    }
+
+    @Test
+    void aReducerWithStateIsNotMultipliedToFitMemory() {
+        Map<String, String> small = Map.of("rondo.slots", "2", "rondo.worker-memory", "32m");
+        assertEquals(List.of(1, 2), plan(30, small, lines -> lines.map(Words.class).reduce(Sum.class)).tasks());
+        assertEquals(
+                new Planned(List.of(1, 1), List.of("WithCleanup has a cleanup"), List.of()),
+                plan(30, small, lines -> lines.map(Words.class).reduce(WithCleanup.class)));
+    }
+
+    @Test
+    void reducersWithStateThatFollowTheSlotsGetANotice() {
+        Planned planned = plan(150, slots(32), lines -> lines.map(Words.class).reduce(WithCleanup.class));
+        assertEquals(List.of(3, 5), planned.tasks());
+        assertTrue(planned.notices().get(0).contains("choose one with .reducers(n)"), planned::toString);
+        assertEquals(
+                List.of(),
+                plan(150, slots(32), lines -> lines.map(Words.class).reducers(1).reduce(WithCleanup.class))
+                        .notices());
+    }
+
+    @Test
+    void aStaticFieldThatMayChangeGetsANotice() {
+        List<String> notices = plan(1, slots(2), lines -> lines.map(SharesFormat.class)).notices();
+        assertEquals(1, notices.size(), notices::toString);
+        assertTrue(notices.get(0).contains("uses the static field SharesFormat.YEAR. Tasks"), notices::toString);
+        assertEquals(List.of(), plan(1, slots(2), lines -> lines.map(SharesFormat.class).perTask()).notices());
+    }
+
+    @Test
+    void aSplitSizeThatEqualsTheDefaultCounts() {
+        Map<String, String> given = Map.of("rondo.slots", "32", "rondo.split-size", "64m");
+        assertEquals(List.of(3), plan(150, given, lines -> lines.map(Words.class)).tasks());
+    }
+}
