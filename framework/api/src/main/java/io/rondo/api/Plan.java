@@ -34,7 +34,8 @@ public interface Plan {
      *
      * <p>A program that reads the clock itself gets a warning, because each task would see another time. The check covers
      * {@code define}, the helpers that it calls and the class's initializers, but not jobs that are lambdas. If the time is
-     * only logged, or is read under a condition, the job gets a notice, which {@code --fail-on-warning} lets pass.
+     * only logged, is read under a condition, or gives only a year or a month, the job gets a notice, which
+     * {@code --fail-on-warning} lets pass.
      */
     default Instant startTime() {
         throw LaterSteps.missing(this, "startTime");
