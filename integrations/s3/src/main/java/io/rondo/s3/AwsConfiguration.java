@@ -1,6 +1,7 @@
 package io.rondo.s3;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.BetweenJobs;
 import io.rondo.base.text.ShellWords;
 import io.rondo.engine.data.storage.BucketOptions;
 import java.net.URI;
@@ -50,6 +51,10 @@ record AwsConfiguration(UnaryOperator<String> properties, UnaryOperator<String> 
     private static final Map<List<String>, Access.Source> KNOWN = new ConcurrentHashMap<>();
 
     private static final AwsCredentialsProvider NOBODY = AnonymousCredentialsProvider.create();
+
+    static {
+        BetweenJobs.add(KNOWN::clear); // the next job reads the profiles again, as in a fresh process
+    }
 
     /** @param bucket empty for what all buckets have in common */
     static Access ofThisProcess(String bucket) {

@@ -1,6 +1,8 @@
 package io.rondo.s3;
 
+import io.rondo.base.lifecycle.DaemonThreads;
 import java.time.Duration;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
@@ -17,6 +19,14 @@ final class Clients {
     /** The socket's timeout does not cover writing. This is enough for 16 MiB at 30 kB/s. */
     private static final Duration LONGEST_TRY = Duration.ofMinutes(10);
 
+    /** Times the tries of all clients. Each would have threads of its own otherwise, and need closing. */
+    private static final ScheduledThreadPoolExecutor TIMER =
+            new ScheduledThreadPoolExecutor(1, new DaemonThreads("bucket-timer"));
+
+    static {
+        TIMER.setRemoveOnCancelPolicy(true);
+    }
+
     private Clients() {}
 
     static S3ClientBuilder builder(Access access, boolean directoryBuckets) {
@@ -32,6 +42,7 @@ final class Clients {
                 .overrideConfiguration(all -> {
                     all.retryStrategy(AwsRetryStrategy.doNotRetry())
                             .apiCallAttemptTimeout(LONGEST_TRY)
+                            .scheduledExecutorService(TIMER)
                             .addExecutionInterceptor(new WithoutEchoedPrefix());
                     if (access.options().requesterPays()) {
                         all.putHeader(PAYER, REQUESTER);

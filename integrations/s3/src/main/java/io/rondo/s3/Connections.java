@@ -1,5 +1,6 @@
 package io.rondo.s3;
 
+import io.rondo.base.lifecycle.BetweenJobs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -51,6 +52,10 @@ final class Connections {
             .build();
     private static final HttpRequestExecutor EXECUTOR = new HttpRequestExecutor();
     private static final Map<URI, Connections> BY_ENDPOINT = new ConcurrentHashMap<>();
+
+    static {
+        BetweenJobs.add(() -> BY_ENDPOINT.values().forEach(connections -> connections.closeIdleFor(Duration.ZERO)));
+    }
 
     private final URI endpoint;
     private final Supplier<SSLSocketFactory> tls;

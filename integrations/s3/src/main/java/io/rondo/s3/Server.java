@@ -1,6 +1,7 @@
 package io.rondo.s3;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.BetweenJobs;
 import io.rondo.base.lifecycle.BoundedWait;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -15,6 +16,10 @@ import software.amazon.awssdk.utils.Lazy;
 /** Sends requests with one {@link Access}, repeats them while they may yet succeed, and words their failure. */
 final class Server {
     private static final Map<Access, Server> KNOWN = new ConcurrentHashMap<>();
+
+    static {
+        BetweenJobs.add(KNOWN::clear);
+    }
 
     /** It may be sent several times. */
     interface Request<C, T> {

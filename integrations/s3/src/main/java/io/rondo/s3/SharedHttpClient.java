@@ -1,5 +1,6 @@
 package io.rondo.s3;
 
+import io.rondo.base.lifecycle.BetweenJobs;
 import io.rondo.base.lifecycle.DaemonThreads;
 import java.net.URI;
 import java.util.Map;
@@ -17,6 +18,10 @@ import software.amazon.awssdk.utils.Lazy;
 /** The connections of the SDK's clients. They are set up while the caller prepares its first request. */
 final class SharedHttpClient implements SdkHttpClient {
     private static final SharedHttpClient INSTANCE = new SharedHttpClient();
+
+    static {
+        BetweenJobs.add(INSTANCE::disconnect);
+    }
 
     private final Map<Route, Lazy<SdkHttpClient>> byRoute = new ConcurrentHashMap<>();
 
@@ -85,7 +90,12 @@ final class SharedHttpClient implements SdkHttpClient {
         return "Apache5";
     }
 
-    /** It lasts as long as the process. */
+    private void disconnect() {
+        byRoute.values().stream().filter(Lazy::hasValue).forEach(Lazy::close);
+        byRoute.clear();
+    }
+
+    /** It outlasts each of the SDK's clients. */
     @Override
     public void close() {}
 }

@@ -119,12 +119,16 @@ class WorkerBucketsTest {
     }
 
     private static Printed submit(String user, String input, String output) throws Exception {
+        return submit(user, directory.resolve("Copy.java"), input, output);
+    }
+
+    private static Printed submit(String user, Path program, String input, String output) throws Exception {
         return Printed.by(
                 "Submit",
                 "--cluster",
                 cluster.addresses(),
                 "-Drondo.secrets=" + Authority.bundle(cluster.authority(), user),
-                directory.resolve("Copy.java").toString(),
+                program.toString(),
                 input,
                 output);
     }
@@ -160,6 +164,28 @@ class WorkerBucketsTest {
                 "one two two\tvariable null\n",
                 Printed.by("Fs", "-cat", "s3://" + allowed + "/out/part-*").is(0));
         assertEquals(List.of(), server.pendingUploads(allowed));
+    }
+
+    @Test
+    void aBucketLeavesTheProcessWarm() throws Exception {
+        Path source = Files.writeString(directory.resolve("Pid.java"), """
+                import io.rondo.api.*;
+                public class Pid implements Program {
+                    public void define(Plan plan, Args args) {
+                        plan.read(Text.lines(args.get(0)))
+                                .map(line -> ProcessHandle.current().pid())
+                                .write(Text.table(args.get(1)));
+                    }
+                }
+                """);
+        List<String> processes = new ArrayList<>();
+        for (String output : List.of("s3://" + allowed + "/first", "s3://" + allowed + "/second")) {
+            submit("ann", source, "s3://" + allowed + "/in", output).is(0);
+            processes.add(Printed.by("Fs", "-cat", output + "/part-*").is(0));
+        }
+
+        assertEquals(
+                processes.get(0), processes.get(1), Files.readString(directory.resolve("cluster/logs/worker-0.log")));
     }
 
     @Test

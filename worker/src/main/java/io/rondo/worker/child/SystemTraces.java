@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,6 +28,8 @@ final class SystemTraces {
 
     /** The JVM opens these on first use, or now and then. */
     private static final Pattern OF_JVM = Pattern.compile("/dev/u?random|/proc/.*|/sys/.*");
+
+    private static final Pattern SOCKET = Pattern.compile("socket:\\[(\\d+)]");
 
     private final Set<String> opened;
 
@@ -48,9 +51,36 @@ final class SystemTraces {
         return descriptors().stream()
                 .filter(target -> !opened.contains(target)
                         && !installed.contains(target)
-                        && !OF_JVM.matcher(target).matches())
+                        && !OF_JVM.matcher(target).matches()
+                        && !isUnusedSocket(target))
                 .findFirst()
                 .map(target -> target + " open");
+    }
+
+    /**
+     * The JDK drops a few sockets without closing them when it is asked for their options, as the client of buckets does.
+     * They are neither bound nor connected, so the kernel's tables lack them, and the next collection closes them.
+     */
+    private static boolean isUnusedSocket(String target) {
+        Matcher socket = SOCKET.matcher(target);
+        if (!socket.matches()) {
+            return false;
+        }
+        Pattern inode = Pattern.compile("\\s" + socket.group(1) + "\\s");
+        try {
+            for (String protocol : List.of("tcp", "tcp6", "udp", "udp6", "unix")) {
+                Path table = SELF.resolve("net").resolve(protocol);
+                boolean absent = protocol.endsWith("6") && Files.notExists(table);
+                if (!absent
+                        && inode.matcher(Files.readString(table, StandardCharsets.ISO_8859_1))
+                                .find()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     /** The jars that this process opens when it first needs them. */
