@@ -13,13 +13,19 @@ is_current() { # stamp, modules
 }
 
 # The pinned Maven, which the wrapper fetches once. Where it cannot, a Maven in the PATH may still reach a mirror.
-maven() {
+maven() (
+  # A debugger's agent is meant for the job, and would make Maven wait.
+  JAVA_TOOL_OPTIONS=$(without_debugger "${JAVA_TOOL_OPTIONS:-}") JDK_JAVA_OPTIONS=$(without_debugger "${JDK_JAVA_OPTIONS:-}")
   if command -v mvn >/dev/null && ! wrapper_starts; then
     printf 'mvnw cannot fetch its Maven, so %s is used.\n' "$(command -v mvn)" >&2
     mvn "$@"
   else
     "$root/mvnw" "$@"
   fi
+)
+
+without_debugger() { # options
+  printf '%s' "$1" | sed -E 's/-(agentlib:jdwp|Xrunjdwp)[^ ]*//g'
 }
 
 wrapper_starts() {

@@ -31,11 +31,13 @@ import io.rondo.engine.executed.sampling.KeySampler;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.engine.planned.loading.DebuggedClasses;
 import io.rondo.engine.planned.position.Move;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.reject.FailOn;
 import io.rondo.minicluster.EmbeddedEngine;
+import java.io.Closeable;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -225,8 +227,11 @@ public final class SubmitCommand extends Command {
             JobShutdownHook interruption,
             Executor lastStep)
             throws Exception {
-        try (URLClassLoader loader = LoadedProgram.classLoader(
-                words.classPath(), Thread.currentThread().getContextClassLoader())) {
+        URLClassLoader loader = LoadedProgram.classLoader(
+                words.classPath(), Thread.currentThread().getContextClassLoader());
+        Closeable loan = settings.has(SettingKey.CLUSTER) ? () -> {} : DebuggedClasses.lend(loader);
+        try (loader;
+                loan) {
             if (onSpark(line)) {
                 HadoopMain.refuseOnSpark(words.programClass(), loader);
             }

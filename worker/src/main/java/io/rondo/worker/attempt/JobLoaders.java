@@ -2,6 +2,7 @@ package io.rondo.worker.attempt;
 
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.engine.planned.job.JobClassLoader;
+import io.rondo.engine.planned.loading.DebuggedClasses;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
 import io.rondo.jobmaster.client.submit.HadoopJobs;
@@ -59,7 +60,8 @@ public final class JobLoaders implements AutoCloseable {
     }
 
     private URLClassLoader open(List<URL> urls) {
-        URLClassLoader loader = new JobClassLoader(urls, JobLoaders.class.getClassLoader());
+        URLClassLoader loader = DebuggedClasses.borrow(urls)
+                .orElseGet(() -> new JobClassLoader(urls, JobLoaders.class.getClassLoader()));
         uses.put(loader, 1);
         return loader;
     }

@@ -44,13 +44,13 @@ public final class InProcessTaskRunner implements TaskRunner {
     public Report run(Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log) {
         Attempts.CodeSource code = () -> code(attempt.id().job(), submission);
         if (!keepsLogs) {
-            return attempts.run(assignment, code, attempt, submission.taskTimeout(), () -> "");
+            return attempts.run(assignment, code, attempt, submission.taskTimeoutHere(), () -> "");
         }
         attempt.measure();
         // Test runners replace the streams at any time. Who runs a test wants to see what its tasks print.
         AttemptOutput.intercept(!ProcessLog.isOfDaemon());
         AttemptOutput output = new AttemptOutput(attempt.id().job(), submission.user(), log);
-        return output.during(() -> attempts.run(assignment, code, attempt, submission.taskTimeout(), output::tail));
+        return output.during(() -> attempts.run(assignment, code, attempt, submission.taskTimeoutHere(), output::tail));
     }
 
     private JobCode code(String job, JobSubmission submission) throws IOException {

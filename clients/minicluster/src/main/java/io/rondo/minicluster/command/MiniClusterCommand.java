@@ -5,6 +5,7 @@ import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.lifecycle.Debugger;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.text.ShellWords;
@@ -163,7 +164,8 @@ public final class MiniClusterCommand extends DaemonCommand {
             System.out.println("Logs of the daemons in " + shape.data().resolve("logs"));
             addresses = cluster.addresses();
         } else {
-            ThreadCluster cluster = closer.add(ThreadCluster.startOnKeptPort(shape, !line.hasOption("threads")));
+            boolean threads = line.hasOption("threads") || Debugger.isPresent();
+            ThreadCluster cluster = closer.add(ThreadCluster.startOnKeptPort(shape, !threads));
             cluster.monitored().forEach(this::monitor);
             addresses = cluster.addresses();
         }

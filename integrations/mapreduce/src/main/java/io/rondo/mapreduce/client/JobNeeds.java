@@ -1,6 +1,7 @@
 package io.rondo.mapreduce.client;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.lifecycle.Debugger;
 import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.planned.loading.Organisations;
 import io.rondo.mapreduce.classes.DirectWrites;
@@ -51,7 +52,9 @@ final class JobNeeds {
         SharedStatics statics = new SharedStatics(code);
         return bySetting(
                 SHARED_CLASSES,
-                () -> statics.onceInAProcess().or(() -> withDriver ? statics.passedInStatics() : Optional.empty()));
+                () -> withDriver && Debugger.isPresent()
+                        ? Optional.of("a debugger may miss the copies of its classes")
+                        : statics.onceInAProcess().or(() -> withDriver ? statics.passedInStatics() : Optional.empty()));
     }
 
     /** For a job whose tasks run in other processes. */

@@ -1,2 +1,2 @@
-/** Lets go of a job's classes in a process that outlives the job. */
+/** Reads and lends a job's classes, and lets go of them in a process that outlives the job. */
 package io.rondo.engine.planned.loading;

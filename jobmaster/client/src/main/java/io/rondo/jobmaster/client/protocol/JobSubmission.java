@@ -2,6 +2,7 @@ package io.rondo.jobmaster.client.protocol;
 
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.lifecycle.Debugger;
 import io.rondo.base.text.Excerpt;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.model.Kept;
@@ -135,6 +136,9 @@ public record JobSubmission(
     /** The tasks of a Hadoop job with this setting get no copies of its classes, and a process runs one at a time. */
     public static final String TASKS_TAKE_TURNS = "rondo.tasks-take-turns";
 
+    /** A job with this setting shares no process with other jobs. The value names what its code uses that requires this. */
+    public static final String OWN_PROCESS = "rondo.own-process";
+
     /** Clients up to 0.4.0 set this for Hadoop's jobs. It has no effect. */
     public static final String SERIES = "rondo.job-series";
 
@@ -256,6 +260,13 @@ public record JobSubmission(
         SettingKey key = SettingKey.TASK_TIMEOUT;
         return Settings.of(Map.of(key.key(), settings.getOrDefault(key.key(), key.defaultValue())))
                 .duration(key);
+    }
+
+    /** The same for a task in this process. A debugger may hold it for ever, unless the job has set a timeout. */
+    public Duration taskTimeoutHere() {
+        return Debugger.isPresent() && !settings.containsKey(SettingKey.TASK_TIMEOUT.key())
+                ? Duration.ZERO
+                : taskTimeout();
     }
 
     /** The name of the job's queue: the one that its settings name, or else its user's own. */
