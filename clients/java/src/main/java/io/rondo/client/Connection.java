@@ -11,8 +11,10 @@ import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.engine.executed.connector.HeldResources;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.engine.planned.job.SharedState;
 import io.rondo.engine.planned.position.Position;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -103,11 +105,13 @@ final class Connection implements AutoCloseable {
     }
 
     /**
+     * @param owner the user's class that holds the program
      * @param hints settings for workers that users cannot give
      * @param temporaryResult whether the job's result is an output that ends with the client
      */
     Job submit(
             LoadedProgram program,
+            Class<?> owner,
             List<String> arguments,
             List<Path> code,
             Options options,
@@ -117,6 +121,10 @@ final class Connection implements AutoCloseable {
                 program, arguments, options.sideFiles(), options.settings(), engine.settings(), options.mode());
         Map<String, String> settings = new HashMap<>(plain.settings());
         settings.putAll(hints);
+        if (!engine.embedded() && engine.master().isPresent()) { // only a cluster has warm processes
+            SharedState.reachedFrom(owner, code, program.loader())
+                    .ifPresent(use -> settings.put(JobSubmission.OWN_PROCESS, use));
+        }
         int own = Math.min(1, code.size());
         JobRequest request = new JobRequest(
                 program,

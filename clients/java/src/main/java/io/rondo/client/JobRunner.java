@@ -126,6 +126,7 @@ class JobRunner implements Jobs {
                                         .toList()))) {
                     return connection.submit(
                             loaded,
+                            owner,
                             LambdaProgram.arguments(owner, encoded, output),
                             jars,
                             options,

@@ -44,7 +44,7 @@ record ProgramSubmission(
             try (LoadedProgram loaded = new LoadedProgram(
                     LoadedProgram.instantiate(program, jars),
                     LoadedProgram.beside(program, connection.jars().loadable(options.classPath())))) {
-                return connection.submit(loaded, arguments, jars, options, Map.of(), false);
+                return connection.submit(loaded, program, arguments, jars, options, Map.of(), false);
             }
         });
     }

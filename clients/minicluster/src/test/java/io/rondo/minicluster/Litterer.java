@@ -21,12 +21,15 @@ import java.util.TimeZone;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import javax.management.timer.Timer;
 import javax.net.ssl.SSLContext;
+import org.apache.commons.cli.Options;
 
 /**
  * Writes its process's id and the traces that it finds, and then leaves one. Arguments: the {@link Trace}, or
@@ -67,6 +70,15 @@ public final class Litterer implements Program {
                 () -> ManagementFactory.getPlatformMBeanServer()
                         .registerMBean(new Timer() {}, new ObjectName("litter:a=b")),
                 () -> false),
+        LOGGER(
+                false,
+                () -> {
+                    Logger named = Logger.getLogger(MARK);
+                    named.setLevel(Level.OFF);
+                    KEPT.add(named);
+                },
+                () -> Logger.getLogger(MARK).getLevel() != null),
+        SUPPLIED_LIBRARY(false, () -> KEPT.add(new Options()), () -> false),
         SOCKET(false, () -> KEPT.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress())), () -> false),
         ORPHAN(
                 false,

@@ -2,6 +2,7 @@ package io.rondo.worker.child;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.lifecycle.BetweenJobs;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.rpc.Address;
@@ -114,15 +115,15 @@ final class JobProcess {
 
     /** Closes the job's classes and connections. Returns what cannot be undone, if anything. */
     synchronized Optional<String> end() {
-        Optional<String> doubt = code == null ? Optional.empty() : JobTraces.unreadableDefault(code.loader());
-        if (doubt.isPresent()) {
-            return doubt;
-        }
         try {
+            Optional<String> doubt = code == null ? Optional.empty() : JobTraces.unreadableState(code.loader());
+            if (doubt.isPresent()) {
+                return doubt;
+            }
             if (code != null
                     && begin.submission().settings().containsKey(JobSubmission.HADOOP_JOB)
                     && !HadoopJobs.installed().forgetJob(code.loader())) {
-                return Optional.of("credentials, file systems or codecs in Hadoop's classes");
+                return Optional.of("credentials, settings, file systems or codecs in Hadoop's classes");
             }
             Runtime.getRuntime().removeShutdownHook(exitHook);
             DaemonThreads.stop(threads);
@@ -133,6 +134,7 @@ final class JobProcess {
                 code = null;
             }
             connections.close();
+            BetweenJobs.run();
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
             return Optional.of(
@@ -200,8 +202,8 @@ final class JobProcess {
     private void run(Assignment assignment, Running one) {
         one.thread = Thread.currentThread();
         one.attempt.measure();
-        Report end = one.log.during(() -> attempts.run(
-                assignment, this::code, one.attempt, begin.submission().taskTimeout(), one.log::tail));
+        Report end = one.log.during(() ->
+                attempts.run(assignment, this::code, one.attempt, begin.submission().taskTimeoutHere(), one.log::tail));
         running.remove(one.attempt.id());
         send(new FromChild.Ended(end));
         if (end instanceof Report.Failed failed && failed.code().equals(ErrorCode.OUT_OF_MEMORY.text())) {

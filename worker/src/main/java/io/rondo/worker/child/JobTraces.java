@@ -1,5 +1,6 @@
 package io.rondo.worker.child;
 
+import io.rondo.engine.planned.job.JobClassLoader;
 import io.rondo.engine.planned.loading.UnloadingClassLoader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -10,6 +11,7 @@ import java.net.ResponseCache;
 import java.net.URL;
 import java.security.Security;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +22,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.ForkJoinPool;
+import java.util.logging.LogManager;
 import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -49,6 +52,9 @@ final class JobTraces {
             "javax.net.ssl.HttpsURLConnection",
             "javax.security.auth.login.Configuration");
 
+    /** Rondo sets the level of this logger when it first connects. */
+    private static final String OF_TRANSPORT = "io.grpc.netty.TcpMetrics";
+
     /** For threads that were told to stop. */
     private static final long STOP_MILLIS = 200;
 
@@ -69,17 +75,39 @@ final class JobTraces {
     Optional<String> find() {
         return thread().or(this::property)
                 .or(this::changedDefault)
+                .or(JobTraces::logger)
                 .or(JobTraces::managedBean)
                 .or(system::find)
                 .or(JobTraces::memory);
     }
 
-    /** Describes a default that the job's classes may have changed unseen. */
-    static Optional<String> unreadableDefault(ClassLoader job) {
+    /** Describes state that the job's classes may have changed unseen. Their loader must still be open. */
+    static Optional<String> unreadableState(ClassLoader job) throws IOException {
+        Optional<String> library = job instanceof JobClassLoader own ? own.usedLibrary() : Optional.empty();
         return UNREADABLE_DEFAULTS.stream()
                 .filter(name -> job instanceof UnloadingClassLoader own && own.hasUsed(name))
                 .findFirst()
-                .map(name -> "the defaults of " + name + " in doubt");
+                .map(name -> "the defaults of " + name + " in doubt")
+                .or(() -> library.map(name -> "the library of " + name + " in doubt"));
+    }
+
+    /** A named logger outlives the job that has changed it, until it is collected. */
+    private static Optional<String> logger() {
+        LogManager all = LogManager.getLogManager();
+        return Collections.list(all.getLoggerNames()).stream()
+                .filter(name -> !name.isEmpty() && !name.equals(OF_TRANSPORT))
+                .map(all::getLogger)
+                .filter(logger -> logger != null && !isAsConfigured(logger, all))
+                .findFirst()
+                .map(logger -> "a change to the logger " + logger.getName());
+    }
+
+    private static boolean isAsConfigured(Logger logger, LogManager configuration) {
+        String level = configuration.getProperty(logger.getName() + ".level");
+        return Objects.toString(logger.getLevel(), "").equals(level == null ? "" : level.strip())
+                && logger.getFilter() == null
+                && logger.getHandlers().length == 0
+                && logger.getUseParentHandlers();
     }
 
     private static Optional<String> managedBean() {
@@ -146,7 +174,12 @@ final class JobTraces {
                         Locale.getDefault(Locale.Category.DISPLAY)));
         all.put("time zone", TimeZone.getDefault());
         all.put("standard stream", Arrays.asList(System.in, System.out, System.err));
-        all.put("root logger", Arrays.asList(root.getLevel(), List.of(root.getHandlers())));
+        all.put("root logger", Arrays.asList(root.getLevel(), root.getFilter(), List.of(root.getHandlers())));
+        all.put(
+                "setting of the root logger's handlers",
+                Stream.of(root.getHandlers())
+                        .map(handler -> Arrays.asList(handler.getLevel(), handler.getFilter(), handler.getFormatter()))
+                        .toList());
         all.put("handler of uncaught exceptions", Thread.getDefaultUncaughtExceptionHandler());
         all.put("security manager", System.getSecurityManager());
         all.put(

@@ -31,6 +31,12 @@ public final class TaskProcessMain {
     public static final List<String> SHARE_PIPES =
             List.of("/bin/sh", "-c", "chmod o+r /dev/fd/0 && chmod o+w /dev/fd/1 && exec \"$@\"", "task");
 
+    /**
+     * The argument of a process that may serve several jobs. Only such a process notes the JVM's defaults, since reading
+     * them fixes them before a job can set their properties.
+     */
+    public static final String REUSABLE = "--reusable";
+
     private static final String TO_WORKER = "/dev/fd/3";
     private static final String FROM_WORKER = "/dev/fd/4";
 
@@ -55,9 +61,13 @@ public final class TaskProcessMain {
         Thread.setDefaultUncaughtExceptionHandler(TaskProcessMain::uncaught);
         MessagePipe<ToChild, FromChild> pipe = MessagePipe.ofChild(in, out);
         try {
-            JobTraces traces = new JobTraces();
-            while (pipe.read() instanceof ToChild.Begin begin) {
-                pipe.write(new FromChild.Vacated(serve(pipe, begin).or(traces::find)));
+            if (List.of(arguments).contains(REUSABLE)) {
+                JobTraces traces = new JobTraces();
+                while (pipe.read() instanceof ToChild.Begin begin) {
+                    pipe.write(new FromChild.Vacated(serve(pipe, begin).or(traces::find)));
+                }
+            } else if (pipe.read() instanceof ToChild.Begin begin) {
+                serve(pipe, begin);
             }
         } catch (IOException e) {
             // The worker is gone, or has no more use for this process.

@@ -43,7 +43,8 @@ public final class SlotClassLoader extends UnloadingClassLoader {
             type = findLoadedClass(name);
             if (type == null) {
                 Class<?> original = getParent().loadClass(name);
-                type = classes.includes(original) ? copyOf(original) : original;
+                // This way the job's loader knows of a shared class that its code has used.
+                type = classes.includes(original) ? copyOf(original) : Class.forName(name, false, getParent());
             }
         }
         if (name.equals(DriverManager.class.getName()) && hasDrivers.compareAndSet(false, true)) {

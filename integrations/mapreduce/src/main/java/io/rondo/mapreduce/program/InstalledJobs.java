@@ -9,11 +9,14 @@ import io.rondo.mapreduce.classes.SubmitterClasses;
 import io.rondo.mapreduce.commit.DeadJobProgram;
 import io.rondo.mapreduce.commit.JobCommitter;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.io.compress.CompressionCodec;
 import org.apache.hadoop.security.Credentials;
@@ -21,6 +24,8 @@ import org.apache.hadoop.security.UserGroupInformation;
 
 /** Gives workers and recoveries the class loaders and programs of Hadoop's jobs. */
 public final class InstalledJobs implements HadoopJobs {
+    private static final Pattern USUAL_DEFAULTS = Pattern.compile("(core|hdfs|hdfs-rbf|mapred|yarn)-(default|site)\\.xml");
+
     @Override
     public URLClassLoader loader(JobSubmission job, List<Path> jobJars, List<Path> libraries, ClassLoader engine)
             throws IOException {
@@ -43,11 +48,25 @@ public final class InstalledJobs implements HadoopJobs {
         JobCommitter.forgetAll();
         FileSystem.closeAll(); // each has the settings and the working directory of the job that opened it
         Credentials ofProcess = UserGroupInformation.getLoginUser().getCredentials();
-        if (ofProcess.numberOfTokens() + ofProcess.numberOfSecretKeys() > 0) {
+        if (ofProcess.numberOfTokens() + ofProcess.numberOfSecretKeys() > 0 || hasAddedDefaults(classes)) {
             return false;
         }
         return Stream.of(FileSystem.class, CompressionCodec.class) // Hadoop keeps their providers for good
                 .allMatch(service -> classes.findResource("META-INF/services/" + service.getName()) == null);
+    }
+
+    /** Whether the job has given {@link Configuration#addDefaultResource} a file of its jars. Hadoop has no getter. */
+    private static boolean hasAddedDefaults(URLClassLoader classes) {
+        try {
+            Field names = Configuration.class.getDeclaredField("defaultResources");
+            names.setAccessible(true);
+            return ((List<?>) names.get(null))
+                    .stream()
+                            .map(String::valueOf)
+                            .anyMatch(name -> !USUAL_DEFAULTS.matcher(name).matches() && classes.findResource(name) != null);
+        } catch (ReflectiveOperationException anotherHadoop) {
+            return true;
+        }
     }
 
     @Override

@@ -11,8 +11,11 @@ import java.util.Enumeration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Loads a job's classes and resources from its own jars first, on the client and in tasks, so that a job can use other
@@ -20,7 +23,7 @@ import java.util.ServiceLoader;
  * from the JDK.
  */
 public class JobClassLoader extends AdaptingClassLoader {
-    private static final List<String> SHARED = List.of(
+    static final List<String> SHARED = List.of(
             "io.rondo.api.",
             "io.rondo.plan.",
             "io.rondo.engine.",
@@ -41,6 +44,9 @@ public class JobClassLoader extends AdaptingClassLoader {
 
     private final List<String> shared;
     private final LoadedFiles loadedFiles;
+
+    /** The names of the classes from the job's jars. Any thread that loads one adds to it. */
+    private final Set<String> defined = ConcurrentHashMap.newKeySet();
 
     /** Whether the job has SLF4J without a provider, which would discard all. It gets the engine's then. */
     private final boolean unboundSlf4j;
@@ -124,7 +130,14 @@ public class JobClassLoader extends AdaptingClassLoader {
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         loadedFiles.beforeLoading(name);
-        return super.findClass(name);
+        Class<?> type = super.findClass(name);
+        defined.add(name);
+        return type;
+    }
+
+    /** Names a class of a library that the job's code has used without bringing it. The loader must be open. */
+    public Optional<String> usedLibrary() throws IOException {
+        return SharedState.usedBy(this, defined, shared);
     }
 
     /** Lets the Avro of this loader work with the classes of jobs. */
