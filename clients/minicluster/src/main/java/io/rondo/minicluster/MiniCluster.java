@@ -52,6 +52,7 @@ import io.rondo.jobmaster.server.JobMaster;
 import io.rondo.jobmaster.server.JobMasterSettings;
 import io.rondo.worker.Worker;
 import io.rondo.worker.WorkerSettings;
+import io.rondo.worker.host.OwnMachine;
 import io.rondo.worker.host.TaskProcesses;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -503,10 +504,12 @@ public final class MiniCluster implements AutoCloseable {
                         networks.host(),
                         shape.workers())
                 .keepingLogs(!embedded);
+        Optional<OwnMachine> machine =
+                networks.isolatesTasks() ? Optional.of(OwnMachine.ofThisProcess()) : Optional.empty();
         Worker worker = closer.add(Worker.start(
                 networks.secrets()
                         .map(secrets -> TaskProcesses.onOwnMachine(
-                                shape.settings(), masterAddresses(), storeSettings(shape.settings()), secrets))
+                                shape.settings(), masterAddresses(), storeSettings(shape.settings()), secrets, machine))
                         .map(processes -> processes.sharedBy(shape.workers()))
                         .map(networks.isolatesTasks() ? settings::with : settings::withOnRequest)
                         .orElse(settings),

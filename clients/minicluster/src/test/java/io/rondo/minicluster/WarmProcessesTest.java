@@ -3,6 +3,7 @@ package io.rondo.minicluster;
 import static io.rondo.testing.Conditions.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -20,6 +21,7 @@ import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.ReducerCount;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.minicluster.Litterer.Trace;
 import java.io.IOException;
@@ -89,7 +91,7 @@ class WarmProcessesTest {
         return run(user, deed, settings, 0);
     }
 
-    private static Ran run(String user, Object deed, Map<String, String> settings, long unfit) throws Exception {
+    private static String submit(String user, Object deed, Map<String, String> settings, long unfit) throws Exception {
         List<Path> jars = List.of(newJar());
         try (LoadedProgram program = LoadedProgram.load(jars, Litterer.class.getName())) {
             JobSubmission job = new JobPreparation(
@@ -105,8 +107,12 @@ class WarmProcessesTest {
                             2 << 20,
                             new ReducerCount(1, 1),
                             user));
-            assertNull(jobs.await(jobs.submit(job), status -> {}).failure());
+            return jobs.submit(job);
         }
+    }
+
+    private static Ran run(String user, Object deed, Map<String, String> settings, long unfit) throws Exception {
+        assertNull(jobs.await(submit(user, deed, settings, unfit), status -> {}).failure());
         String line = new String(remote.store().readAll("/" + count + "/part-r-00000"), StandardCharsets.UTF_8);
         String[] words = line.substring(0, line.indexOf('\t')).split(" ", 2);
         return new Ran(Long.parseLong(words[0]), words[1]);
@@ -145,10 +151,32 @@ class WarmProcessesTest {
     void whatFailsInAWarmProcessIsRetriedInAFreshOne() throws Exception {
         long warm = run(Trace.NONE).process();
 
+        assertNotEquals(warm, run("ann", Trace.NONE, Map.of(), warm).process());
+    }
+
+    @Test
+    void aTaskWithOneAttemptGetsAFreshProcess() throws Exception {
+        long warm = run(Trace.NONE).process();
+
         assertNotEquals(
                 warm,
                 run("ann", Trace.NONE, Map.of("mapreduce.map.maxattempts", "1"), warm)
                         .process());
+        assertEquals(warm, run(Trace.NONE).process());
+    }
+
+    @Test
+    void aFailureInAWarmProcessCountsAsAnAttempt() throws Exception {
+        run(Trace.NONE);
+
+        String job = submit("ann", "unknown", Map.of("mapreduce.map.maxattempts", "2"), 0);
+
+        assertNotNull(jobs.await(job, status -> {}).failure());
+        assertEquals(
+                2,
+                jobs.show(job).attempts().stream()
+                        .filter(attempt -> attempt.attempt().kind() == StageKind.MAP)
+                        .count());
     }
 
     @Test

@@ -62,7 +62,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         this.memory = processes.memory(slots);
         this.slots = slots;
         this.outputs = outputs;
-        this.pool = new ProcessPool(scratch, processes.users(), memory.total(), slots, Clock.SYSTEM);
+        this.pool = new ProcessPool(scratch, processes.users(), processes.machine(), memory.total(), slots, Clock.SYSTEM);
         upkeep.scheduleWithFixedDelay(
                 RepeatedTask.loggingFailures(this::keepUp), CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
     }
@@ -86,7 +86,9 @@ public final class ChildJvmTaskRunner implements TaskRunner {
             return ExitReport.cancelled(attempt.id());
         }
         try {
-            return member.process().run(assignment, attempt, log);
+            return RelativePaths.explained(
+                    member.process().run(assignment, attempt, log),
+                    submission.jvmPerTask() ? Optional.empty() : processes.machine());
         } finally {
             pool.release(member);
         }

@@ -1,6 +1,5 @@
 package io.rondo.worker.host;
 
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.security.Bundle;
@@ -148,9 +147,10 @@ final class ChildProcess {
         flags.add("-XX:+ErrorFileToStderr");
         flags.add("-Dslf4j.internal.verbosity=ERROR"); // remarks on the class path are nothing that a task has said
         // Libraries unpack native code into the temporary directory. A task user's directory is set below.
-        if (workspace.kind().isPresent() && user.isEmpty() && Workspace.allowsExecution(directory)) {
-            flags.add("-Djava.io.tmpdir=" + directory);
+        if (!job.jvmPerTask() && user.isEmpty() && Workspace.allowsExecution(directory)) {
+            flags.add("-Djava.io.tmpdir=" + workspace.temporaryDirectory());
         }
+        how.machine().ifPresent(machine -> flags.addAll(machine.options()));
         command.addAll(jvm.options(flags));
         if (user.isPresent()) { // it has no account, and HDFS must see the same name as from the worker
             command.addAll(List.of(
@@ -164,6 +164,9 @@ final class ChildProcess {
         command.add("-cp");
         command.add(System.getProperty("java.class.path"));
         command.add(TaskProcessMain.class.getName());
+        if (workspace.kind().isPresent()) {
+            command.add(TaskProcessMain.REUSABLE);
+        }
         ProcessGroup group =
                 ProcessGroup.start(command, directory, user, how.buckets().isPresent());
         ChildProcess child = new ChildProcess(
@@ -282,13 +285,6 @@ final class ChildProcess {
         Optional.ofNullable(askedStacks.remove(id)).ifPresent(asked -> asked.complete(TaskStack.notRunning(id)));
         if (report instanceof Report.Failed || attempt.cancelled()) {
             troubled = true;
-        }
-        if (inherited
-                && !attempt.cancelled()
-                && report instanceof Report.Failed failed
-                && failed.kind() != ErrorKind.RETRYABLE) {
-            retired = true;
-            return ExitReport.inWarmProcess(failed);
         }
         return report;
     }

@@ -39,17 +39,6 @@ record ExitReport(int code, boolean stopped, Report.Failed cause, TaskJvm jvm, S
         return new Report.Failed(id, ErrorKind.RETRYABLE, "cancelled", "The attempt was cancelled.", "", "");
     }
 
-    /** A failure that does not count, since what an earlier job has left may be its cause. */
-    static Report.Failed inWarmProcess(Report.Failed failed) {
-        return new Report.Failed(
-                failed.attempt(),
-                ErrorKind.RETRYABLE,
-                "task-process-lost",
-                "The task failed in a warm process, and gets a fresh one: " + failed.message(),
-                failed.where(),
-                failed.log());
-    }
-
     Report.Failed of(AttemptId id) {
         if (cause != null) {
             return failed(

@@ -38,6 +38,7 @@ final class ProcessPool {
 
     private final Path scratch;
     private final Optional<TaskUsers> users;
+    private final Optional<OwnMachine> machine;
     private final long maxHeapBytes;
     private final int maxIdle;
     private final Clock clock;
@@ -104,7 +105,14 @@ final class ProcessPool {
     }
 
     /** @param maxIdle how many idle processes may stay when another starts */
-    ProcessPool(Path scratch, Optional<TaskUsers> users, long maxHeapBytes, int maxIdle, Clock clock) {
+    ProcessPool(
+            Path scratch,
+            Optional<TaskUsers> users,
+            Optional<OwnMachine> machine,
+            long maxHeapBytes,
+            int maxIdle,
+            Clock clock) {
+        this.machine = machine;
         this.scratch = scratch;
         this.users = users;
         this.maxHeapBytes = maxHeapBytes;
@@ -225,7 +233,7 @@ final class ProcessPool {
 
     private Member start(String job, Request request, Consumer<Workspace> toDiscard) throws IOException {
         if (!byJob.containsKey(job)) {
-            enter(job, new Workspace(scratch, users, request.kind()), toDiscard);
+            enter(job, new Workspace(scratch, users, machine, request.kind()), toDiscard);
         }
         Workspace workspace = byJob.get(job);
         allIn(workspace).forEach(earlier -> earlier.process.spareSiblings());
@@ -287,6 +295,9 @@ final class ProcessPool {
         }
         boolean kept;
         try {
+            if (workspace != null) {
+                machine.ifPresent(own -> own.warnOfNewFiles(job, workspace.workingDirectory()));
+            }
             kept = reusable && vacate(all.get(0));
         } finally {
             leaving.remove(job);

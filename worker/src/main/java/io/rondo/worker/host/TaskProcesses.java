@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param secrets the worker's; a process gets only the credential of its job
  * @param users empty to run jobs as the worker's user
  * @param buckets empty if jobs may use the worker's own credentials for buckets
+ * @param machine empty unless tasks get the files and options of the worker's process
  */
 public record TaskProcesses(
         HeapSizes heaps,
@@ -26,7 +27,8 @@ public record TaskProcesses(
         StoreSettings store,
         Secrets secrets,
         Optional<TaskUsers> users,
-        Optional<BucketFile> buckets) {
+        Optional<BucketFile> buckets,
+        Optional<OwnMachine> machine) {
     private static final Duration STORE_TIMEOUT = Duration.ofSeconds(60);
 
     /** How a worker starts processes for users' code. */
@@ -43,18 +45,24 @@ public record TaskProcesses(
                         STORE_TIMEOUT),
                 secrets,
                 TaskUsers.of(users, certified),
-                BucketFile.of(settings.text(SettingKey.BUCKETS), certified || !users.isEmpty()));
+                BucketFile.of(settings.text(SettingKey.BUCKETS), certified || !users.isEmpty()),
+                Optional.empty());
     }
 
     /** For a minicluster in one process, whose jobs have the rights of that process. */
     public static TaskProcesses onOwnMachine(
-            Settings settings, List<Address> cluster, StoreSettings store, Secrets secrets) {
-        return new TaskProcesses(HeapSizes.of(settings), cluster, store, secrets, Optional.empty(), Optional.empty());
+            Settings settings,
+            List<Address> cluster,
+            StoreSettings store,
+            Secrets secrets,
+            Optional<OwnMachine> machine) {
+        return new TaskProcesses(
+                HeapSizes.of(settings), cluster, store, secrets, Optional.empty(), Optional.empty(), machine);
     }
 
     /** The same for one of several workers in this process. */
     public TaskProcesses sharedBy(int workers) {
-        return new TaskProcesses(heaps.sharedBy(workers), cluster, store, secrets, users, buckets);
+        return new TaskProcesses(heaps.sharedBy(workers), cluster, store, secrets, users, buckets, machine);
     }
 
     /** What a worker with so many slots has for its tasks. */

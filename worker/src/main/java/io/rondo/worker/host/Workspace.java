@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -17,9 +18,12 @@ import java.util.stream.Stream;
  * so both go to the next job with a warm process. For one thread at a time.
  */
 final class Workspace {
+    private static final String TEMPORARY = ".temporary-" + UUID.randomUUID();
+
     private final Path root;
     private final Optional<TaskUsers> users;
     private final Optional<TaskUser> user;
+    private final Optional<OwnMachine> machine;
     private final Optional<Kind> kind;
 
     /** The worker's directory of the present job; null between jobs. */
@@ -34,22 +38,30 @@ final class Workspace {
     record Kind(String user, String serial, TaskJvm jvm, List<String> hadoopJars) {
         /**
          * Empty if the job must have fresh processes. The classes of a job without jars are on the process's own class
-         * path, and would keep their static fields.
+         * path, and would keep their static fields. A task with one attempt has no second try in a fresh process.
          */
         static Optional<Kind> of(JobSubmission job, TaskJvm jvm) {
             List<String> jars = job.code().jars().stream()
                     .filter(jar -> !jar.kind().equals("file"))
                     .map(JobSubmission.Artifact::sha256)
                     .toList();
-            if (jars.isEmpty() || job.jvmPerTask() || job.settings().containsKey(JobSubmission.TASKS_TAKE_TURNS)) {
+            Map<String, String> settings = job.settings();
+            if (jars.isEmpty()
+                    || job.jvmPerTask()
+                    || settings.containsKey(JobSubmission.OWN_PROCESS)
+                    || settings.containsKey(JobSubmission.TASKS_TAKE_TURNS)
+                    || "1".equals(settings.get("mapreduce.map.maxattempts"))
+                    || "1".equals(settings.get("mapreduce.reduce.maxattempts"))) {
                 return Optional.empty();
             }
-            boolean ofHadoop = job.settings().containsKey(JobSubmission.HADOOP_JOB);
+            boolean ofHadoop = settings.containsKey(JobSubmission.HADOOP_JOB);
             return Optional.of(new Kind(job.user(), job.submitterSerial(), jvm, ofHadoop ? jars : List.of()));
         }
     }
 
-    Workspace(Path scratch, Optional<TaskUsers> users, Optional<Kind> kind) throws IOException {
+    Workspace(Path scratch, Optional<TaskUsers> users, Optional<OwnMachine> machine, Optional<Kind> kind)
+            throws IOException {
+        this.machine = machine;
         this.root = scratch.toAbsolutePath().resolve(WorkerContext.PROCESS_DIRECTORY + UUID.randomUUID());
         this.users = users;
         this.user = users.isPresent() ? Optional.of(users.get().take(root)) : Optional.empty();
@@ -71,6 +83,11 @@ final class Workspace {
 
     Path workingDirectory() {
         return writable(root);
+    }
+
+    /** It has no links to a user's files, which a job that empties it would follow. */
+    Path temporaryDirectory() {
+        return machine.isPresent() ? root.resolve(TEMPORARY) : workingDirectory();
     }
 
     /** False if the directory's file system is mounted {@code noexec}. */
@@ -98,6 +115,10 @@ final class Workspace {
             user.get().makeDirectory(jobDirectory());
         } else {
             PrivateFiles.makeDirectories(job);
+        }
+        if (machine.isPresent()) {
+            PrivateFiles.makeDirectories(temporaryDirectory());
+            machine.get().linkInto(root);
         }
     }
 

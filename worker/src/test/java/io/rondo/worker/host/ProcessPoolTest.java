@@ -55,7 +55,7 @@ class ProcessPoolTest {
 
     @BeforeEach
     void start() {
-        pool = new ProcessPool(scratch, Optional.empty(), 2 * HEAP, 1, clock);
+        pool = new ProcessPool(scratch, Optional.empty(), Optional.empty(), 2 * HEAP, 1, clock);
     }
 
     @AfterEach

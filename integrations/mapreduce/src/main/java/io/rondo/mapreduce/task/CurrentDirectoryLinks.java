@@ -57,6 +57,16 @@ final class CurrentDirectoryLinks {
         return "links-" + PID;
     }
 
+    /** Only for a job's own directory. A minicluster puts links to its user's files there, which yield to the cache. */
+    synchronized void makeRoomFor(Collection<String> names) throws IOException {
+        for (String name : names) {
+            Path first = directory.resolve(Path.of(name).normalize().getName(0));
+            if (Files.isSymbolicLink(first) && ownerOf(first).isEmpty()) {
+                Files.deleteIfExists(first);
+            }
+        }
+    }
+
     /**
      * Links each name to the same name in {@code targets} until the result is closed. An attempt takes all its names or
      * none, so two never wait for each other.

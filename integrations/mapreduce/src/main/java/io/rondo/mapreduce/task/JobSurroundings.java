@@ -64,6 +64,9 @@ final class JobSurroundings implements Closeable {
             Disk.deleteTree(targets);
             cache.linkInto(targets);
         }
+        if (ownsProcess) {
+            CurrentDirectoryLinks.OF_PROCESS.makeRoomFor(cache.links().keySet());
+        }
     }
 
     private static boolean isOfTasks(Path workingDirectory) {
