@@ -196,6 +196,15 @@ reserve_standard_output() {
   exec 3>&1 1>&2
 }
 
+# If standard error is a terminal, tells the command of its width.
+find_terminal() {
+  local size
+  if [ -t 2 ]; then
+    size=$({ stty size <&3; } 3<&2 2>/dev/null) || size=
+    export RONDO_TERMINAL=${size#* }
+  fi
+}
+
 run() { # main class, arguments
   local main=$1
   shift
@@ -204,7 +213,7 @@ run() { # main class, arguments
   flags=("${quiet_flags[@]}" "${flags[@]}" -Djava.util.logging.config.file="$root/bin/lib/logging.properties")
   yield_to_user_options
   export RONDO_ROOT=$root RONDO_CLASS_ARCHIVE=$archive
-  if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
+  find_terminal
   # shellcheck disable=SC2086 # RONDO_JAVA_OPTS has several words
   exec "$java" "${flags[@]}" ${RONDO_JAVA_OPTS:-} -cp "$classpath" "$main" "$@"
 }

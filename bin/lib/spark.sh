@@ -77,7 +77,7 @@ run_on_spark() { # arguments
   find_java
   build spark integrations/spark spark
   same_locale
-  if [ -t 2 ]; then export RONDO_TERMINAL=1; fi
+  find_terminal
   flags=()
   if [[ $master == local* || -z $master${SPARK_HOME:-} ]]; then export SPARK_LOCAL_IP=${SPARK_LOCAL_IP:-127.0.0.1}; fi
   if [[ $master == local* || -z $master ]]; then
