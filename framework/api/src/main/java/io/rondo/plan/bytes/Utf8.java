@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 /**
  * Lossless UTF-8: a byte that is not part of valid UTF-8 becomes a lone surrogate from U+DC80 to U+DCFF and is written
  * back as that byte, like Python's surrogateescape (PEP 383). So any file can be read as strings and written again.
- * Other lone surrogates, which valid text does not have, are written as three such bytes each.
+ *
+ * <p>Any other lone surrogate, as {@code substring} can leave it, is written as three bytes like its neighbours in the
+ * code table, and read back from them. Where that would put a low surrogate after a lone high one, the two would be
+ * written as one character, so the bytes of the high one are read singly.
  */
 public final class Utf8 {
     private static final int ESCAPE = 0xDC00;
@@ -47,13 +50,50 @@ public final class Utf8 {
                     chars[count++] = Character.highSurrogate(point);
                     chars[count++] = Character.lowSurrogate(point);
                     at += 4;
+                } else if (point >= 0) {
+                    chars[count++] = (char) point;
+                    at += 3;
                 } else {
-                    chars[count++] = (char) (point < 0 ? ESCAPE | first & 0xFF : point);
-                    at += point < 0 ? 1 : 3;
+                    char half = surrogate(bytes, at, end);
+                    if (!Character.isHighSurrogate(half) && count > 0 && Character.isHighSurrogate(chars[count - 1])) {
+                        count = escapeHighSurrogates(bytes, at, chars, count);
+                        half = 0;
+                    }
+                    chars[count++] = half != 0 ? half : escaped(first);
+                    at += half != 0 ? 3 : 1;
                 }
             }
         }
         return new String(chars, 0, count);
+    }
+
+    private static char escaped(int invalidByte) {
+        return (char) (ESCAPE | invalidByte & 0xFF);
+    }
+
+    private static boolean isEscape(char c) {
+        return c >= ESCAPE + 0x80 && c <= ESCAPE + 0xFF;
+    }
+
+    /** The lone surrogate that is written as the next three bytes, or 0. */
+    private static char surrogate(byte[] bytes, int at, int end) {
+        if (end - at < 3 || bytes[at] != (byte) 0xED || !continues(bytes[at + 1]) || !continues(bytes[at + 2])) {
+            return 0;
+        }
+        char half = (char) (0xD000 | (bytes[at + 1] & 0x3F) << 6 | bytes[at + 2] & 0x3F);
+        return isEscape(half) ? 0 : half;
+    }
+
+    /** Replaces the high surrogates with which the characters end by their bytes, and returns the new count. */
+    private static int escapeHighSurrogates(byte[] bytes, int end, char[] chars, int count) {
+        int kept = count;
+        while (kept > 0 && Character.isHighSurrogate(chars[kept - 1])) {
+            kept--;
+        }
+        for (int at = end - 3 * (count - kept); at < end; at++) {
+            chars[kept++] = escaped(bytes[at]);
+        }
+        return kept;
     }
 
     /** Whether the bytes from {@code from} (inclusive) to {@code to} (exclusive) are valid UTF-8. */
@@ -176,7 +216,7 @@ public final class Utf8 {
                 bytes[at++] = (byte) (0x80 | point >> 12 & 0x3F);
                 bytes[at++] = (byte) (0x80 | point >> 6 & 0x3F);
                 bytes[at++] = (byte) (0x80 | point & 0x3F);
-            } else if (c >= ESCAPE + 0x80 && c <= ESCAPE + 0xFF) {
+            } else if (isEscape(c)) {
                 bytes[at++] = (byte) c;
             } else {
                 bytes[at++] = (byte) (0xE0 | c >> 12);

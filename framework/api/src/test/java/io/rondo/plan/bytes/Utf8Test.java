@@ -56,4 +56,32 @@ class Utf8Test {
             }
         }
     }
+
+    private static byte[] encoded(String text) {
+        ByteOutput out = new ByteOutput(4);
+        Utf8.encode(text, out);
+        return Arrays.copyOf(out.bytes, out.position);
+    }
+
+    @Test
+    void halvesOfSurrogatePairsComeBack() {
+        List<String> pieces = List.of("", "a", "é", "😀", "\uD83D", "\uDE00", "\uDC80", "\uDBFF", "\uDC00");
+        for (int choice = 0; choice < 9 * 9 * 9; choice++) {
+            String text = pieces.get(choice % 9) + pieces.get(choice / 9 % 9) + pieces.get(choice / 81);
+            assertEquals(text, Utf8.decode(encoded(text), 0, encoded(text).length));
+        }
+    }
+
+    @Test
+    void bytesThatLookLikeSurrogatesComeBack() {
+        List<String> pieces = List.of("", "41", "80", "ed", "eda0", "eda0bd", "edb880", "edb280", "f09f9880");
+        for (int choice = 0; choice < 9 * 9 * 9 * 9; choice++) {
+            byte[] bytes = HexFormat.of()
+                    .parseHex(pieces.get(choice % 9)
+                            + pieces.get(choice / 9 % 9)
+                            + pieces.get(choice / 81 % 9)
+                            + pieces.get(choice / 729));
+            assertArrayEquals(bytes, encoded(Utf8.decode(bytes, 0, bytes.length)));
+        }
+    }
 }

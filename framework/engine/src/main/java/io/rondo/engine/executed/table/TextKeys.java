@@ -9,7 +9,7 @@ import io.rondo.plan.bytes.Utf8;
 
 /**
  * Makes the texts of keys comparable, whichever way they came. A string must first get the form in which it comes out of
- * a shuffle; only one with half a surrogate pair, as {@code substring} can leave it, has another. A compact text is
+ * a shuffle; only one whose lone surrogates stand for the bytes of a character has another. A compact text is
  * hashed and compared as that string would be.
  */
 public final class TextKeys {

@@ -68,7 +68,7 @@ class CodecsTest {
         assertArrayEquals(bytes, encode(Codecs.key(String.class), text));
     }
 
-    /** Strings with lone surrogates change when they are encoded once, but not again. */
+    /** Lone surrogates that stand for the bytes of a character become that character, but keep their bytes. */
     @Property
     void encodingAStringAgainChangesNothing(@ForAll char[] chars) {
         Codec<String> codec = Codecs.key(String.class);
