@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
  * begins with few rows, and goes by a sample of the last results.
  */
 final class BatchSizer {
-    private static final long BATCH_BYTES = 4 << 20;
+    static final long BATCH_BYTES = 4 << 20;
     private static final int GROWTH = 8;
     private static final int SAMPLES = 8;
 
@@ -78,7 +78,7 @@ final class BatchSizer {
     }
 
     /** The next results may be in other rows. */
-    private static void forget(Column[] results, int[] rows, int count) {
+    static void forget(Column[] results, int[] rows, int count) {
         for (Column column : results) {
             for (int i = 0; column != null && column.objects != null && i < count; i++) {
                 column.objects[rows[i]] = null;

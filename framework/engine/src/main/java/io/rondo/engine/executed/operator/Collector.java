@@ -17,6 +17,9 @@ import io.rondo.plan.bytes.ByteOutput;
 final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Cursor.Origins {
     private static final int PACKED_BYTES = 64 << 10;
 
+    /** Above what the sizer aims at, so that it ends only a batch whose records are larger than those of the last. */
+    private static final long MAX_BYTES = 2 * BatchSizer.BATCH_BYTES;
+
     private final BatchHost host;
     private final Cursor cursor;
     private final Results keys;
@@ -26,12 +29,15 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
 
     private final BatchOperator next;
     private final BatchSizer sizer;
+    private final Column[] columns;
+    private final RowWeights weights;
     private final Emitter<Object, Object> input;
     private final TaskThread thread = new TaskThread();
     private final Object[] places = new Object[Column.BATCH_ROWS];
     private final long[] offsets = new long[Column.BATCH_ROWS];
     private final long[] positions = new long[Column.BATCH_ROWS];
     private int count;
+    private long bytes;
     /** While a record is taken or a batch is passed on, and after a failure. */
     private boolean busy;
 
@@ -45,6 +51,8 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
         this.packed = layout.keys().isPacked() ? keys.columns()[0].packed : null;
         this.next = next;
         this.sizer = new BatchSizer(layout.keys(), layout.values());
+        this.columns = Schema.concat(keys.columns(), values.columns());
+        this.weights = new RowWeights(Schema.of(layout), columns);
         this.input = ColumnEmitter.of(keys.setter(), values.setter(), this);
     }
 
@@ -96,7 +104,8 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
         places[count] = cursor.place();
         offsets[count] = cursor.offset();
         positions[count] = cursor.position();
-        if (++count >= sizer.rows() || (packed != null && packed.position > PACKED_BYTES)) {
+        bytes += weights.of(count);
+        if (++count >= sizer.rows() || bytes > MAX_BYTES || (packed != null && packed.position > PACKED_BYTES)) {
             flush();
         }
         busy = false;
@@ -125,7 +134,7 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
             host.progress();
             if (count > 0) {
                 rows += count;
-                sizer.saw(Schema.concat(keys.columns(), values.columns()), Column.ALL_ROWS, count);
+                sizer.saw(columns, Column.ALL_ROWS, count);
                 next.accept(new Batch(
                         Column.ALL_ROWS,
                         count,
@@ -138,7 +147,11 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
         }
         check();
         busy = false;
+        if (count < Column.BATCH_ROWS) {
+            BatchSizer.forget(columns, Column.ALL_ROWS, count);
+        }
         count = 0;
+        bytes = 0;
         cursor.origins = origins;
         cursor.row = row;
     }

@@ -106,7 +106,7 @@ public final class Schema {
         return column < firstWidth;
     }
 
-    Class<?> type(int column) {
+    public Class<?> type(int column) {
         return types[column];
     }
 
@@ -125,6 +125,11 @@ public final class Schema {
     /** Whether the weight of a row may take long to find, since a value of any size is encoded for it. */
     boolean hasMutable() {
         return Arrays.asList(types).contains(Object.class);
+    }
+
+    /** The columns of objects whose sizes may differ. */
+    public int[] varying() {
+        return weighed.clone();
     }
 
     /** Whether rows may differ in size. */
