@@ -21,6 +21,7 @@ public final class FailureText {
         append(text, "  where:   ", failure.where());
         append(text, "  attempt: ", failure.attempt());
         append(text, "  worker:  ", failure.worker());
+        append(text, "  an earlier attempt failed first: ", failure.first());
         append(text, "  by:      ", failure.user());
         if (failure.log() != null && !failure.log().isBlank()) {
             text.append("\n  the end of its log:");

@@ -308,6 +308,8 @@ public final class ClientProtocol {
      * The failure that ended the job, as it is shown to the user.
      *
      * @param user the user who killed the job; null or empty if it was not killed
+     * @param first the message of the task's first failed attempt, which may have caused the later ones; null or empty
+     *     unless it differs
      */
     public record Failure(
             String kind,
@@ -317,7 +319,21 @@ public final class ClientProtocol {
             String attempt,
             String worker,
             String log,
-            String user) {
+            String user,
+            String first) {
+        /** A failure that no other has preceded. */
+        public Failure(
+                String kind,
+                String code,
+                String message,
+                String where,
+                String attempt,
+                String worker,
+                String log,
+                String user) {
+            this(kind, code, message, where, attempt, worker, log, user, "");
+        }
+
         /** A failure that is not a kill. */
         public Failure(
                 String kind, String code, String message, String where, String attempt, String worker, String log) {

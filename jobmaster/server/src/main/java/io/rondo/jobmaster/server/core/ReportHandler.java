@@ -23,6 +23,7 @@ import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStepDone;
 import io.rondo.jobmaster.server.core.RetryPolicy.Verdict;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -204,7 +205,7 @@ final class ReportHandler {
         switch (verdict) {
             case FAIL_JOB -> {
                 if (failed.attempt().kind() == StageKind.OUTPUT || job.state() == JobState.RUNNING) {
-                    abort(job, failure(failed));
+                    abort(job, failure(failed, task, message));
                 }
             }
             case RETRY_FOREVER ->
@@ -234,7 +235,12 @@ final class ReportHandler {
                         .ofTask(failed.kind(), failed.code(), task.failures(), same);
     }
 
-    private Failure failure(Report.Failed failed) {
+    private Failure failure(Report.Failed failed, Task task, String message) {
+        String first = task.attempts().stream()
+                .filter(Attempt::failed)
+                .min(Comparator.comparingLong(Attempt::ended))
+                .map(Attempt::message)
+                .orElse(message);
         return new Failure(
                 failed.kind().name(),
                 failed.code(),
@@ -242,7 +248,9 @@ final class ReportHandler {
                 failed.where(),
                 failed.attempt().toString(),
                 worker,
-                failed.log());
+                failed.log(),
+                "",
+                first.equals(message) ? "" : first);
     }
 
     private void abort(Job job, Failure failure) {

@@ -10,6 +10,7 @@ final class TextLimits {
 
     private static final int MAX_CODE = 100;
     private static final int MAX_PLACE = 1_000;
+    private static final int MAX_FIRST = 800;
     private static final int MAX_LOG = 8_000;
 
     private TextLimits() {}
@@ -29,7 +30,8 @@ final class TextLimits {
                 failure.attempt(),
                 failure.worker(),
                 Excerpt.end(log, MAX_LOG),
-                beginning(failure.user(), MAX_CODE));
+                beginning(failure.user(), MAX_CODE),
+                beginning(failure.first(), MAX_FIRST));
     }
 
     private static String beginning(String text, int most) {

@@ -20,6 +20,7 @@ import io.rondo.base.wire.Wire;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.engine.recorded.CounterNames;
+import io.rondo.jobmaster.client.FailureText;
 import io.rondo.jobmaster.client.profile.Diagnosis;
 import io.rondo.jobmaster.client.profile.Finding;
 import io.rondo.jobmaster.client.protocol.AttemptId;
@@ -174,6 +175,24 @@ class JobCoreTest {
         driver.report("w", failed(map(job, 0, 1), ErrorKind.USER, "boom"));
         assertEquals(ABORTING, driver.status(job).state());
         assertEquals("record 7", driver.status(job).failure().where());
+        assertEquals("", driver.status(job).failure().first());
+    }
+
+    @Test
+    void theFailureThatCameFirstIsShownBesideItsConsequence() {
+        String job = driver.submit(1, 0, "rondo:/out");
+        driver.join("w");
+        List<String> messages = List.of("bad number", "database is locked", "database is locked");
+        for (int attempt = 0; attempt < messages.size(); attempt++) {
+            if (attempt > 0) {
+                assertEquals(List.of(map(job, 0, attempt)), driver.poll("w"));
+            }
+            driver.report("w", failed(map(job, 0, attempt), ErrorKind.USER, messages.get(attempt)));
+            driver.pass(3_000);
+        }
+        driver.changeLeader();
+        assertEquals("database is locked", driver.status(job).failure().message());
+        assertTrue(FailureText.of(driver.status(job)).contains("an earlier attempt failed first: bad number"));
     }
 
     @Test
