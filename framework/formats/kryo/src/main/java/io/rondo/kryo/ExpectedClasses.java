@@ -7,6 +7,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.Locale;
 import java.util.Map;
@@ -25,12 +26,12 @@ final class ExpectedClasses extends DefaultClassResolver {
     private static final Set<Class<?>> PLAIN =
             Set.of(String.class, UUID.class, URI.class, Date.class, Locale.class, Optional.class);
 
-    private final Class<?> value;
+    private final ClassLoader job;
     private final Predicate<Class<?>> hasCodec;
 
-    /** @param value the class of the whole, whose loader is the job's */
-    ExpectedClasses(Class<?> value, Predicate<Class<?>> hasCodec) {
-        this.value = value;
+    /** @param job the loader of the job's own classes */
+    ExpectedClasses(ClassLoader job, Predicate<Class<?>> hasCodec) {
+        this.job = job;
         this.hasCodec = hasCodec;
     }
 
@@ -38,7 +39,11 @@ final class ExpectedClasses extends DefaultClassResolver {
     @SuppressWarnings("rawtypes") // as Kryo declares it
     public Registration registerImplicit(Class type) {
         if (!isExpected(type)) {
-            throw new IllegalArgumentException("it holds a " + type.getName());
+            throw new IllegalArgumentException(
+                    type.isHidden() && Comparator.class.isAssignableFrom(type)
+                            ? "it holds a comparator that is a lambda. Write that comparator as a static class or an"
+                                    + " enum, or use Comparator.reverseOrder(), or else change the value"
+                            : "it holds a " + type.getName());
         }
         Optional<Serializer<?>> own = serializerOf(type);
         return own.isPresent() ? register(new Registration(type, own.get(), NAME)) : super.registerImplicit(type);
@@ -62,7 +67,7 @@ final class ExpectedClasses extends DefaultClassResolver {
         } else if (type.getClassLoader() == null) {
             return JdkSerializers.isSupported(type);
         }
-        return type.getClassLoader() == value.getClassLoader() && !type.isHidden() && isWrittenWhole(type);
+        return type.getClassLoader() == job && !type.isHidden() && isWrittenWhole(type);
     }
 
     /** Kryo leaves out what an inner class has captured, and all that a subclass adds to a collection or a date. */

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +33,16 @@ final class JdkSerializers {
             Collections.unmodifiableCollection(NONE).getClass(),
                     new View<Collection<?>>(ArrayList::new, Collections::unmodifiableCollection));
 
+    /** By class. A queue or a sorted collection is written with its comparator. */
+    private static final Map<Class<?>, Serializer<?>> COMPARATORS = Map.of(
+            Comparator.reverseOrder().getClass(), new Constant(Comparator.reverseOrder()),
+            String.CASE_INSENSITIVE_ORDER.getClass(), new Constant(String.CASE_INSENSITIVE_ORDER),
+            String.CASE_INSENSITIVE_ORDER.reversed().getClass(),
+                    new View<Comparator<?>>(Comparator::reversed, Comparator::reversed));
+
     /** Kryo has serializers for these. */
     private static final Pattern PLAIN_COLLECTION = Pattern.compile(
-            "java\\.util\\.(ArrayDeque|Arrays\\$ArrayList|(Regular|Jumbo)?EnumSet"
+            "java\\.util\\.(ArrayDeque|PriorityQueue|Arrays\\$ArrayList|(Regular|Jumbo)?EnumSet"
                     + "|Collections\\$(Empty|Singleton)(List|Set|Map)|ImmutableCollections\\$(List12|Set12|SetN|Map1|MapN)|concurrent\\.ConcurrentHashMap)");
 
     private JdkSerializers() {}
@@ -50,14 +58,33 @@ final class JdkSerializers {
             return Optional.of(new EnumMapSerializer());
         }
         return Optional.ofNullable(
-                StatisticsSerializer.TYPES.contains(type) ? new StatisticsSerializer() : READ_ONLY.get(type));
+                StatisticsSerializer.TYPES.contains(type)
+                        ? new StatisticsSerializer()
+                        : READ_ONLY.getOrDefault(type, COMPARATORS.get(type)));
     }
 
     static boolean isSupported(Class<?> type) {
         return of(type).isPresent() || PLAIN_COLLECTION.matcher(type.getName()).matches();
     }
 
-    /** Writes a copy of the elements, and reads them as a new view. It has no state. */
+    /** For a class with one instance, which needs no bytes. */
+    private static final class Constant extends Serializer<Object> {
+        private final Object instance;
+
+        Constant(Object instance) {
+            this.instance = instance;
+        }
+
+        @Override
+        public void write(Kryo kryo, Output output, Object same) {}
+
+        @Override
+        public Object read(Kryo kryo, Input input, Class<?> type) {
+            return instance;
+        }
+    }
+
+    /** Writes what a view shows, such as a copy of its elements, and reads that as a new view. It has no state. */
     private static final class View<T> extends Serializer<T> {
         private final UnaryOperator<T> copy;
         private final UnaryOperator<T> wrap;

@@ -41,7 +41,8 @@ public final class KryoCodecs implements FallbackCodecs {
         List<RegisteredCodec> registered = RegisteredCodec.all(RegisteredCodec.jobLoader());
         Predicate<Class<?>> hasCodec =
                 one -> registered.stream().anyMatch(codec -> codec.type().isAssignableFrom(one));
-        ExpectedClasses classes = new ExpectedClasses(type, hasCodec);
+        ClassLoader job = type.getClassLoader() == null ? RegisteredCodec.jobLoader() : type.getClassLoader();
+        ExpectedClasses classes = new ExpectedClasses(job, hasCodec);
         Kryo kryo = new Kryo(classes, null);
         kryo.setRegistrationRequired(false);
         kryo.setDefaultSerializer(fields);
@@ -56,7 +57,7 @@ public final class KryoCodecs implements FallbackCodecs {
         }
         kryo.addDefaultSerializer(Timestamp.class, timestamps);
         kryo.setReferences(true);
-        kryo.setClassLoader(type.getClassLoader() == null ? RegisteredCodec.jobLoader() : type.getClassLoader());
+        kryo.setClassLoader(job);
         kryo.setInstantiatorStrategy(new DefaultInstantiatorStrategy(new StdInstantiatorStrategy()));
         Set<Class<?>> reachable = new LinkedHashSet<>();
         collect(type, hasCodec, reachable);

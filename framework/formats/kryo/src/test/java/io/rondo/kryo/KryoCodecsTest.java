@@ -20,11 +20,13 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -199,5 +201,51 @@ class KryoCodecsTest {
         Visit copy = Codecs.value(Visit.class).copy(visit);
         assertEquals(List.of(visit.all, 3), List.of(copy.all, copy.count));
         assertArrayEquals(new byte[] {1, 5}, Codecs.value(Timestamp.class).encode(new Timestamp(5)));
+    }
+
+    enum ByLength implements Comparator<String> {
+        INSTANCE;
+
+        @Override
+        public int compare(String left, String right) {
+            return Integer.compare(left.length(), right.length());
+        }
+    }
+
+    static final class ByLastLetter implements Comparator<String> {
+        @Override
+        public int compare(String left, String right) {
+            return left.charAt(left.length() - 1) - right.charAt(right.length() - 1);
+        }
+    }
+
+    private static List<Object> drained(Object queue) {
+        return Stream.<Object>generate(((PriorityQueue<?>) queue)::poll)
+                .limit(3)
+                .toList();
+    }
+
+    @Test
+    void aPriorityQueueKeepsItsComparator() {
+        List<String> words = List.of("az", "Bxy", "c");
+        Zoo zoo = new Zoo();
+        for (Comparator<String> order : List.<Comparator<String>>of(
+                Comparator.naturalOrder(),
+                Comparator.reverseOrder(),
+                String.CASE_INSENSITIVE_ORDER,
+                ByLength.INSTANCE,
+                new ByLastLetter(),
+                new ByLastLetter().reversed())) {
+            PriorityQueue<String> queue = new PriorityQueue<>(order);
+            queue.addAll(words);
+            zoo.any = queue;
+            List<String> expected = words.stream().sorted(order).toList();
+            assertEquals(expected, drained(moved(PriorityQueue.class, queue)));
+            assertEquals(expected, drained(moved(Zoo.class, zoo).any));
+        }
+        zoo.any = new PriorityQueue<>(Comparator.comparing(String::length));
+        String message = assertThrows(IllegalArgumentException.class, () -> moved(Zoo.class, zoo))
+                .getMessage();
+        assertTrue(message.contains("Write that comparator as a static class"), message);
     }
 }
