@@ -15,6 +15,8 @@ import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.RecordWriter;
 import io.rondo.api.local.LocalJobRunner;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.mapreduce.writable.WritableCodecs;
 import io.rondo.plan.compress.UnreadableInput;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
@@ -262,6 +264,37 @@ class SequenceFilesTest {
     record Pair<K, V>(K key, V value) {}
 
     /** Reflection on its fields would not bring its content across. */
+    static class Count extends IntWritable {}
+
+    static final class NamedCount extends Count {
+        String name = "";
+    }
+
+    static final class Silent implements Writable {
+        int number;
+
+        @Override
+        public void write(DataOutput out) {}
+
+        @Override
+        public void readFields(DataInput in) {}
+    }
+
+    @Test
+    void aWritableThatCannotWriteItselfGoesByItsFields() {
+        Codec<Count> counts = new WritableCodecs().find(Count.class).orElseThrow();
+        NamedCount named = new NamedCount();
+        named.set(3);
+        named.name = "three";
+        NamedCount back = (NamedCount) counts.decode(counts.encode(named));
+        assertEquals(List.of(3, "three"), List.of(back.get(), back.name));
+
+        Codec<Silent> silents = new WritableCodecs().find(Silent.class).orElseThrow();
+        Silent silent = new Silent();
+        silent.number = 7;
+        assertEquals(7, silents.decode(silents.encode(silent)).number);
+    }
+
     static final class Visit implements Writable {
         private final transient MapWritable pages = new MapWritable();
 

@@ -1,6 +1,7 @@
 package io.rondo.mapreduce.writable;
 
 import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.HadoopCodecs;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
@@ -12,7 +13,10 @@ import org.apache.hadoop.io.DataOutputBuffer;
 import org.apache.hadoop.io.NullWritable;
 import org.apache.hadoop.io.Writable;
 
-/** Sends values that are Writables by their own {@code write} and {@code readFields}. */
+/**
+ * Sends values that are Writables by their own {@code write} and {@code readFields}. Those that cannot be sent so, since
+ * they are of a subclass or write nothing, go by their fields like any other object.
+ */
 public final class WritableCodecs implements HadoopCodecs {
     @Override
     public <T> Optional<Codec<T>> find(Class<T> type) {
@@ -20,16 +24,16 @@ public final class WritableCodecs implements HadoopCodecs {
     }
 
     private static final class WritableCodec<T> implements Codec<T> {
-        /**
-         * Begins each value. A worker of an earlier release uses Kryo, whose values begin with 1, and to which this is
-         * a reference to nothing. So neither misreads the other's.
-         */
+        /** Begins each value that has written itself. Those of Kryo begin with 0 or 1. */
         private static final byte MARK = 0x7f;
 
         private final Class<T> type;
         private final Supplier<Writable> maker;
         private final DataOutputBuffer output = new DataOutputBuffer();
         private final DataInputBuffer input = new DataInputBuffer();
+
+        /** Null until a value needs it. */
+        private Codec<T> byFields;
 
         WritableCodec(Class<T> type, Supplier<Writable> maker) {
             this.type = type;
@@ -39,7 +43,9 @@ public final class WritableCodecs implements HadoopCodecs {
         @Override
         public void write(T value, ByteOutput out) {
             if (value.getClass() != type) {
-                throw refused("it is a " + value.getClass().getName() + ", and would not be read as one", null);
+                byFields("it is a " + value.getClass().getName() + ", and would not be read as one")
+                        .write(value, out);
+                return;
             }
             try {
                 ((Writable) value).write(output.reset());
@@ -47,7 +53,8 @@ public final class WritableCodecs implements HadoopCodecs {
                 throw refused("its method write has thrown " + e, e);
             }
             if (output.getLength() == 0 && type != NullWritable.class) {
-                throw refused("its method write writes nothing", null);
+                byFields("its method write writes nothing").write(value, out);
+                return;
             }
             out.writeByte(MARK);
             out.write(output.getData(), 0, output.getLength());
@@ -56,8 +63,7 @@ public final class WritableCodecs implements HadoopCodecs {
         @Override
         public T read(ByteInput in) {
             if (in.bytes[in.position] != MARK) {
-                throw new IllegalStateException("A value of " + type.getName() + " comes from a worker of an earlier"
-                        + " release. Run the job again when all workers are upgraded.");
+                return byFields("another worker has written it by its fields").read(in);
             }
             input.reset(in.bytes, in.position + 1, in.remaining() - 1);
             in.position = in.limit;
@@ -71,6 +77,13 @@ public final class WritableCodecs implements HadoopCodecs {
                 throw refused("its method readFields reads less than write has written", null);
             }
             return type.cast(value);
+        }
+
+        private Codec<T> byFields(String why) {
+            if (byFields == null) {
+                byFields = Codecs.byFields(type).orElseThrow(() -> refused(why, null));
+            }
+            return byFields;
         }
 
         private IllegalArgumentException refused(String why, Exception cause) {

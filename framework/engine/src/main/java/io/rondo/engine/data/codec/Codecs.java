@@ -231,11 +231,9 @@ public final class Codecs {
         if (ofWritable.isPresent()) {
             return ofWritable.get();
         }
-        for (FallbackCodecs fallbacks : Fallbacks.ALL) {
-            Optional<Codec<T>> found = fallbacks.find((Class<T>) type.type());
-            if (found.isPresent()) {
-                return found.get();
-            }
+        Optional<Codec<T>> general = byFields((Class<T>) type.type());
+        if (general.isPresent()) {
+            return general.get();
         }
         throw new NoCodecException("There is no codec for " + type + ". "
                 + (!concrete
@@ -243,6 +241,13 @@ public final class Codecs {
                                 + " Use that class, or a sealed interface of records."
                         : "Make it a record of standard types"
                                 + (Fallbacks.ALL.isEmpty() ? ", or put rondo-kryo on the class path." : ".")));
+    }
+
+    /** The codec that takes any object apart, if the class path has one for this class. */
+    public static <T> Optional<Codec<T>> byFields(Class<T> type) {
+        return Fallbacks.ALL.stream()
+                .flatMap(fallbacks -> fallbacks.find(type).stream())
+                .findFirst();
     }
 
     /** The class path is searched once, and only if a type needs it. */
