@@ -2,6 +2,7 @@ package io.rondo.minicluster.programs;
 
 import static io.rondo.minicluster.programs.Observed.assertRefused;
 import static io.rondo.minicluster.programs.Observed.ofSteps;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -184,7 +185,14 @@ class WholeValuesTest {
     @Test
     void aTimestampDoesNotBecomeADateInSilence() throws Exception {
         Function1<Integer, Stamped> fine = n -> new Stamped(Timestamp.from(Instant.ofEpochSecond(0, n)));
-        assertRefused("java.sql.Timestamp", () -> assertPasses(fine));
+        assertPasses(fine);
+        ofSteps(numbers -> numbers.map(n -> (Date) Timestamp.from(Instant.ofEpochSecond(-n, n)))
+                        .limit(1)
+                        .map(Date::toInstant))
+                .assertQuietly(Instant.ofEpochSecond(-3, 3).toString());
+        Observed grouped = ofSteps(numbers -> numbers.groupBy(fine).count());
+        grouped.assertNotices("compared by its milliseconds");
+        assertEquals(List.of("3"), grouped.lines());
         second(fine, one -> (Timestamp) one.time, one -> ((Timestamp) one.time).getNanos())
                 .assertQuietly("3", "1", "2");
         ofSteps(numbers -> numbers.map(n -> new Stamped(new Timestamp(n))).limit(1))

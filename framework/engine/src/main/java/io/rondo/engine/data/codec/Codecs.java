@@ -5,6 +5,7 @@ import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Currency;
+import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -110,7 +111,7 @@ public final class Codecs {
         Class<?> raw = type.type();
         Codec<?> scalar = use.isKey() && use != Use.EXACT_KEY && raw == BigDecimal.class
                 ? BigDecimalCodec.BY_VALUE
-                : ScalarCodecs.of(raw);
+                : !use.isKey() && raw == Date.class ? DateCodec.ofValues() : ScalarCodecs.of(raw);
         if (scalar != null) {
             return (Codec<T>) scalar;
         }

@@ -37,7 +37,7 @@ final class ScalarCodecs {
 
     /** Null if the type is not one of these. */
     static Codec<?> of(Class<?> type) {
-        return type == Date.class ? new DateCodec() : ALL.get(type);
+        return type == Date.class ? DateCodec.ofKeys() : ALL.get(type);
     }
 
     /** Only for keys, and only if the job has no codec of its own: stored values have Kryo's bytes, or that codec's. */
