@@ -184,6 +184,9 @@ public final class Codecs {
         if (use.isKey() && raw == Currency.class) {
             return (Codec<T>) ScalarCodecs.currency();
         }
+        if (use.isKey() && ArrayKeyCodec.isArrayOfPrimitives(raw)) {
+            return (Codec<T>) new ArrayKeyCodec(raw.componentType());
+        }
         if (use == Use.VALUE && OPEN.contains(raw.getName())) {
             return (Codec<T>) open(use);
         }

@@ -177,10 +177,10 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
 
     /**
      * Whether the author of a record or a case class has written its {@code equals}. That of Java's compiler is final,
-     * but so may the author's be. One that compares a byte array's content gives what the bytes give, so it does not count.
+     * but so may the author's be. One that compares an array's content gives what the bytes give, so it does not count.
      */
     boolean ownEquals(Class<?> type) {
-        if (all.stream().anyMatch(one -> one.type() == byte[].class)) {
+        if (all.stream().anyMatch(one -> ArrayKeyCodec.isArrayOfPrimitives(one.type()))) {
             return false;
         }
         if (!type.isRecord()) {

@@ -328,7 +328,7 @@ class TypesTest {
 
     @Test
     void typesThatCannotBeKeysAreRefusedByName() {
-        for (Type type : List.of(Plain.class, Holder.class, Object.class, int[].class, List.class, Number.class)) {
+        for (Type type : List.of(Plain.class, Holder.class, Object.class, Plain[].class, List.class, Number.class)) {
             NoCodecException refused =
                     assertThrows(NoCodecException.class, () -> Codecs.key(DataType.of(type, Map.of())));
             String name = type == Holder.class ? Plain.class.getName() : type.getTypeName();
