@@ -137,7 +137,18 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     <K2, V2> Dataset<K2, V2> map(Class<? extends Mapper<? super K, ? super V, K2, V2>> type);
 
     /**
-     * Maps the records with a lambda, or with a mapper whose constructor has parameters.
+     * Maps the records with a mapper whose constructor has parameters: {@code map(new Words(3))}. Create it in
+     * {@code define}, which each attempt of a task runs, so that each has its own.
+     *
+     * @param mapper an instance of a class that names the types of its keys and values
+     * @param none leave it out. It makes Java try this method last, so that no method reference becomes ambiguous.
+     */
+    default <K2, V2> Dataset<K2, V2> map(Mapper<? super K, ? super V, K2, V2> mapper, Void... none) {
+        throw LaterSteps.missing(this, "map");
+    }
+
+    /**
+     * Maps the records with a lambda, or with a mapper whose class does not name its types.
      *
      * @param keyType the class of the keys that it emits, which Java does not keep for a lambda
      * @param valueType the class of the values that it emits
@@ -406,9 +417,19 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     @Override
     Dataset<K, V> fold(Combiner<V> fold);
 
-    /** Groups the records by their key; see {@link Grouped#combine}. */
+    /** Groups the records by their key; see {@link Grouped#combine(Combiner)}. */
     @Override
     Grouped<K, V> combine(Combiner<V> combiner);
+
+    /** Groups the records by their key; see {@link Grouped#combine(Class)}. */
+    default Grouped<K, V> combine(Class<? extends Reducer<? super K, V, K, V>> type) {
+        throw LaterSteps.missing(this, "combine");
+    }
+
+    /** Groups the records by their key; see {@link Grouped#combine(Reducer, Void...)}. */
+    default Grouped<K, V> combine(Reducer<? super K, V, K, V> reducer, Void... none) {
+        throw LaterSteps.missing(this, "combine");
+    }
 
     /** Groups the records by their key; see {@link Grouped#partitionBy}. */
     @Override

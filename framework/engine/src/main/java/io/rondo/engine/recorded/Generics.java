@@ -2,11 +2,13 @@ package io.rondo.engine.recorded;
 
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.recorded.graph.StepTypes;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Finds the type arguments that a class gives to a generic interface, also through supertypes. For the engine. */
 public final class Generics {
@@ -28,6 +30,25 @@ public final class Generics {
             throw unnamed(type, unknown);
         }
         throw unnamed(type, null);
+    }
+
+    /**
+     * The types that an instance of a mapper or reducer emits. They are looked for only if a later step needs them.
+     *
+     * @param callWithTypes shows the user how to name them
+     */
+    static StepTypes emittedBy(Object instance, Class<?> target, String role, String callWithTypes) {
+        Supplier<DataType[]> types = () -> {
+            try {
+                return arguments(instance.getClass(), target);
+            } catch (IllegalPlan e) {
+                throw new IllegalPlan(
+                        "A later step needs the types that a " + role + " emits, and Java does not keep those of a"
+                                + " lambda. Name them: " + callWithTypes + ".",
+                        e);
+            }
+        };
+        return new StepTypes(() -> types.get()[2], () -> types.get()[3], false);
     }
 
     private static IllegalPlan unnamed(Class<?> type, Exception cause) {

@@ -44,9 +44,13 @@ record GroupOrder(Function1<Object, Object> rank, boolean descending) {
     Codec<Object> wholeKeys(DataType keyType, boolean sorted) {
         DataType rankType = ResultTypes.of(rank, verb());
         Orders.codec(rankType, verb());
-        DataType composite =
-                new DataType(descending ? DescendingKey.class : AscendingKey.class, List.of(keyType, rankType));
+        DataType composite = composite(keyType);
         return sorted || !Codecs.key(rankType).ordered() ? Codecs.sortKey(composite) : Codecs.key(composite);
+    }
+
+    DataType composite(DataType keyType) {
+        return new DataType(
+                descending ? DescendingKey.class : AscendingKey.class, List.of(keyType, ResultTypes.of(rank, verb())));
     }
 
     Form.SortKey form() {

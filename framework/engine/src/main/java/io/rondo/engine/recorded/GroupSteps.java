@@ -6,6 +6,7 @@ import io.rondo.api.Function1;
 import io.rondo.api.Reducer;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.IgnoredCode;
 import io.rondo.engine.recorded.Flow.Keys;
 import io.rondo.engine.recorded.aggregate.AdjacentAggregation;
 import io.rondo.engine.recorded.aggregate.Aggregation;
@@ -26,6 +27,8 @@ import java.util.function.Supplier;
  * @param last the shuffle that the input comes straight from; null if there is none
  */
 record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
+    private static final String ORDERS_LISTS = "rondo.orders-lists";
+
     GroupSteps with(Grouping choices) {
         return new GroupSteps(input, last, choices);
     }
@@ -45,6 +48,20 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
         return new GroupSteps(input, null, grouping);
     }
 
+    /** The same groups, of records that a reducer has combined in the tasks before the shuffle. */
+    GroupSteps combinedBy(Supplier<Reducer<Object, Object, Object, Object>> reducer, String name, Object given) {
+        input.refusePositions("combine");
+        // The fold of an earlier shuffle must see the records before the reducer does.
+        boolean folded = last instanceof LastShuffle.ByKey earlier
+                && earlier.grouping().combiner() != null;
+        GroupSteps groups = folded ? this : merged();
+        Action each = new Action.Each(new Combining(reducer, input.keyType(), input.valueType()), Code.USER);
+        return new GroupSteps(
+                groups.input.calling("combine", name).then("combine", each, input.types(), given),
+                null,
+                groups.grouping);
+    }
+
     /** Whether the input is already grouped as the program wants it. */
     private boolean isAlreadyGrouped() {
         return input.keys() != Keys.SCATTERED && grouping.isPlain() && grouping.reducers() == 0;
@@ -59,7 +76,33 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
         return grouping.format(input.keyType(), Codecs.value(input.valueType()));
     }
 
+    /** The format for a step that takes groups. The user's reducer gets their keys in the order of a sort. */
+    private ShuffleFormat formatFor(Code code) {
+        ShuffleFormat format = format();
+        if (!grouping.totalOrder() && (code == Code.USER || !grouping.components().isEmpty())) {
+            IgnoredCode.inGroups(input.keyType());
+        }
+        return code != Code.USER
+                ? format
+                : grouping.keysInOrder(input.keyType(), format)
+                        .filter(keys -> input.plan().isKnownToSubmitter(ORDERS_LISTS))
+                        .map(format::receivedAs)
+                        .orElse(format);
+    }
+
+    /** Whether the keys hold lists, which an earlier shuffle has left in another order than a sort's. */
+    private boolean mustSortLists() {
+        return Codecs.withOrderedLists(input.keyType()).isPresent() && input.plan().isKnownToSubmitter(ORDERS_LISTS);
+    }
+
     <K, V> Dataset<K, V> records(String verb) {
+        if (input.step().action() instanceof Action.Each each && each.mapper() instanceof Combining combining) {
+            // What each task has combined must not show in the result.
+            Object given = input.step().functions().get(0);
+            return new RecordedDataset<>(
+                    reduce(verb, combining.reducer(), Code.USER, input.types(), given),
+                    grouping.totalOrder() ? new LastShuffle.OfGroups(input, grouping) : null);
+        }
         if (isAlreadyGrouped()) {
             return new RecordedDataset<>(input, last);
         }
@@ -167,7 +210,10 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
             Object functions,
             Form form) {
         Keys keys = code != Code.KEEPS_KEYS ? Keys.SCATTERED : grouping.split() == null ? Keys.UNIQUE : Keys.ADJACENT;
-        if (isAlreadyGrouped() && input.keys() == Keys.UNIQUE) {
+        if (isAlreadyGrouped() && input.keys() == Keys.UNIQUE && !(code == Code.USER && mustSortLists())) {
+            if (code == Code.USER) {
+                IgnoredCode.inGroups(input.keyType());
+            }
             return input.then(
                             verb, new Action.Each(() -> new SingleValueReducer(reducer.get()), code), types, functions)
                     .with(keys);
@@ -180,7 +226,7 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
                 ? reducer
                 : () -> new SortedGroupReducer(reducer.get(), grouping, input.valueType());
         return underSortKeys()
-                .then(verb, new Action.Gather(format(), Optional.of(adapted), code, form), types, functions, grouping)
+                .then(verb, new Action.Gather(formatFor(code), Optional.of(adapted), code, form), types, functions, grouping)
                 .with(keys);
     }
 
@@ -192,7 +238,7 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
         return underSortKeys()
                 .then(
                         verb,
-                        new Action.Gather(format(), Optional.empty(), Code.KEEPS_KEYS, form),
+                        new Action.Gather(formatFor(Code.KEEPS_KEYS), Optional.empty(), Code.KEEPS_KEYS, form),
                         types,
                         functions,
                         grouping)

@@ -4,6 +4,7 @@ import io.rondo.api.Combiner;
 import io.rondo.api.Function2;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Partitioner;
+import io.rondo.api.codec.NoCodecException;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
 import io.rondo.engine.data.codec.DataType;
@@ -139,7 +140,7 @@ record Grouping(
                     + " has none that Rondo knows. Use a standard type or a record of standard types as the key.");
         }
         return new ShuffleFormat(
-                components.isEmpty() ? keys : Codecs.grouped(keys, components),
+                components.isEmpty() ? keys : byComponents(keyType, keys),
                 values,
                 Optional.ofNullable(combiner),
                 Optional.ofNullable(
@@ -147,5 +148,25 @@ record Grouping(
                 totalOrder,
                 reducers,
                 Optional.empty());
+    }
+
+    /** A list among the other components needs an encoding with an order. All other keys keep their partitions. */
+    private Codec<Object> byComponents(DataType keyType, Codec<Object> keys) {
+        try {
+            return Codecs.grouped(keys, components);
+        } catch (NoCodecException refused) {
+            return Codecs.grouped(Codecs.shuffleKeyWithOrderedLists(keyType).orElseThrow(() -> refused), components);
+        }
+    }
+
+    /** The encoding in which groups have the order of a sort, if the format's has not and the type has an order. */
+    Optional<Codec<Object>> keysInOrder(DataType keyType, ShuffleFormat format) {
+        if (format.keys().ordered()) {
+            return Optional.empty();
+        } else if (order != null) {
+            return Codecs.withOrderedLists(order.composite(keyType)).map(keys -> Codecs.grouped(keys, List.of("key")));
+        }
+        return Codecs.shuffleKeyWithOrderedLists(keyType)
+                .map(keys -> components.isEmpty() ? keys : Codecs.grouped(keys, components));
     }
 }

@@ -210,6 +210,22 @@ final class PlanRecorder implements Plan {
         postponed.add(later);
     }
 
+    /** False in the tasks of a job that an earlier release has submitted. Such a job keeps the plan of that release. */
+    boolean isKnownToSubmitter(String rule) {
+        return Boolean.parseBoolean(fixed(rule, any -> Boolean.toString(traced)));
+    }
+
+    /**
+     * Has one of the user's objects closed when the task ends, if it is {@link AutoCloseable}. The client's plan closes
+     * none, since it may run several samples with the same objects.
+     */
+    <T> T closedWithTask(T code) {
+        if (!traced && code instanceof AutoCloseable closeable) {
+            binding.closeAtEnd(closeable);
+        }
+        return code;
+    }
+
     RejectSteps rejects() {
         return rejects;
     }
@@ -304,10 +320,7 @@ final class PlanRecorder implements Plan {
         Flow written = sink instanceof Output<?, ?> files && files.singleFile()
                 ? WholeDatasetSteps.inTurn("asFile", flow, Long.MAX_VALUE)
                 : flow;
-        // A job of 0.4.0 keeps the plan that its submitter has recorded.
-        if (sink instanceof RefusingSink
-                && rejects.hasOutput()
-                && Boolean.parseBoolean(fixed(SCREENS_SINKS, any -> Boolean.toString(traced)))) {
+        if (sink instanceof RefusingSink && rejects.hasOutput() && isKnownToSubmitter(SCREENS_SINKS)) {
             written = rejects.screened(flow, sink.name(), () -> binding.judge(output));
         }
         written.then("write", new Action.Write(output), flow.types(), directory.orElse(null));

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A dataset that adds the program's steps to its plan. Immutable. */
@@ -184,24 +185,31 @@ final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V>
     @Override
     public <K2, V2> Dataset<K2, V2> map(Class<? extends Mapper<? super K, ? super V, K2, V2>> type) {
         DataType[] types = Generics.arguments(type, Mapper.class);
-        Instances<?> mappers = Instances.of(type);
-        Action each = new Action.Each(
-                () -> (Mapper<Object, Object, Object, Object>) mappers.make(),
-                Code.USER,
-                new Form.Opaque(Optional.of(type)));
-        return new RecordedDataset<>(
-                use().calling("map", CallSites.nameOf(type)).then("map", each, StepTypes.of(types[2], types[3]), type));
+        return mapped(use(), Instances.of(type)::make, type, StepTypes.of(types[2], types[3]), type);
+    }
+
+    @Override
+    public <K2, V2> Dataset<K2, V2> map(Mapper<? super K, ? super V, K2, V2> mapper, Void... none) {
+        Flow records = use("map", mapper);
+        StepTypes types = Generics.emittedBy(mapper, Mapper.class, "mapper", "map(mapper, Key.class, Value.class)");
+        return mapped(records, () -> mapper, mapper.getClass(), types, mapper);
     }
 
     @Override
     public <K2, V2> Dataset<K2, V2> map(
             Mapper<? super K, ? super V, K2, V2> mapper, Class<K2> keyType, Class<V2> valueType) {
-        Form form = new Form.Opaque(Optional.ofNullable(mapper).map(Object::getClass));
-        Action each = new Action.Each(() -> (Mapper<Object, Object, Object, Object>) mapper, Code.USER, form);
         StepTypes types = StepTypes.of(DataType.of(keyType), DataType.of(valueType));
-        return new RecordedDataset<>(use("map", mapper)
-                .calling("map", CallSites.nameOf(mapper.getClass()))
-                .then("map", each, types, mapper));
+        return mapped(use("map", mapper), () -> mapper, mapper.getClass(), types, mapper);
+    }
+
+    private static <K2, V2> Dataset<K2, V2> mapped(
+            Flow records, Supplier<?> mapper, Class<?> type, StepTypes types, Object given) {
+        Action each = new Action.Each(
+                () -> (Mapper<Object, Object, Object, Object>) records.plan().closedWithTask(mapper.get()),
+                Code.USER,
+                new Form.Opaque(Optional.of(type)));
+        return new RecordedDataset<>(
+                records.calling("map", CallSites.nameOf(type)).then("map", each, types, given));
     }
 
     @Override
@@ -492,6 +500,16 @@ final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V>
     @Override
     public Grouped<K, V> combine(Combiner<V> combiner) {
         return choosing().combine(combiner);
+    }
+
+    @Override
+    public Grouped<K, V> combine(Class<? extends Reducer<? super K, V, K, V>> type) {
+        return choosing().combine(type);
+    }
+
+    @Override
+    public Grouped<K, V> combine(Reducer<? super K, V, K, V> reducer, Void... none) {
+        return choosing().combine(reducer, none);
     }
 
     @Override

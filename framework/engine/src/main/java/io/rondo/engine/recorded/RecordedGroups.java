@@ -107,7 +107,24 @@ final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> 
 
     @Override
     public Grouped<K, V> combine(Combiner<V> combiner) {
+        input.plan().closedWithTask(combiner);
         return choose("combine", grouping.combine((Combiner<Object>) combiner, "combine"));
+    }
+
+    @Override
+    public Grouped<K, V> combine(Class<? extends Reducer<? super K, V, K, V>> type) {
+        Refusals.requireArgument(type, "combine");
+        return combined(Instances.of(type)::make, type, type);
+    }
+
+    @Override
+    public Grouped<K, V> combine(Reducer<? super K, V, K, V> reducer, Void... none) {
+        Refusals.requireArgument(reducer, "combine");
+        return combined(() -> reducer, reducer.getClass(), reducer);
+    }
+
+    private Grouped<K, V> combined(Supplier<?> reducer, Class<?> type, Object given) {
+        return new RecordedGroups<>("combine", use().combinedBy(closedWithTask(reducer), CallSites.nameOf(type), given));
     }
 
     @Override
@@ -141,7 +158,7 @@ final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> 
 
     @Override
     public Dataset<K, V> fold(Combiner<V> fold) {
-        return use().fold((Combiner<Object>) fold);
+        return use().fold((Combiner<Object>) input.plan().closedWithTask(fold));
     }
 
     @Override
@@ -265,7 +282,7 @@ final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> 
         return reduced(
                 () -> reducer,
                 reducer.getClass(),
-                new StepTypes(() -> typesOf(reducer)[2], () -> typesOf(reducer)[3], false),
+                Generics.emittedBy(reducer, Reducer.class, "reducer", "byKey().reduce(reducer, Key.class, Value.class)"),
                 reducer);
     }
 
@@ -277,25 +294,13 @@ final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> 
                 () -> reducer, reducer.getClass(), StepTypes.of(DataType.of(keyType), DataType.of(valueType)), reducer);
     }
 
-    private static DataType[] typesOf(Reducer<?, ?, ?, ?> reducer) {
-        try {
-            return Generics.arguments(reducer.getClass(), Reducer.class);
-        } catch (IllegalPlan e) {
-            throw new IllegalPlan(
-                    "A later step needs the types that a reducer emits, and Java does not keep those of a"
-                            + " lambda. Name them: byKey().reduce(reducer, Key.class, Value.class).",
-                    e);
-        }
-    }
-
     private <K2, V2> Dataset<K2, V2> reduced(Supplier<?> reducer, Class<?> type, StepTypes types, Object given) {
         return new RecordedDataset<>(use().calling("reduce", CallSites.nameOf(type))
-                .reduce(
-                        "reduce",
-                        (Supplier<Reducer<Object, Object, Object, Object>>) reducer,
-                        Code.USER,
-                        types,
-                        given));
+                .reduce("reduce", closedWithTask(reducer), Code.USER, types, given));
+    }
+
+    private Supplier<Reducer<Object, Object, Object, Object>> closedWithTask(Supplier<?> reducer) {
+        return () -> (Reducer<Object, Object, Object, Object>) input.plan().closedWithTask(reducer.get());
     }
 
     @Override

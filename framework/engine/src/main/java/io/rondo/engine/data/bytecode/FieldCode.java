@@ -3,6 +3,7 @@ package io.rondo.engine.data.bytecode;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -117,6 +118,30 @@ public final class FieldCode {
             }
         }
         return false;
+    }
+
+    /** Whether the {@code cleanup} of a mapper or reducer calls its {@code close}, perhaps through its other methods. */
+    public static boolean closesInCleanup(Class<?> type) {
+        Set<String> owners = new HashSet<>();
+        for (Class<?> level = type; level != Object.class; level = level.getSuperclass()) {
+            owners.add(Type.getInternalName(level));
+        }
+        return closes(type, owners, "cleanup", "(Lio/rondo/api/Emitter;)V", new HashSet<>());
+    }
+
+    private static boolean closes(Class<?> type, Set<String> owners, String name, String descriptor, Set<String> seen) {
+        if (name.equals("close") && descriptor.equals("()V")) {
+            return true;
+        }
+        AbstractInsnNode[] code = {};
+        for (Class<?> level = type; code.length == 0 && level != Object.class; level = level.getSuperclass()) {
+            code = code(level, name, descriptor);
+        }
+        return seen.add(name + descriptor)
+                && Arrays.stream(code)
+                        .anyMatch(instruction -> instruction instanceof MethodInsnNode call
+                                && owners.contains(call.owner)
+                                && closes(type, owners, call.name, call.desc, seen));
     }
 
     private static boolean followsEmptyCollection(AbstractInsnNode assignment) {

@@ -74,6 +74,20 @@ public final class Codecs {
         return codec.ordered() ? codec : new NullKeyCodec<>(sortKey(type));
     }
 
+    /** An ordered codec for keys whose {@link #key} codec lacks an order only because of lists. Otherwise empty. */
+    public static Optional<Codec<Object>> withOrderedLists(DataType type) {
+        // The lists of an open type are ordered already, and its ordered codec would refuse some elements.
+        if (type.isOpen() || key(type).ordered()) {
+            return Optional.empty();
+        }
+        return Optional.of(Codecs.<Object>find(type, Use.SORT_KEY, List.of())).filter(Codec::ordered);
+    }
+
+    /** That of {@link #withOrderedLists}, and null. */
+    public static Optional<Codec<Object>> shuffleKeyWithOrderedLists(DataType type) {
+        return withOrderedLists(type).map(NullKeyCodec::new);
+    }
+
     /** Like {@link #key}, but each key is read as it was written, so decimals of different scales differ. */
     public static <T> Codec<T> exactKey(Class<T> type) {
         return find(DataType.of(type), Use.EXACT_KEY, List.of());

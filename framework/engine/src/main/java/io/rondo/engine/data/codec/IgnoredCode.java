@@ -5,6 +5,7 @@ import io.rondo.engine.data.bytecode.FieldCode;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,30 +26,64 @@ public final class IgnoredCode implements AutoCloseable {
         return watch;
     }
 
-    /** Examines a type that a step sorts by. It has a codec, so it does not contain itself. */
+    /** Examines a type that a step sorts by. */
     static void inOrder(DataType type) {
-        if (CURRENT.get() == null || ScalarCodecs.of(type.type()) != null) {
-            return;
-        }
-        Optional<Properties> properties = Properties.of(type.type());
-        if (properties.isEmpty()) {
-            if (StructuredCodecs.isListOrPair(type.type())) {
-                type.arguments().forEach(IgnoredCode::inOrder);
-            }
-            return;
-        }
-        if (Comparable.class.isAssignableFrom(type.type())) {
-            String message =
-                    type.type().getName() + " is sorted by its components, and its compareTo is ignored. Sort by what"
-                            + " compareTo compares, with orderBy or with a record that is not Comparable.";
-            if (FieldCode.ordersOtherwise(type.type())) {
+        for (Class<?> ignored : withIgnoredOrder(type)) {
+            String message = ignored.getName() + " is sorted by " + orderOf(ignored)
+                    + ", and its compareTo is ignored. Sort by what"
+                    + " compareTo compares, with orderBy or with a record that is not Comparable.";
+            if (Properties.of(ignored).isPresent() && FieldCode.ordersOtherwise(ignored)) {
                 warn(message);
-            } else if (CURRENT.get().given.add(message)) {
-                Warnings.notice(message);
+            } else {
+                notice(message);
             }
         }
-        for (Properties.Property property : properties.get().all()) {
-            inOrder(DataType.of(property.type(), type.bindings()));
+    }
+
+    /** Examines the keys of a step that can see their order, but may not depend on it. */
+    public static void inGroups(DataType type) {
+        for (Class<?> ignored : withIgnoredOrder(type)) {
+            notice("Keys of " + ignored.getName() + " are grouped and ordered by " + orderOf(ignored)
+                    + ", and its compareTo is ignored. If their order matters, use a record that is not Comparable,"
+                    + " with its components in the order of comparison, and @Descending on those to reverse.");
+        }
+    }
+
+    private static String orderOf(Class<?> type) {
+        return Properties.of(type).isPresent() ? "its components" : "its encoding";
+    }
+
+    /** The Comparable classes within a type of keys that are not Java's own. Empty unless a job is being defined. */
+    private static Set<Class<?>> withIgnoredOrder(DataType type) {
+        Set<Class<?>> found = new LinkedHashSet<>();
+        if (CURRENT.get() != null) {
+            collect(type, found);
+        }
+        return found;
+    }
+
+    /** The type has a codec, so it does not contain itself. */
+    private static void collect(DataType type, Set<Class<?>> found) {
+        Class<?> raw = type.type();
+        if (ScalarCodecs.of(raw) != null || raw.isEnum()) {
+            return;
+        }
+        if (raw.isSealed()) {
+            for (Class<?> permitted : raw.getPermittedSubclasses()) {
+                collect(DataType.of(permitted), found);
+            }
+            return;
+        }
+        if (Comparable.class.isAssignableFrom(raw) && !raw.getName().startsWith("java.")) {
+            found.add(raw);
+        }
+        Optional<Properties> properties = Properties.of(raw);
+        if (properties.isPresent()) {
+            for (Properties.Property property : properties.get().all()) {
+                collect(DataType.of(property.type(), type.bindings()), found);
+            }
+        } else if (StructuredCodecs.isListOrPair(raw)) {
+            type.arguments().forEach(argument -> collect(argument, found));
         }
     }
 
@@ -60,9 +95,9 @@ public final class IgnoredCode implements AutoCloseable {
         }
         List<String> names =
                 properties.all().stream().map(Properties.Property::name).toList();
-        // An equals that compares the contents of byte arrays gives what the encodings give.
+        // An equals that compares the contents of arrays gives what the encodings give.
         if (key
-                && properties.all().stream().noneMatch(one -> one.type() == byte[].class)
+                && properties.all().stream().noneMatch(one -> ArrayKeyCodec.isArrayOfPrimitives(one.type()))
                 && FieldCode.comparesOtherwise(type, names)) {
             warn("Keys of " + type.getName() + " are compared by all their properties, and its equals is ignored."
                     + " Make the key a data class of what must be equal.");
@@ -82,6 +117,12 @@ public final class IgnoredCode implements AutoCloseable {
     private static void warn(String message) {
         if (CURRENT.get().given.add(message)) {
             Warnings.give(message);
+        }
+    }
+
+    private static void notice(String message) {
+        if (CURRENT.get().given.add(message)) {
+            Warnings.notice(message);
         }
     }
 

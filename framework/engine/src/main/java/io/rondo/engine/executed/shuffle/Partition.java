@@ -15,9 +15,11 @@ import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.ShuffleFormat;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * A task's partition of a shuffle, which is read once: as chunks by bucket, or as batches by key. Nothing is read, and no
@@ -28,6 +30,7 @@ public final class Partition implements Closeable {
     private final Order order;
     private final FlatRows flat;
     private final Codec<?> keys;
+    private final UnaryOperator<ByteView> recoding;
     private final DataSettings settings;
     private final byte[] changes = new byte[Column.BATCH_ROWS];
 
@@ -54,6 +57,17 @@ public final class Partition implements Closeable {
     }
 
     public Partition(List<SegmentSource> segments, Order order, FlatRows flat, Codec<?> keys, DataSettings settings) {
+        this(segments, order, flat, keys, UnaryOperator.identity(), settings);
+    }
+
+    private Partition(
+            List<SegmentSource> segments,
+            Order order,
+            FlatRows flat,
+            Codec<?> keys,
+            UnaryOperator<ByteView> recoding,
+            DataSettings settings) {
+        this.recoding = recoding;
         this.segments = segments;
         this.order = order;
         this.flat = flat;
@@ -63,15 +77,16 @@ public final class Partition implements Closeable {
 
     /** @param segments in the order of their stages and tasks */
     public static Partition of(List<SegmentSource> segments, Shuffle shuffle, JobPlan plan, DataSettings settings) {
+        ShuffleFormat format = shuffle.format(plan);
+        FlatRows flat = FlatRows.of(shuffle, plan);
+        if (format.receivedKeys().isPresent()) {
+            Codec<Object> keys = format.receivedKeys().get();
+            return new Partition(segments, Order.SORT, flat, keys, new KeyRecoding(flat, format.keys(), keys), settings);
+        }
         Order order = shuffle.content() != Shuffle.Content.RECORDS
                 ? Order.AS_SENT
                 : shuffle.presorted() ? Order.MERGE : Order.SORT;
-        return new Partition(
-                segments,
-                order,
-                FlatRows.of(shuffle, plan),
-                shuffle.receiving(plan).keys(),
-                settings);
+        return new Partition(segments, order, flat, format.keys(), settings);
     }
 
     FlatRows flat() {
@@ -122,7 +137,7 @@ public final class Partition implements Closeable {
             return new StoredRun(segments, flat.schema());
         }
         sorter = new Sorter(flat, keys, settings);
-        return order == Order.SORT ? sorter.sort(segments) : sorter.merge(segments);
+        return order == Order.SORT ? sorter.sort(segments, recoding) : sorter.merge(segments);
     }
 
     private SortedBatch withChanges(Column[] columns, int count) {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Brings the rows of some segments into the order of their keys. Equal keys keep the order of their segments, and their
@@ -58,6 +59,11 @@ public final class Sorter implements Closeable {
 
     /** Sorts segments whose rows have any order. The result is closed with the sorter. */
     public Run sort(List<? extends SegmentSource> segments) throws IOException {
+        return sort(segments, UnaryOperator.identity());
+    }
+
+    /** @param change is applied to each chunk before its rows are sorted */
+    public Run sort(List<? extends SegmentSource> segments, UnaryOperator<ByteView> change) throws IOException {
         List<SegmentSource> runs = new ArrayList<>();
         Load load = new Load(segments.stream().mapToLong(SegmentSource::length).sum());
         try (BucketReader reader = new BucketReader(segments, 1)) {
@@ -67,7 +73,7 @@ public final class Sorter implements Closeable {
                     runs.add(spill(new SortedRun(load.buffer, keys)));
                     load = new Load(load.expected - load.encoded);
                 }
-                load.add(reader.chunk());
+                load.add(change.apply(reader.chunk()), reader.chunk().length);
             }
         }
         Run last = new SortedRun(load.buffer, keys);
@@ -101,9 +107,9 @@ public final class Sorter implements Closeable {
             this.expected = expected;
         }
 
-        void add(ByteView chunk) {
+        void add(ByteView chunk, int bytesInSegment) {
             chunks.decode(chunk, buffer);
-            encoded += chunk.length;
+            encoded += bytesInSegment;
             rows += Chunks.rowsOf(chunk);
         }
 

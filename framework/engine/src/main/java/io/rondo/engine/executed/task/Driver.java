@@ -35,6 +35,8 @@ public final class Driver implements Closeable {
     /** By the ids of their nodes, so producers come before their consumers. */
     private final NavigableMap<Integer, OperatorContext> operators = new TreeMap<>();
 
+    private boolean finished;
+
     /** Makes a task's operators, which get their tables, partitions and outputs from the host. */
     public Driver(StageGraph graph, Stage stage, int index, TaskHost host) throws Exception {
         this.task = new OperatorContext.Task(graph, stage, index, host, new ArrayList<>(), new HashSet<>());
@@ -114,6 +116,7 @@ public final class Driver implements Closeable {
         for (OperatorContext each : operators.values()) {
             each.operator().finish();
         }
+        finished = true;
         check();
     }
 
@@ -142,6 +145,8 @@ public final class Driver implements Closeable {
             for (OperatorContext each : operators.descendingMap().values()) {
                 closer.add(each.operator());
             }
+        } finally {
+            task.graph().plan().binding().end(finished);
         }
     }
 }

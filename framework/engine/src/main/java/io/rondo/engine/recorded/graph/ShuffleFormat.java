@@ -15,7 +15,7 @@ import java.util.Optional;
  * How the records of a shuffle are encoded, folded and partitioned.
  *
  * @param partitions 0 if the engine chooses their number
- * @param receivedKeys the same encoding with smaller groups, if the receiver wants those
+ * @param receivedKeys the encoding into which the receiver changes the keys, if it needs an order that theirs lacks
  */
 public record ShuffleFormat(
         Codec<Object> keys,
@@ -51,7 +51,15 @@ public record ShuffleFormat(
 
     /** Whether both put equal keys into the same partition and order, if they have equally many partitions. */
     public boolean hashesLike(ShuffleFormat other) {
-        return isHashed() && other.isHashed() && keys.name().equals(other.keys.name());
+        return isHashed()
+                && other.isHashed()
+                && keys.name().equals(other.keys.name())
+                && receivedKeys.isPresent() == other.receivedKeys.isPresent();
+    }
+
+    /** The same bytes and partitions, but the receiver sorts the keys in this encoding. */
+    public ShuffleFormat receivedAs(Codec<Object> sortedKeys) {
+        return new ShuffleFormat(keys, values, fold, partitioner, totalOrder, partitions, Optional.of(sortedKeys));
     }
 
     /** Whether the hash of a key chooses its partition. */

@@ -2,16 +2,26 @@ package io.rondo.engine.recorded.graph;
 
 import io.rondo.api.Counter;
 import io.rondo.api.Lookup;
+import io.rondo.api.Mapper;
+import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
+import io.rondo.base.lifecycle.Closer;
+import io.rondo.engine.data.bytecode.FieldCode;
 import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.recorded.reject.RefusingSink;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Connects the counters and lookups that a program's lambdas have captured with the task that runs them. */
 public final class TaskBinding {
     private final Map<Integer, LookupTable.Reader> tables = new HashMap<>();
     private final Map<Integer, RefusingSink.Judge> judges = new HashMap<>();
+
+    /** Only the task's thread uses it. */
+    private final List<AutoCloseable> open = new ArrayList<>();
+
     private TaskContext context;
     private Thread thread;
     private boolean used;
@@ -25,6 +35,33 @@ public final class TaskBinding {
     public void bind(TaskContext task) {
         context = task;
         thread = Thread.currentThread();
+    }
+
+    /** Notes a mapper, reducer or combiner for {@link #end}. One that serves several steps is closed once. */
+    public void closeAtEnd(AutoCloseable code) {
+        if (open.stream().noneMatch(other -> other == code)) {
+            open.add(code);
+        }
+    }
+
+    /**
+     * Closes the user's objects. A failure is only logged, so that it neither hides an earlier one nor fails a finished task.
+     *
+     * @param cleanedUp whether all cleanups have run; an object whose cleanup closes it is then left alone
+     */
+    public void end(boolean cleanedUp) {
+        try (Closer closer = new Closer()) {
+            for (AutoCloseable code : open) {
+                if (!(cleanedUp && closesItself(code))) {
+                    closer.add(code);
+                }
+            }
+            open.clear();
+        }
+    }
+
+    private static boolean closesItself(AutoCloseable code) {
+        return (code instanceof Mapper || code instanceof Reducer) && FieldCode.closesInCleanup(code.getClass());
     }
 
     /** Gives the lookup of a step its table. */

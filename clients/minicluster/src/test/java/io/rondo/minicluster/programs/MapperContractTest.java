@@ -1,0 +1,241 @@
+package io.rondo.minicluster.programs;
+
+import static io.rondo.minicluster.programs.Observed.assertRefused;
+import static io.rondo.minicluster.programs.Observed.ofSteps;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rondo.api.Combiner;
+import io.rondo.api.Dataset;
+import io.rondo.api.Emitter;
+import io.rondo.api.Grouped;
+import io.rondo.api.Mapper;
+import io.rondo.api.Plan;
+import io.rondo.api.Range;
+import io.rondo.api.Reducer;
+import io.rondo.api.TaskContext;
+import io.rondo.api.Text;
+import io.rondo.api.local.LocalJobRunner;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** The life of mappers, reducers and combiners, and the ways to give them to a step. */
+class MapperContractTest {
+    record Words(int shortest) implements Mapper<Long, String, String, Long> {
+        @Override
+        public void map(Long offset, String line, Emitter<String, Long> out) {
+            for (String word : line.split(" ", -1)) {
+                if (word.length() >= shortest) {
+                    out.emit(word, 1L);
+                }
+            }
+        }
+    }
+
+    static class Sum implements Reducer<String, Long, String, Long> {
+        @Override
+        public void reduce(String word, Iterable<Long> counts, Emitter<String, Long> out) {
+            long sum = 0;
+            for (long count : counts) {
+                sum += count;
+            }
+            out.emit(word, sum);
+        }
+    }
+
+    static final class SumOfBothKinds extends Sum implements Combiner<Long> {
+        @Override
+        public Long combine(Long left, Long right) {
+            return left + right;
+        }
+    }
+
+    record Without(String unwanted) implements Reducer<String, Long, String, Long> {
+        @Override
+        public void reduce(String word, Iterable<Long> counts, Emitter<String, Long> out) {
+            if (!word.equals(unwanted)) {
+                counts.forEach(count -> out.emit(word, count));
+            }
+        }
+    }
+
+    private static Dataset<String, Long> words(Plan plan) {
+        return plan.createDataset(List.of("the cat a the", "dog the cat"), String.class)
+                .map(new Words(3));
+    }
+
+    private static List<String> lines(Function<Plan, Dataset<?, ?>> steps) throws Exception {
+        return LocalJobRunner.run((plan, args) -> steps.apply(plan).write(Text.table("out")), 1)
+                .text("main")
+                .replace('\t', ' ')
+                .lines()
+                .toList();
+    }
+
+    @Test
+    void aReducerIsTheCombinerAndAnInstanceStandsForAClass() throws Exception {
+        List<String> all = List.of("cat 2", "dog 1", "the 3");
+        assertEquals(all, lines(plan -> words(plan).combine(Sum.class).reduce(Sum.class)));
+        assertEquals(all, lines(plan -> words(plan).combine(new Sum()).reduce(new Sum())));
+        assertEquals(all, lines(plan -> words(plan).sorted().combine(Sum.class).reduce(Sum.class)));
+        assertEquals(
+                List.of("cat 2", "dog 1"),
+                lines(plan -> words(plan).combine(new Without("the")).reduce(Sum.class)));
+        assertEquals(
+                List.of("cat 1", "dog 1", "the 1"),
+                lines(plan -> words(plan).combine(Sum.class).count()));
+    }
+
+    @Test
+    void partialResultsOfACombinerAreNeverWritten() throws Exception {
+        List<String> twice = List.of("cat 4", "dog 2", "the 6");
+        Function<Plan, Grouped<String, Long>> combined =
+                plan -> words(plan).union(words(plan)).combine(Sum.class);
+        assertEquals(twice, lines(plan -> combined.apply(plan).records()));
+        assertEquals(twice, lines(plan -> combined.apply(plan).sorted()));
+        assertEquals(twice, lines(plan -> combined.apply(plan).sorted().reduce(Sum.class)));
+    }
+
+    @Test
+    void aCombinerGetsMoreKeysThanItsTableHolds() throws Exception {
+        assertEquals(List.of(100_000L), LocalJobRunner.collect(plan -> plan.read(Range.of(300_000, 1))
+                .map((n, none, out) -> out.emit("k" + n % 100_000, 1L), String.class, Long.class)
+                .combine(Sum.class)
+                .reduce(Sum.class)
+                .groupBy(sum -> sum == 3)
+                .count()));
+    }
+
+    /** Each of these methods has an overload that would fit a mapper or a reducer. */
+    @Test
+    void whatCompiledBeforeIsNotAmbiguous() throws Exception {
+        ofSteps(numbers -> numbers.map(String::valueOf)).assertQuietly("3", "1", "2");
+        ofSteps(numbers -> numbers.map((key, n, out) -> out.emit("", new BigDecimal(n)), String.class, BigDecimal.class)
+                        .combine(BigDecimal::add)
+                        .records())
+                .assertQuietly("6");
+        assertEquals(
+                List.of("cat 2", "dog 1", "the 3"),
+                lines(plan -> words(plan).combine(new SumOfBothKinds()).reduce(Sum.class)));
+    }
+
+    /** Notes the calls that it gets, and fails in one of them. */
+    static class Resource
+            implements Mapper<String, Long, String, Long>,
+                    Reducer<String, Long, String, Long>,
+                    Combiner<Long>,
+                    AutoCloseable {
+        private final List<String> calls;
+        private final String failing;
+
+        Resource(List<String> calls, String failing) {
+            this.calls = calls;
+            this.failing = failing;
+        }
+
+        private void note(String call) {
+            if (!call.equals("work")) {
+                calls.add(call);
+            }
+            if (call.equals(failing)) {
+                throw new IllegalStateException(call + " has failed");
+            }
+        }
+
+        @Override
+        public void setup(TaskContext context) {
+            note("setup");
+        }
+
+        @Override
+        public void map(String word, Long count, Emitter<String, Long> out) {
+            note("work");
+        }
+
+        @Override
+        public void reduce(String word, Iterable<Long> counts, Emitter<String, Long> out) {
+            note("work");
+        }
+
+        @Override
+        public Long combine(Long left, Long right) {
+            note("work");
+            return left;
+        }
+
+        @Override
+        public void cleanup(Emitter<String, Long> out) {
+            note("cleanup");
+        }
+
+        @Override
+        public void close() {
+            note("close");
+        }
+    }
+
+    private interface Use {
+        Dataset<?, ?> of(Dataset<String, Long> words, Resource resource);
+    }
+
+    private static final List<Use> USES = List.of(
+            (words, resource) -> words.map(resource),
+            (words, resource) -> words.reduce(resource),
+            (words, resource) -> words.byKey().sortedBy(n -> n).reduce(resource),
+            (words, resource) -> words.fold(Long::sum).reduce(resource),
+            (words, resource) ->
+                    words.combine((Reducer<String, Long, String, Long>) resource).reduce(Sum.class));
+
+    @Test
+    void anInstanceIsClosedAfterAnyEnd() throws Exception {
+        for (Use use : USES) {
+            for (String failing : List.of("none", "close")) {
+                List<String> calls = new CopyOnWriteArrayList<>();
+                lines(plan -> use.of(words(plan), new Resource(calls, failing)));
+                assertEquals(List.of("setup", "cleanup", "close"), calls);
+            }
+            for (String failing : List.of("setup", "work", "cleanup")) {
+                List<String> calls = new CopyOnWriteArrayList<>();
+                assertRefused(
+                        failing + " has failed", () -> lines(plan -> use.of(words(plan), new Resource(calls, failing))));
+                assertEquals(
+                        failing.equals("cleanup") ? List.of("setup", "cleanup", "close") : List.of("setup", "close"),
+                        calls);
+            }
+        }
+    }
+
+    @Test
+    void aCombinerIsClosedAfterAFailure() {
+        List<String> calls = new CopyOnWriteArrayList<>();
+        assertRefused("work has failed", () -> lines(plan -> words(plan).fold(new Resource(calls, "work"))));
+        assertEquals(List.of("close"), calls);
+    }
+
+    static final class SelfClosing extends Resource {
+        SelfClosing(List<String> calls, String failing) {
+            super(calls, failing);
+        }
+
+        @Override
+        public void cleanup(Emitter<String, Long> out) {
+            release();
+        }
+
+        private void release() {
+            close();
+        }
+    }
+
+    @Test
+    void anInstanceWhoseCleanupClosesItIsClosedOnce() throws Exception {
+        List<String> calls = new CopyOnWriteArrayList<>();
+        lines(plan -> words(plan).map(new SelfClosing(calls, "none")));
+        assertEquals(List.of("setup", "close"), calls);
+        calls.clear();
+        assertRefused("work has failed", () -> lines(plan -> words(plan).map(new SelfClosing(calls, "work"))));
+        assertEquals(List.of("setup", "close"), calls);
+    }
+}
