@@ -16,11 +16,13 @@ import io.rondo.formats.Csv;
 import io.rondo.formats.Json;
 import io.rondo.formats.Parquet;
 import io.rondo.formats.csv.CsvOptions;
+import io.rondo.formats.row.Decimal;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.junit.MiniClusterTest;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,6 +132,28 @@ print(len(glob.glob('*')), 'outputs')
         cluster.run(TestJob.of(Outputs.class, directory.toString(), "again").setting("rondo.success-list", "true"));
         String list = Files.readString(success);
         assertTrue(list.contains(".csv\", \"length\"") && list.contains("\"counters\""), list);
+    }
+
+    record Price(@Decimal(precision = 65, scale = 30) BigDecimal amount) {}
+
+    static final class WideDecimals implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.createDataset(List.of("19.99", "-0.5", "0", "1200"), String.class)
+                    .map(amount -> new Price(new BigDecimal(amount)))
+                    .write(Parquet.rows(args.get(0)));
+        }
+    }
+
+    @Test
+    void duckDbReadsADecimalOfMoreThan38Digits(MiniCluster cluster) throws Exception {
+        assumeTrue(
+                System.getenv("RONDO_NEEDS_READERS") != null || hasReaders(), "Python lacks pandas, Polars or DuckDB");
+        cluster.run(WideDecimals.class, 1, directory.resolve("prices").toString());
+        assertEquals("[-0.5, 0.0, 19.99, 1200.0]\n", python("""
+                import duckdb
+                print(sorted(round(row[0], 2) for row in duckdb.sql("from 'prices/*.parquet'").fetchall()))
+                """));
     }
 
     @Test

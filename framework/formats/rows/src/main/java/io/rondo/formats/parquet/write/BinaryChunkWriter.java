@@ -20,6 +20,8 @@ import java.util.UUID;
  * A column of text, bytes or long decimals. Values are looked up in the dictionary as they come. In plain form a value is its length in four bytes, and then its bytes.
  */
 final class BinaryChunkWriter extends ChunkWriter {
+    private static final int MAX_DIGITS_OF_ANY_LENGTH = 38;
+
     private static final VarHandle PREFIXES = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final long MAX_CHAR_BYTES = 3;
 
@@ -189,12 +191,16 @@ final class BinaryChunkWriter extends ChunkWriter {
             return (byte[]) value;
         }
         byte[] shortest = type.unscaled(value).toByteArray();
-        if (shortest.length >= fixedBytes) {
+        // Above 38 digits, DuckDB decodes only values whose length is a multiple of eight bytes.
+        int length = fixedBytes > 0 || type.precision() <= MAX_DIGITS_OF_ANY_LENGTH
+                ? fixedBytes
+                : (shortest.length + Long.BYTES - 1) / Long.BYTES * Long.BYTES;
+        if (shortest.length >= length) {
             return shortest;
         }
-        byte[] padded = new byte[fixedBytes];
+        byte[] padded = new byte[length];
         Arrays.fill(padded, (byte) (shortest[0] < 0 ? -1 : 0));
-        System.arraycopy(shortest, 0, padded, fixedBytes - shortest.length, shortest.length);
+        System.arraycopy(shortest, 0, padded, length - shortest.length, shortest.length);
         return padded;
     }
 
