@@ -30,7 +30,7 @@ record CopyReport(List<Transfer> transfers) {
         String message = OF_PROGRAM.matcher(failure.getMessage()).replaceAll("");
         return OF_VALUES.contains(failure.code())
                 ? message
-                        + "\nIf a value does not fit its column's type, choose another as with --type COLUMN=String. For files, --sample N guesses from more rows."
+                        + "\nIf a value does not fit its column's type, choose another as with --type COLUMN=String, or give a pattern as with --type COLUMN=LocalDate:d/M/yyyy. For files, --sample N guesses from more rows."
                 : message;
     }
 

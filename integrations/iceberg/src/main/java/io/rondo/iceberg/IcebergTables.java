@@ -157,6 +157,11 @@ record IcebergTables(CatalogAddress catalog, List<String> namespace) implements 
     }
 
     @Override
+    public Sink<Object, Row> replaceRows(Table table) {
+        return named(table).overwrite(table.schema().rowClass());
+    }
+
+    @Override
     public Sink<Object, Row> upsert(Table table, Optional<String> mark) {
         IcebergSink<Row> sink = named(table)
                 .upsert(

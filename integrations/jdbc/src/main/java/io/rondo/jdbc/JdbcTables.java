@@ -159,6 +159,13 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
     }
 
     @Override
+    public List<String> notices(Role role, List<String> names) throws Exception {
+        try (Session session = TableSource.connectToExisting(database)) {
+            return CatalogNotices.of(session, schema, role, names);
+        }
+    }
+
+    @Override
     public boolean hasNulls(String table, String rising) throws Exception {
         try (Session session = TableSource.connectToExisting(database)) {
             return new Relation(session, sql(table)).has(Clause.of(jdbc.quoted(rising) + " IS NULL"));
@@ -194,6 +201,11 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
     @Override
     public Sink<Object, Row> replace(Table table) {
         return sink(table, creating(table, WriteMode.replaceAll()).mirroring());
+    }
+
+    @Override
+    public Sink<Object, Row> replaceRows(Table table) {
+        return sink(table, WriteMode.replaceAll());
     }
 
     @Override

@@ -53,6 +53,7 @@ public final class Copy implements Program {
             switch (transfer.action()) {
                 case APPEND, APPEND_NEW -> rows.dataset().write(tables.append(copy));
                 case CREATE, REPLACE -> rows.dataset().write(tables.replace(copy));
+                case FILL, REPLACE_ROWS -> rows.dataset().write(tables.replaceRows(copy));
                 case UPSERT -> rows.dataset().write(tables.upsert(copy, Optional.empty()));
                 case UPSERT_AND_DELETE -> {
                     Rows gone = counted(deletedKeys(transfer), plan.counter(DELETED, number));

@@ -24,7 +24,7 @@ final class ForeignKeys {
         var keys = new ForeignKeys(references);
         transfers.forEach(transfer -> keys.waiting.put(transfer.target(), transfer));
         transfers.stream()
-                .filter(transfer -> transfer.action() == Action.REPLACE)
+                .filter(transfer -> transfer.action().replaces())
                 .forEach(transfer -> keys.replaceChildren(transfer.target()));
         transfers.forEach(transfer -> keys.addAfterParents(transfer.target()));
         return keys.ordered;
@@ -37,7 +37,7 @@ final class ForeignKeys {
             if (child == null && reference.cascades()) {
                 throw new IllegalPlan("Replacing the rows of " + parent + " would delete or change those of "
                         + reference.child() + ", which refer to them. Copy that table too, or drop its foreign key.");
-            } else if (child != null && child.action() != Action.REPLACE) {
+            } else if (child != null && !child.action().replaces()) {
                 waiting.put(
                         child.target(), new Transfer(child.table(), child.target(), Action.REPLACE, Optional.empty()));
                 replaceChildren(child.target());

@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,10 +35,11 @@ record SourceTables(CopyArguments given) {
 
     private static final Set<Class<?>> WITH_NANOS = Set.of(Instant.class, LocalDateTime.class, LocalTime.class);
 
-    List<Table> find(Map<String, String> settings) throws Exception {
+    /** @param notes gets the remarks on columns that are left as text, for {@link #tell} */
+    List<Table> find(Map<String, String> settings, Consumer<Note> notes) throws Exception {
         Optional<Tables> source = given.source();
         List<Table> tables = new ArrayList<>(
-                source.isPresent() ? source.get().describe(chosen(source.get().names())) : List.of(ofFiles(settings)));
+                source.isPresent() ? source.get().describe(chosen(source.get().names())) : List.of(ofFiles(settings, notes)));
         if (!given.from().startsWith(Location.JDBC)
                 && (Location.isAddress(given.to()) || !FileTarget.of(given).keepsNanos())) {
             tables.replaceAll(table -> table.withSchema(Shapes.lossless(table.schema(), WITH_NANOS::contains)));
@@ -56,21 +58,33 @@ record SourceTables(CopyArguments given) {
         return tables;
     }
 
-    private Table ofFiles(Map<String, String> settings) throws IOException {
+    private Table ofFiles(Map<String, String> settings, Consumer<Note> notes) throws IOException {
         return FileTable.describe(
                 given.from(),
                 given.one("from-format").map(word -> FileFormat.valueOf(word.toUpperCase(Locale.ROOT))),
                 given.one("sample").stream().mapToInt(Integer::parseInt).findFirst(),
                 given.one("sheet").orElse(""),
                 settings,
-                this::tell);
+                note -> {
+                    if (note.textColumns().isEmpty()) {
+                        note.tell();
+                    } else {
+                        notes.accept(note);
+                    }
+                });
     }
 
-    private void tell(Note note) {
-        Set<String> typed = given.pairs("type").keySet();
-        if (note.textColumns().isEmpty()) {
-            note.tell();
-        } else if (!typed.contains("*") && !typed.containsAll(note.textColumns())) {
+    /** The columns whose types {@code --type} chooses. */
+    Set<String> declared(Table table) {
+        Set<String> named = given.pairs("type").keySet();
+        return named.contains("*")
+                ? Set.copyOf(table.schema().names())
+                : named.stream().flatMap(name -> column(table, name).stream()).collect(Collectors.toSet());
+    }
+
+    /** @param typed the columns whose types the user or the target has given */
+    void tell(Note note, Set<String> typed) {
+        if (!typed.containsAll(note.textColumns())) {
             boolean appends = given.has("append") || given.has("incremental");
             (appends
                             ? Note.warning(

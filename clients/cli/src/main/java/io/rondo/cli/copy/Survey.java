@@ -10,12 +10,17 @@ import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.planned.position.Position;
 import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
+import io.rondo.formats.table.Schema;
+import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
+import io.rondo.formats.table.Tables.Role;
 import io.rondo.formats.table.Tables;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +42,11 @@ public final class Survey {
 
     private final CopyArguments given;
     private final Optional<Tables> target;
+    private final SourceTables source;
+
+    /** The columns of files whose types the user or the target gives. */
+    private final Set<String> typed = new HashSet<>();
+
     private List<String> present = List.of();
     private int spareStages;
     private boolean beginsMirror;
@@ -44,6 +54,7 @@ public final class Survey {
     private Survey(CopyArguments given) {
         this.given = given;
         this.target = given.target();
+        this.source = new SourceTables(given);
     }
 
     /**
@@ -72,15 +83,49 @@ public final class Survey {
         var survey = new Survey(given);
         String unreadable =
                 "Cannot read " + given.source().map(Object::toString).orElse(given.from());
-        var source = new SourceTables(given);
+        SourceTables source = survey.source;
+        List<Note> notes = new ArrayList<>();
         boolean isIdle = orRefuse("input-unreadable", unreadable, () -> source.isEmptyInbox(settings));
         List<Table> tables = isIdle
                 ? List.of(FileTable.placeholder(given.from()))
-                : orRefuse("input-unreadable", unreadable, () -> source.find(settings));
-        return orRefuse(
+                : orRefuse("input-unreadable", unreadable, () -> source.find(settings, notes::add));
+        List<Transfer> transfers = orRefuse(
                 "output-unusable",
                 "Cannot write " + survey.target.map(Object::toString).orElse(given.to()),
-                () -> new Result(survey.transfers(tables), isIdle));
+                () -> survey.transfers(tables));
+        notes.forEach(note -> source.tell(note, survey.typed));
+        orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
+                .forEach(Warnings::notice);
+        return new Result(transfers, isIdle);
+    }
+
+    private List<String> noticesOfSource(List<Transfer> transfers) throws Exception {
+        Optional<Tables> tables = given.source();
+        if (tables.isEmpty()) {
+            return List.of();
+        }
+        List<Transfer> mirrored =
+                transfers.stream().filter(one -> one.rising().isPresent()).toList();
+        List<String> notices = new ArrayList<>(tables.get().notices(Role.SOURCE, namesOf(transfers)));
+        if (!mirrored.isEmpty()) {
+            notices.addAll(tables.get().notices(Role.MIRRORED_SOURCE, namesOf(mirrored)));
+        }
+        // Whoever names a table's key first, or with its table, has chosen it for that table.
+        List<String> fallbacks = given.items("rising").stream().skip(1).toList();
+        List<String> byKey = namesOf(mirrored.stream()
+                .filter(one -> one.table().key().containsAll(one.rising().stream().toList())
+                        && fallbacks.contains(one.rising().orElseThrow()))
+                .toList());
+        if (!byKey.isEmpty()) {
+            notices.add("An update does not raise a primary key, so the mirror gets only the new rows of "
+                    + String.join(", ", byKey)
+                    + ". To copy such a table whole in each run, leave its key out of --rising. If its rows never change, name the key as TABLE.COLUMN.");
+        }
+        return notices;
+    }
+
+    private static List<String> namesOf(List<Transfer> transfers) {
+        return transfers.stream().map(transfer -> transfer.table().name()).toList();
     }
 
     /** Makes a user's error of another system's failure. */
@@ -120,11 +165,58 @@ public final class Survey {
                         "The names of " + other + " and " + table.name() + " differ only in case, which not all targets"
                                 + " tell apart. Leave one out with --exclude, and copy it with --tables and --as.");
             }
-            transfers.add(transfer(table, name));
+            typed.addAll(source.declared(table));
+            transfers.add(withTypesOfTarget(transfer(table, name)));
+        }
+        List<String> existing = transfers.stream()
+                .map(Transfer::target)
+                .filter(present::contains)
+                .toList();
+        if (!existing.isEmpty()) {
+            target.orElseThrow().notices(Role.TARGET, existing).forEach(Warnings::notice);
         }
         return present.isEmpty()
                 ? transfers
                 : ForeignKeys.fit(transfers, target.orElseThrow().references());
+    }
+
+    /** A guess gives way to the types of a target that exists. Each change to that target's columns gets a notice. */
+    private Transfer withTypesOfTarget(Transfer transfer) throws Exception {
+        Table table = transfer.table();
+        Optional<Schema> columns = Shapes.isGuessed(table.schema()) ? columnsOfTarget(transfer) : Optional.empty();
+        if (columns.isEmpty()) {
+            return transfer;
+        }
+        Action action = transfer.action();
+        var types = new TargetTypes(
+                columns.get(), source.declared(table), action.replaces() && given.to().startsWith(Location.ICEBERG), action.appends() && given.to().startsWith(Location.JDBC));
+        Schema schema = types.applyTo(table.schema());
+        schema.names().stream().filter(name -> types.columnOf(name).isPresent()).forEach(typed::add);
+        if (action == Action.CREATE || action == Action.REPLACE) {
+            List<String> changes = types.changesFor(schema);
+            if (changes.isEmpty()) {
+                action = action == Action.CREATE ? Action.FILL : Action.REPLACE_ROWS;
+            } else {
+                Warnings.notice("The copy changes the table " + transfer.target() + ": " + String.join("; ", changes) + ".");
+            }
+        }
+        return new Transfer(table.withSchema(schema), transfer.target(), action, transfer.rising());
+    }
+
+    /**
+     * Empty unless the target is a table that exists, or a directory of Parquet or Avro to which the copy adds. A column of
+     * SQLite takes values of any type.
+     */
+    private Optional<Schema> columnsOfTarget(Transfer transfer) throws Exception {
+        if (target.isPresent()) {
+            return present.contains(transfer.target()) && !given.to().startsWith("jdbc:sqlite:")
+                    ? Optional.of(target.get()
+                            .describe(List.of(transfer.target()))
+                            .get(0)
+                            .schema())
+                    : Optional.empty();
+        }
+        return transfer.action().appends() ? FileTable.declaredColumns(transfer.target()) : Optional.empty();
     }
 
     private boolean hasPosition() throws IOException {

@@ -28,10 +28,23 @@ public record Transfer(Table table, String target, Action action, Optional<Strin
         APPEND_NEW,
         UPSERT,
         /** Also deletes the rows whose keys the source lacks. */
-        UPSERT_AND_DELETE;
+        UPSERT_AND_DELETE,
+        /** As {@link #CREATE}, for an empty table whose columns stay as they are. */
+        FILL,
+        /** As {@link #REPLACE}, for a table whose columns stay as they are. */
+        REPLACE_ROWS;
 
         public String word() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            Action shown = this == FILL ? CREATE : this == REPLACE_ROWS ? REPLACE : this;
+            return shown.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        boolean appends() {
+            return this == APPEND || this == APPEND_NEW;
+        }
+
+        boolean replaces() {
+            return this == REPLACE || this == REPLACE_ROWS;
         }
 
         boolean isIncremental() {

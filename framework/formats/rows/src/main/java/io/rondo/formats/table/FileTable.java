@@ -18,6 +18,7 @@ import io.rondo.formats.preview.Preview;
 import io.rondo.formats.preview.TableLayout;
 import io.rondo.formats.shape.Shape;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,6 +95,30 @@ public final class FileTable {
             }
         }
         return table;
+    }
+
+    /** The columns that the newest of a directory's files declares. Empty without files, or if their format declares none. */
+    public static Optional<Schema> declaredColumns(String directory) throws IOException {
+        String uri = uri(directory);
+        Storage storage = storages().apply(uri);
+        if (storage.stat(uri).filter(Storage.Entry::directory).isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Storage.Entry> last = storage.list(uri).stream()
+                .filter(entry -> !entry.directory() && entry.length() > 0)
+                .filter(entry -> storage.name(entry).matches("[^_.].*\\.(parquet|avro)"))
+                .max(Comparator.comparingLong(Storage.Entry::modifiedMillis).thenComparing(Storage.Entry::uri));
+        if (last.isEmpty()) {
+            return Optional.empty();
+        }
+        Storage.Entry file = last.get();
+        Preview preview = Preview.of(
+                List.of(new FileSlice(file.uri(), file.identity(), 0, file.length(), file.length(), List.of())),
+                storage::open,
+                new Preview.Request(directory, Optional.empty(), "", 0, OptionalInt.empty(), "", true));
+        return Optional.of(preview.findings())
+                .filter(found -> !found.guessed())
+                .map(found -> Shapes.schemaOf(found.columns().members()));
     }
 
     /** Stands for a path without files, in a job that is planned but must read nothing. */

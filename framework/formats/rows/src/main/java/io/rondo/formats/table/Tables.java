@@ -40,6 +40,27 @@ public interface Tables {
      */
     Sink<Object, Row> upsert(Table table, Optional<String> mark);
 
+    /** Replaces the table's rows. Its columns keep their types and constraints. */
+    @Internal
+    default Sink<Object, Row> replaceRows(Table table) {
+        return replace(table);
+    }
+
+    /** What a table is to a copy. */
+    @Internal
+    enum Role {
+        SOURCE,
+        /** A source of which only the rows with a new value in the rising column are read. */
+        MIRRORED_SOURCE,
+        TARGET
+    }
+
+    /** What the catalog shows of these tables, and a copy does not carry or see. Each is a notice for the user. */
+    @Internal
+    default List<String> notices(Role role, List<String> names) throws Exception {
+        return List.of();
+    }
+
     /** A foreign key. A child in another schema has that before its name. */
     @Internal
     record Reference(String child, String parent, boolean cascades) {}
