@@ -3,6 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.time.Clock;
 import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.executed.attempt.UserCode;
 import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -64,7 +65,7 @@ public final class Attempts implements AutoCloseable {
             return EarlierJobs.replan(attempt.id(), code);
         }
         try (TaskClasses.Lease classes = code.lease()) {
-            Report report = new TaskAttempt(attempt, code, classes, environment).run();
+            Report report = new WorkerAttempt(attempt, code, classes, environment).run();
             classes.succeeded();
             return attempt.measured(report);
         } finally {

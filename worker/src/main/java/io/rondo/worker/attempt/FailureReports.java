@@ -5,6 +5,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.integration.Integrations;
 import io.rondo.base.text.Excerpt;
+import io.rondo.engine.executed.attempt.UserCode;
 import io.rondo.engine.executed.io.RefusedDirectory;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.job.MissingClass;

@@ -9,7 +9,7 @@ import io.rondo.base.wire.Wire;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.data.disk.LocalStorage;
-import io.rondo.engine.executed.task.WorkerContext;
+import io.rondo.engine.executed.attempt.SharedObjects;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.physical.PhysicalPlan;
@@ -20,7 +20,6 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationTargetException;
@@ -37,12 +36,8 @@ import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.jar.JarFile;
@@ -59,11 +54,8 @@ public final class JobCode implements AutoCloseable {
     private final URLClassLoader loader;
     private final TaskClasses taskClasses;
     private final Map<String, Path> sideFiles;
-    private final BroadcastTables tables = new BroadcastTables();
+    private final SharedObjects shared = new SharedObjects();
     private final Map<Integer, byte[]> choices = new ConcurrentHashMap<>();
-
-    private final Map<Class<?>, Closeable> shared = new ConcurrentHashMap<>();
-    private final Lock opening = new ReentrantLock();
 
     private JobCode(
             JobSubmission submission,
@@ -190,22 +182,6 @@ public final class JobCode implements AutoCloseable {
         return file;
     }
 
-    /** The one object of this class, which the first attempt that asks opens. Those that wait for it do not hang. */
-    <T extends Closeable> T shared(Class<T> type, WorkerContext.Opener<T> opener, Runnable progress)
-            throws IOException, InterruptedException {
-        while (!opening.tryLock(100, TimeUnit.MILLISECONDS)) {
-            progress.run();
-        }
-        try {
-            if (!shared.containsKey(type)) {
-                shared.put(type, opener.open());
-            }
-            return type.cast(shared.get(type));
-        } finally {
-            opening.unlock();
-        }
-    }
-
     TaskClasses.Lease lease() {
         return taskClasses.lease();
     }
@@ -214,8 +190,8 @@ public final class JobCode implements AutoCloseable {
         return loader;
     }
 
-    BroadcastTables tables() {
-        return tables;
+    SharedObjects shared() {
+        return shared;
     }
 
     /** The choice of a planning stage. It never changes, so only the first attempts ask the master. */
@@ -255,11 +231,7 @@ public final class JobCode implements AutoCloseable {
         }
     }
 
-    /** The local copy of a file that was submitted with {@code --files}. */
-    Optional<Path> sideFile(String name) {
-        return Optional.ofNullable(sideFiles.get(name));
-    }
-
+    /** The local copies of the files that were submitted with {@code --files}. */
     Map<String, Path> sideFiles() {
         return sideFiles;
     }
@@ -277,7 +249,7 @@ public final class JobCode implements AutoCloseable {
         try (Closer closer = new Closer()) {
             closer.add(() -> loaders.release(loader));
             closer.add(taskClasses);
-            shared.values().forEach(closer::add);
+            closer.add(shared);
         }
     }
 }

@@ -1,38 +1,25 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.base.error.RondoException;
-import io.rondo.engine.executed.io.InputPosition;
-import io.rondo.engine.executed.resources.AttemptTimer;
+import io.rondo.engine.executed.attempt.AttemptState;
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskStack;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * The state of an attempt from its assignment to its end. It can be cancelled at any time, even before it starts. It
  * reports its progress at most once a second.
  */
-public final class RunningAttempt {
+public final class RunningAttempt extends AttemptState {
     private static final long REPORT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final AttemptId id;
     private final Consumer<Report> reports;
-    private final InputPosition position = new InputPosition();
-    private final AttemptTimer timer = new AttemptTimer();
-    private volatile boolean cancelled;
-    /** The first refusal of a call by another thread than the attempt's. */
-    private volatile RondoException misuse;
-
-    private volatile LongSupplier read = () -> 0;
     private volatile Optional<AttemptProbe> probe = Optional.empty();
 
     /** Null unless the attempt runs, since its thread may then work for another user. */
@@ -40,8 +27,6 @@ public final class RunningAttempt {
 
     private Runnable stop;
     private long lastReport = System.nanoTime();
-    /** Not volatile, since it changes for every record; other threads may read an old value. */
-    private long steps;
 
     /**
      * @param reports receives the reports while the attempt runs. The end is returned by the method that runs the
@@ -54,26 +39,6 @@ public final class RunningAttempt {
 
     public AttemptId id() {
         return id;
-    }
-
-    /**
-     * Where in its input the attempt is. Any thread may read it; it is exact only while the attempt's thread stands
-     * still.
-     */
-    public InputPosition position() {
-        return position;
-    }
-
-    /** Measures the attempt's time; for the attempt's thread. */
-    AttemptTimer timer() {
-        return timer;
-    }
-
-    /** The timer's counters; for the attempt's thread. */
-    Map<String, Long> times() {
-        Map<String, Long> counters = new TreeMap<>();
-        timer.count(id.kind() == StageKind.MAP ? "map" : "reduce", counters);
-        return counters;
     }
 
     /**
@@ -114,7 +79,7 @@ public final class RunningAttempt {
     public synchronized void begin(Runnable howToStop) {
         checkCancelled();
         stop = howToStop;
-        timer.restart();
+        timer().restart();
     }
 
     /** Marks the attempt as ended, so that {@link #cancel} no longer interrupts its thread. */
@@ -123,64 +88,12 @@ public final class RunningAttempt {
         stacks = null;
     }
 
-    /** Cancels the attempt; its results are ignored from now on. Repeatable. */
+    @Override
     public synchronized void cancel() {
-        cancelled = true;
+        super.cancel();
         if (stop != null) {
             stop.run();
         }
-    }
-
-    public boolean cancelled() {
-        return cancelled;
-    }
-
-    /**
-     * Throws if the attempt was cancelled, or another thread did what only the attempt's may do. Called whenever user
-     * code emits, so that code which ignores interrupts ends too.
-     */
-    void checkCancelled() {
-        steps++;
-        if (cancelled) {
-            throw new CancellationException("the attempt was cancelled");
-        }
-        checkThreads();
-    }
-
-    /** Throws the refusal of a call by another thread, if there was one, even if that thread caught it. */
-    void checkThreads() {
-        if (misuse != null) {
-            throw misuse;
-        }
-    }
-
-    /**
-     * Refuses a call by another thread than the attempt's, and fails the attempt at its next step.
-     *
-     * @param did what the thread did, as a clause
-     */
-    void refuseThread(String code, String did) {
-        RondoException refused = RondoException.user(
-                code,
-                "The thread " + Thread.currentThread().getName() + " " + did
-                        + ", and only the task's own may do that. Let other threads hand their results to it.");
-        if (misuse == null) {
-            misuse = refused;
-        }
-        throw refused;
-    }
-
-    /** A number that grows as long as the attempt does something. */
-    long steps() {
-        return steps + position.changes() + read.getAsLong();
-    }
-
-    /**
-     * Counts the records that the attempt reads as steps too, since it may stay within one group for long. Other
-     * threads may read an old value.
-     */
-    void reads(LongSupplier records) {
-        read = records;
     }
 
     /** Reports that the attempt hangs, and cancels it. Does not wait until its thread stops. */
@@ -190,12 +103,23 @@ public final class RunningAttempt {
     }
 
     /** Reports the progress to the master, at most once a second. */
-    void reportProgress(double fraction, Supplier<Map<String, Long>> counters) {
+    @Override
+    protected void reportProgress(double fraction, Supplier<Map<String, Long>> counters) {
         checkCancelled();
         long now = System.nanoTime();
         if (now - lastReport >= REPORT_INTERVAL_NANOS) {
             lastReport = now;
             reports.accept(measured(new Report.Progress(id, Math.max(0, Math.min(1, fraction)), counters.get())));
         }
+    }
+
+    @Override
+    protected void reportNow(double fraction, Map<String, Long> counters) {
+        reports.accept(new Report.Progress(id, fraction, counters));
+    }
+
+    @Override
+    protected String describe(Throwable failure) {
+        return FailureReports.describe(failure);
     }
 }

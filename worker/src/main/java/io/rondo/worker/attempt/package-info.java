@@ -1,6 +1,5 @@
 /**
- * Runs one attempt of a task, from its input to its prepared output. Start with
- * {@link io.rondo.worker.attempt.TaskAttempt}. User code is called here; only folds are called by the buffers and
- * merges too.
+ * Hosts the engine's attempts on a worker or on Spark: loads a job's code, keeps an attempt's outputs, and turns its end
+ * into a report. Start with {@link io.rondo.worker.attempt.Attempts}.
  */
 package io.rondo.worker.attempt;

@@ -28,6 +28,9 @@ public final class CounterNames {
     /** Begins a counter that names one of these partitions. A job has it for a few only. */
     public static final String REPLACED_PARTITION = REPLACED_PARTITIONS + " in ";
 
+    /** The counter of the files whose beginning a map has read. */
+    public static final String INPUT_FILES = "rondo.map-input-files";
+
     /** The counter of the times that a task has filtered its side of a join by the other side's keys. */
     public static final String KEY_FILTERS = "rondo.key-filters";
 

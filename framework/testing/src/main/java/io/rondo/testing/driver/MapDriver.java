@@ -2,7 +2,7 @@ package io.rondo.testing.driver;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
-import io.rondo.engine.executed.local.BorrowedView;
+import io.rondo.engine.executed.attempt.BorrowedView;
 import io.rondo.testing.driver.RecordingContext.Given;
 import java.util.ArrayList;
 import java.util.List;

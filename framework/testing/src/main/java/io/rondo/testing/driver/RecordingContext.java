@@ -3,8 +3,9 @@ package io.rondo.testing.driver;
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
-import io.rondo.engine.executed.local.KeptCounters;
 import io.rondo.engine.executed.operator.TaskThread;
+import io.rondo.engine.recorded.CounterLimits;
+import io.rondo.engine.recorded.CounterNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,26 +16,27 @@ import java.util.TreeMap;
 final class RecordingContext implements TaskContext {
     private final String attempt;
     private final Given given;
-    private final TaskThread thread = new TaskThread();
-    private final KeptCounters counters;
+    private final TaskThread thread;
+    private final Map<String, Long> counters;
     private final Map<String, List<Pair<Object, Object>>> outputs;
 
     /** @param stage map or reduce */
     RecordingContext(String stage, Given given) {
-        this(stage, given, new KeptCounters(), new TreeMap<>());
+        this(stage, given, new TaskThread(), new TreeMap<>(), new TreeMap<>());
     }
 
     private RecordingContext(
-            String stage, Given given, KeptCounters counters, Map<String, List<Pair<Object, Object>>> outputs) {
+            String stage, Given given, TaskThread thread, Map<String, Long> counters, Map<String, List<Pair<Object, Object>>> outputs) {
         this.attempt = stage + "-00000-0";
         this.given = given;
+        this.thread = thread;
         this.counters = counters;
         this.outputs = outputs;
     }
 
     /** The context of the reducer after the shuffle, with the same counters and outputs. */
     RecordingContext afterShuffle() {
-        return new RecordingContext("reduce", given, counters, outputs);
+        return new RecordingContext("reduce", given, thread, counters, outputs);
     }
 
     /** A job's settings, and its files by name. */
@@ -67,7 +69,21 @@ final class RecordingContext implements TaskContext {
 
     @Override
     public Counter counter(String group, String name) {
-        return counters.counter(group, name);
+        thread.require();
+        String key = CounterNames.of(group, name);
+        CounterLimits.check(key, 0); // these may be the counters of two tasks
+        return new Counter() {
+            @Override
+            public void add(long amount) {
+                thread.require();
+                counters.merge(key, amount, Long::sum);
+            }
+
+            @Override
+            public long value() {
+                return counters.getOrDefault(key, 0L);
+            }
+        };
     }
 
     @Override
@@ -97,6 +113,6 @@ final class RecordingContext implements TaskContext {
 
     <K, V> Outcome<K, V> outcome(List<Pair<K, V>> emitted) {
         check();
-        return new Outcome<>(emitted, counters.values(), outputs);
+        return new Outcome<>(emitted, counters, outputs);
     }
 }

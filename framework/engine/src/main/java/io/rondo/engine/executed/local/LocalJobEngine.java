@@ -62,8 +62,9 @@ public final class LocalJobEngine implements LocalEngine {
                     this::storage, new PathResolution(true), KeySampler::withRanges, job.checksOutputs());
             RecordLimit.Use limit = RecordLimits.use(request.settings());
             try (limit;
-                    HeldResources held = new HeldResources()) {
-                return new LocalRun(job, held.collect(() -> planner.plan(request, output -> {})), this::storage).run();
+                    HeldResources held = new HeldResources();
+                    LocalRun run = new LocalRun(job, held.collect(() -> planner.plan(request, output -> {})), this::storage)) {
+                return run.run();
             }
         }
     }

@@ -5,6 +5,7 @@ import io.rondo.api.Reducer;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.attempt.BorrowedView;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.resources.WorkerMemory;
@@ -21,7 +22,14 @@ import java.util.List;
 
 /** A shuffle of single records outside a job, which is sorted as on a cluster and stays in memory. For one thread. */
 public final class LocalShuffle<K, V> {
-    private final DataSettings settings = inMemory(Path.of(System.getProperty("java.io.tmpdir")));
+    /** They grant all memory. */
+    private final DataSettings settings = new DataSettings(
+            Integer.MAX_VALUE,
+            Path.of(System.getProperty("java.io.tmpdir")),
+            new WorkerMemory(Long.MAX_VALUE / 2, 1).open(),
+            new AttemptTimer(),
+            () -> {});
+
     private final PagedBytes bytes = new PagedBytes(settings.share(), settings.scratch());
     private final ShuffleShape<K, V> shape;
     private final FlatRows flat;
@@ -40,16 +48,6 @@ public final class LocalShuffle<K, V> {
         for (int i = 0; i < shape.partitions(); i++) {
             writers.add(new SegmentWriter(bytes));
         }
-    }
-
-    /** Settings that grant all memory. */
-    static DataSettings inMemory(Path scratch) {
-        return new DataSettings(
-                Integer.MAX_VALUE,
-                scratch,
-                new WorkerMemory(Long.MAX_VALUE / 2, 1).open(),
-                new AttemptTimer(),
-                () -> {});
     }
 
     /** Adds a copy of a record; key and value may be changed afterwards. */
@@ -78,7 +76,7 @@ public final class LocalShuffle<K, V> {
     }
 
     /** A view is overwritten as soon as it is no longer valid. */
-    static <K, V, K2, V2> void reduce(Groups<K, V> groups, Reducer<K, V, K2, V2> reducer, Emitter<K2, V2> out)
+    private static <K, V, K2, V2> void reduce(Groups<K, V> groups, Reducer<K, V, K2, V2> reducer, Emitter<K2, V2> out)
             throws Exception {
         while (groups.nextGroup()) {
             BorrowedView<K> key = BorrowedView.of(groups.key());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Args;
+import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
 import io.rondo.api.KeyValue;
 import io.rondo.api.Mapper;
@@ -24,6 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -252,6 +255,44 @@ class LocalJobRunnerTest {
                 "output-exists",
                 assertThrows(RondoException.class, () -> LocalJobRunner.run(TestJob.of(Copy.class, in, out)))
                         .code());
+    }
+
+    /** Makes a counter of each line, and adds to it unless the line is {@code idle}. */
+    static final class CounterOfEach implements Mapper<Long, String, String, Long> {
+        private TaskContext context;
+
+        @Override
+        public void setup(TaskContext task) {
+            context = task;
+        }
+
+        @Override
+        public void map(Long offset, String line, Emitter<String, Long> out) {
+            Counter counter = context.counter("lines", line);
+            if (!line.equals("idle")) {
+                counter.add(1);
+            }
+        }
+    }
+
+    private Map<String, Long> counters(String input) throws Exception {
+        Path file = Files.writeString(directory.resolve("in"), input);
+        Program program = (plan, args) ->
+                plan.read(Text.lines(file.toString())).map(CounterOfEach.class).write(Text.table("out"));
+        return LocalJobRunner.run(program, 1).counters();
+    }
+
+    @Test
+    void aTaskHasNoMoreCountersThanOnACluster() {
+        String lines = IntStream.range(0, 250).mapToObj(line -> line + "\n").collect(Collectors.joining());
+        String message =
+                assertThrows(IllegalStateException.class, () -> counters(lines)).getMessage();
+        assertTrue(message.contains("The counter lines.200 is one too many"), message);
+    }
+
+    @Test
+    void theResultHasOnlyTheCountersThatTheProgramHasAddedTo() throws Exception {
+        assertEquals(Map.of("lines.a", 2L), counters("a\nidle\na\n"));
     }
 
     /** A class whose toString fails. */

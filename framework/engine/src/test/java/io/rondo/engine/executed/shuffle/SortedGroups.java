@@ -2,7 +2,7 @@ package io.rondo.engine.executed.shuffle;
 
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.ShuffleShape;
-import io.rondo.engine.executed.local.BorrowedView;
+import io.rondo.engine.executed.attempt.BorrowedView;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;

@@ -22,7 +22,7 @@ public record AttemptRun(
         String message,
         Map<String, Long> counters) {
     /** The counter of the files whose beginning a map has read. */
-    public static final String INPUT_FILES = "rondo.map-input-files";
+    public static final String INPUT_FILES = CounterNames.INPUT_FILES;
 
     /** The counter of the scratch files that were written because memory was too small. */
     public static final String SPILLS = CounterNames.SPILLS;

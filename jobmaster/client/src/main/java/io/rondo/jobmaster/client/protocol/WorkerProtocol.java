@@ -5,6 +5,7 @@ import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.wire.Release;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.engine.executed.attempt.AttemptState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -217,7 +218,7 @@ public final class WorkerProtocol {
              * The highest progress that a task reports while it fetches a shuffle; a map reports 0 while it fetches.
              * When an input is lost, the master does not preempt a task whose progress is higher.
              */
-            public static final double FETCHING = 0.4;
+            public static final double FETCHING = AttemptState.FETCHING;
         }
 
         /**

@@ -1,4 +1,4 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import io.rondo.api.io.ByteRange;
 import io.rondo.api.io.InputFile;

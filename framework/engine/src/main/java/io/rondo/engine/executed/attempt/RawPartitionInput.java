@@ -1,4 +1,4 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.shuffle.RawPartition;
@@ -14,7 +14,7 @@ import java.util.Map;
 /** The input of a task that reads its partition itself: one record, whose value is a cursor. */
 final class RawPartitionInput implements TaskInput, RawPartition {
     private final TaskAttempt task;
-    private final RunningAttempt attempt;
+    private final AttemptState attempt;
     private final ReadProgress read;
     private final Partition partition;
     private final RowCursor<Object, Object> rows;
@@ -36,7 +36,7 @@ final class RawPartitionInput implements TaskInput, RawPartition {
     @Override
     public void feed(SourceOperator first) throws Exception {
         try {
-            first.emit(attempt.id().task(), this);
+            first.emit(task.index(), this);
         } catch (Exception | Error e) {
             throw task.failure(e);
         }

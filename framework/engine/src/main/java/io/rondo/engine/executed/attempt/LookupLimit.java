@@ -1,16 +1,10 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.shuffle.LookupTable;
-import io.rondo.engine.planned.physical.Shuffle;
-import io.rondo.engine.planned.physical.StageGraph;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
-import io.rondo.jobmaster.client.protocol.StageNumbers;
-import io.rondo.jobmaster.client.protocol.StageSpec;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** The memory that a lookup may take, and the refusal of one that needs more. */
 final class LookupLimit {
@@ -22,13 +16,8 @@ final class LookupLimit {
     }
 
     /** Names the lookup by the stages that make it, since a task's own plan has no source lines. */
-    static RondoException refusal(StageGraph graph, Shuffle lookup, JobSubmission job, String memoryAdvice) {
-        List<Integer> senders =
-                graph.senders(lookup).stream().map(new StageNumbers(graph)::of).toList();
-        String origin = job.stages().stream()
-                .filter(stage -> senders.contains(stage.number()))
-                .map(StageSpec::label)
-                .collect(Collectors.joining(" and "));
+    static RondoException refusal(List<String> stages, String memoryAdvice) {
+        String origin = String.join(" and ", stages);
         return new RondoException(
                 ErrorKind.RESOURCE,
                 ErrorCode.LOOKUP_TOO_LARGE.text(),

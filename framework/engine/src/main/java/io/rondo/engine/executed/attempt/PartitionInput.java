@@ -1,4 +1,4 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.operator.SourceOperator;
@@ -8,7 +8,6 @@ import io.rondo.engine.executed.shuffle.Received;
 import io.rondo.engine.executed.shuffle.ReduceInput;
 import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.Shuffle;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report.Progress;
 import java.io.IOException;
 import java.util.Map;
 
@@ -21,11 +20,12 @@ final class PartitionInput implements TaskInput {
     private static final int STRIDE = 64;
 
     private final TaskAttempt task;
-    private final RunningAttempt attempt;
+    private final AttemptState attempt;
     private final ShuffleShape<Object, Object> shape;
     private final ReadProgress read;
     private final Partition partition;
     private final Received input;
+    private final boolean overwritesViews;
 
     /** Fetches the segments, and blocks until all are there. */
     PartitionInput(TaskAttempt task, Shuffle shuffle, OperatorKind head, ShuffleInputs shuffles)
@@ -37,6 +37,7 @@ final class PartitionInput implements TaskInput {
         this.read = new ReadProgress(shuffles.partition(shuffle));
         this.partition = shuffles.open(read.sources(), shuffle, settings);
         this.input = Received.of(partition, head, shuffle, task.plan());
+        this.overwritesViews = task.overwritesViews();
     }
 
     @Override
@@ -47,7 +48,7 @@ final class PartitionInput implements TaskInput {
         try {
             while (feedSome(first)) {
                 attempt.reportProgress(
-                        Progress.FETCHING + (1 - Progress.FETCHING) * read.fraction() * partition.passedOn(),
+                        AttemptState.FETCHING + (1 - AttemptState.FETCHING) * read.fraction() * partition.passedOn(),
                         task::counters);
             }
         } catch (RuntimeException | LinkageError | StackOverflowError | AssertionError e) {
@@ -66,14 +67,32 @@ final class PartitionInput implements TaskInput {
             try {
                 if (input.hasKeys()) {
                     attempt.position().group(input.key());
-                    shape.requirePartition(attempt.id().task(), input.key());
+                    shape.requirePartition(task.index(), input.key());
                 }
-                first.receive(input.key(), input.value());
+                if (overwritesViews) {
+                    lend(first);
+                } else {
+                    first.receive(input.key(), input.value());
+                }
             } catch (Exception | Error e) {
                 throw task.failure(e);
             }
         }
         return true;
+    }
+
+    private void lend(SourceOperator first) throws Exception {
+        BorrowedView<?> key = BorrowedView.of(input.key());
+        if (input instanceof ReduceInput<?, ?> groups) {
+            BorrowedView.Values<?> values = new BorrowedView.Values<>(groups.values());
+            first.receive(key.value(), values);
+            values.end();
+        } else {
+            BorrowedView<?> value = BorrowedView.of(input.value());
+            first.receive(key.value(), value.value());
+            value.end();
+        }
+        key.end();
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import io.rondo.engine.executed.segment.SegmentSource;
 import java.io.FilterInputStream;

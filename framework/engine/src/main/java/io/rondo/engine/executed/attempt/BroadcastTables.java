@@ -1,6 +1,7 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.table.ParallelWork;
 import java.lang.ref.SoftReference;
 import java.util.Map;

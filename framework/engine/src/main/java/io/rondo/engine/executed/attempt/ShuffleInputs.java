@@ -1,7 +1,5 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
-import io.rondo.base.error.ErrorKind;
-import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.resources.DataSettings;
@@ -11,9 +9,6 @@ import io.rondo.engine.executed.shuffle.PartitionRecords;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
-import io.rondo.jobmaster.client.protocol.StageNumbers;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report.Progress;
-import io.rondo.worker.shuffle.ShuffleReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,21 +17,21 @@ import java.util.function.IntConsumer;
 /** Gets what an attempt needs of earlier stages: partitions, tables and choices. For one thread. */
 final class ShuffleInputs implements AutoCloseable {
 
-    private final RunningAttempt attempt;
+    private final TaskAttempt task;
+    private final AttemptState attempt;
     private final StageGraph graph;
-    private final StageNumbers numbers;
-    private final ShuffleReader reader;
+    private final AttemptHost host;
     private final List<Partition> opened = new ArrayList<>();
     /** The tasks of the stages that the attempt's stage reads. */
     private final int senders;
 
     private int fetched;
 
-    ShuffleInputs(RunningAttempt attempt, StageGraph graph, Stage stage, ShuffleReader reader) {
-        this.attempt = attempt;
+    ShuffleInputs(TaskAttempt task, StageGraph graph, Stage stage, AttemptHost host) {
+        this.task = task;
+        this.attempt = task.attempt();
         this.graph = graph;
-        this.numbers = new StageNumbers(graph);
-        this.reader = reader;
+        this.host = host;
         this.senders = stage.reads().stream()
                 .mapToInt(read -> graph.stages().get(read).tasks())
                 .sum();
@@ -46,7 +41,7 @@ final class ShuffleInputs implements AutoCloseable {
     List<SegmentSource> partition(Shuffle shuffle) throws IOException, InterruptedException {
         List<SegmentSource> sources = new ArrayList<>();
         for (Stage sender : graph.senders(shuffle)) {
-            sources.addAll(fetch(sender, shuffle, attempt.id().task(), more -> reportFetched(fetched + more)));
+            sources.addAll(fetch(sender, shuffle, task.index(), more -> reportFetched(fetched + more)));
             fetched += sender.tasks();
         }
         return sources;
@@ -55,9 +50,7 @@ final class ShuffleInputs implements AutoCloseable {
     private List<SegmentSource> fetch(Stage sender, Shuffle shuffle, int partition, IntConsumer progress)
             throws IOException, InterruptedException {
         Work before = attempt.timer().switchTo(Work.FETCHING);
-        ShuffleReader.Wanted wanted = new ShuffleReader.Wanted(
-                attempt.id(), numbers.of(sender), sender.tasks(), sender.firstSegment(shuffle) + partition);
-        List<SegmentSource> sources = reader.fetch(wanted, attempt::report, progress);
+        List<SegmentSource> sources = host.fetch(sender, sender.firstSegment(shuffle) + partition, progress);
         for (SegmentSource source : sources) {
             if (source.spilled()) {
                 attempt.timer().spilled(source.length());
@@ -67,10 +60,10 @@ final class ShuffleInputs implements AutoCloseable {
         return sources;
     }
 
-    /** Reports at most {@link Progress#FETCHING}, from which the master knows that the attempt still fetches. */
+    /** Reports at most {@link AttemptState#FETCHING}, from which the master knows that the attempt still fetches. */
     private void reportFetched(int tasks) {
         attempt.reportProgress(
-                Progress.FETCHING * ((double) Math.min(tasks, senders) / Math.max(1, senders)), attempt::times);
+                AttemptState.FETCHING * ((double) Math.min(tasks, senders) / Math.max(1, senders)), task::times);
     }
 
     /** A partition, which stays open as long as the attempt. */
@@ -102,10 +95,6 @@ final class ShuffleInputs implements AutoCloseable {
         return sources;
     }
 
-    byte[] choice(Stage planning) {
-        return reader.choice(attempt.id().job(), numbers.of(planning));
-    }
-
     /** Throws an earlier failure to read a partition. It has passed through user code, but is not that code's failure. */
     void check() throws IOException {
         for (Partition partition : opened) {
@@ -113,25 +102,10 @@ final class ShuffleInputs implements AutoCloseable {
         }
     }
 
-    /** A failure may come from a damaged map output that was read in place; then its task must run again. */
-    Exception cause(IOException failure) {
-        int damaged = attempt.cancelled() ? 0 : reader.reportDamagedOutputs(attempt.id(), attempt::report);
-        return damaged == 0
-                ? failure
-                : new RondoException(
-                        ErrorKind.RETRYABLE,
-                        "map-output-damaged",
-                        damaged + " map outputs were damaged on disk, and their maps run again: "
-                                + failure.getMessage(),
-                        failure);
-    }
-
     @Override
     public void close() throws IOException {
-        try (reader) {
-            for (Partition partition : opened) {
-                partition.close();
-            }
+        for (Partition partition : opened) {
+            partition.close();
         }
     }
 }

@@ -1,18 +1,15 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
 import io.rondo.api.Input;
 import io.rondo.api.io.RecordReader;
-import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.io.SideInputs;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.engine.recorded.CounterLimits;
 import io.rondo.engine.recorded.CounterNames;
-import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,33 +20,21 @@ import java.util.function.Supplier;
 
 /** The attempt as user code sees it. For one thread. */
 final class AttemptContext implements WorkerContext {
-    private final RunningAttempt attempt;
-    private final AttemptId id;
-    private final JobCode code;
-    private final AttemptOutputs outputs;
+    private final AttemptState attempt;
+    private final AttemptTask task;
+    private final AttemptJob job;
+    private final AttemptHost host;
     private final Map<String, Count> counters = new TreeMap<>();
     private final Map<String, CheckedEmitter<?, ?>> named = new TreeMap<>();
-    private final Storages storages;
-    private final Path directory;
-    private final long memoryShare;
     private String input = "";
     private long inputOffset;
     private final Thread thread = Thread.currentThread();
 
-    AttemptContext(
-            RunningAttempt attempt,
-            JobCode code,
-            AttemptOutputs outputs,
-            Storages storages,
-            Path directory,
-            long memoryShare) {
-        this.memoryShare = memoryShare;
-        this.directory = directory;
-        this.storages = storages;
+    AttemptContext(AttemptState attempt, AttemptTask task, AttemptJob job, AttemptHost host) {
         this.attempt = attempt;
-        this.id = attempt.id();
-        this.code = code;
-        this.outputs = outputs;
+        this.task = task;
+        this.job = job;
+        this.host = host;
     }
 
     /** Refuses other threads: counters and writers are not synchronized, so they would lose additions and records. */
@@ -61,6 +46,7 @@ final class AttemptContext implements WorkerContext {
 
     private final class Count implements Counter {
         private long value;
+        private boolean used;
 
         @Override
         public void add(long amount) {
@@ -68,6 +54,7 @@ final class AttemptContext implements WorkerContext {
                 requireOwnThread();
             }
             value += amount;
+            used = true;
         }
 
         @Override
@@ -78,18 +65,17 @@ final class AttemptContext implements WorkerContext {
 
     @Override
     public String job() {
-        return id.job();
+        return job.id();
     }
 
     @Override
     public String attempt() {
-        String text = id.toString();
-        return text.substring(text.indexOf('/') + 1);
+        return task.name();
     }
 
     @Override
     public int task() {
-        return id.task();
+        return task.index();
     }
 
     @Override
@@ -105,17 +91,17 @@ final class AttemptContext implements WorkerContext {
 
     @Override
     public Map<String, String> settings() {
-        return code.submission().settings();
+        return job.settings();
     }
 
     @Override
     public <K, V> RecordReader<K, V> read(Input<K, V> side) throws IOException {
-        return SideInputs.read(side, settings(), storages::of, this::progress);
+        return SideInputs.read(side, settings(), job.storages(), this::progress);
     }
 
     @Override
     public Path file(String name) {
-        return code.sideFile(name).orElseGet(() -> WorkerContext.super.file(name));
+        return job.files().containsKey(name) ? job.files().get(name) : WorkerContext.super.file(name);
     }
 
     @Override
@@ -125,7 +111,7 @@ final class AttemptContext implements WorkerContext {
         requireOwnThread(); // the emitter serves the thread that makes it
         // User code may call this for every record.
         return (Emitter<K, V>) named.computeIfAbsent(
-                name, asked -> new CheckedEmitter<>(attempt, outputs.named(asked), AttemptTimer.Work.WRITING));
+                name, asked -> new CheckedEmitter<>(attempt, host.named(asked), AttemptTimer.Work.WRITING));
     }
 
     @Override
@@ -135,22 +121,22 @@ final class AttemptContext implements WorkerContext {
 
     @Override
     public int attemptNumber() {
-        return id.attempt();
+        return task.attempt();
     }
 
     @Override
     public long memoryShare() {
-        return memoryShare;
+        return job.memory().equalShare();
     }
 
     @Override
     public Path jobDirectory() throws IOException {
-        return Files.createDirectories(directory).toAbsolutePath();
+        return Files.createDirectories(job.scratch()).toAbsolutePath();
     }
 
     @Override
     public <T extends Closeable> T ofJob(Class<T> type, Opener<T> opener) throws IOException, InterruptedException {
-        return code.shared(type, opener, this::progress);
+        return job.shared().get(type, opener, this::progress);
     }
 
     @Override
@@ -161,7 +147,7 @@ final class AttemptContext implements WorkerContext {
     @Override
     public void report(double fraction, Map<String, Long> interim) {
         if (CounterLimits.allow(interim.keySet())) {
-            attempt.report(new Report.Progress(id, fraction > 0 ? Math.min(1, fraction) : 0, interim));
+            attempt.reportNow(fraction > 0 ? Math.min(1, fraction) : 0, interim);
         }
     }
 
@@ -205,6 +191,13 @@ final class AttemptContext implements WorkerContext {
     Map<String, Long> counts() {
         Map<String, Long> counts = new TreeMap<>();
         counters.forEach((name, counter) -> counts.put(name, counter.value()));
+        return counts;
+    }
+
+    /** The same without those to which nothing was added. */
+    Map<String, Long> usedCounts() {
+        Map<String, Long> counts = counts();
+        counts.keySet().removeIf(name -> !counters.get(name).used);
         return counts;
     }
 }

@@ -1,4 +1,4 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import io.rondo.api.Emitter;
 import io.rondo.base.error.ErrorKind;
@@ -23,8 +23,8 @@ import java.util.function.Supplier;
  * <p>The first failure to write a record stays, and all later records are refused, since a part of it may have been
  * written. Each failure fails the attempt even if user code caught it.
  */
-final class CheckedEmitter<K, V> implements Emitter<K, V> {
-    private final RunningAttempt attempt;
+public final class CheckedEmitter<K, V> implements Emitter<K, V> {
+    private final AttemptState attempt;
     private final Emitter<K, V> out;
     private final AttemptTimer.Work work;
     private final Thread thread = Thread.currentThread();
@@ -41,12 +41,12 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
      *
      * @param work the kind of work that a sampled record's time counts as
      */
-    CheckedEmitter(RunningAttempt attempt, Emitter<K, V> out, AttemptTimer.Work work) {
+    public CheckedEmitter(AttemptState attempt, Emitter<K, V> out, AttemptTimer.Work work) {
         this(attempt, out, work, false);
     }
 
     /** @param anyThread whether other threads may emit too, because the caller lets only one do so at a time */
-    CheckedEmitter(RunningAttempt attempt, Emitter<K, V> out, AttemptTimer.Work work, boolean anyThread) {
+    CheckedEmitter(AttemptState attempt, Emitter<K, V> out, AttemptTimer.Work work, boolean anyThread) {
         this.anyThread = anyThread;
         this.attempt = attempt;
         this.work = work;
@@ -69,7 +69,7 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
                 out.emit(key, value);
             }
         } catch (Throwable e) { // some languages throw checked exceptions here
-            fail(failure(key instanceof EncodedKey encoded ? encoded.decode() : key, value, e));
+            fail(failure(attempt, key instanceof EncodedKey encoded ? encoded.decode() : key, value, e));
         }
         writing = false;
         records++;
@@ -89,7 +89,7 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
                 try {
                     writer.write(components, rows, count);
                 } catch (Throwable e) {
-                    fail(isEngineFailure(e) ? e : notSerialisable(declared(types.keys()), declared(types.values()), e));
+                    fail(isEngineFailure(e) ? e : notSerialisable(attempt, declared(types.keys()), declared(types.values()), e));
                 } finally {
                     attempt.timer().switchTo(before);
                 }
@@ -105,8 +105,8 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
     }
 
     /** What to report of an exception while a record was written. */
-    static Throwable failure(Object key, Object value, Throwable e) {
-        return isEngineFailure(e) ? e : notSerialisable(kind(key), kind(value), e);
+    static Throwable failure(AttemptState attempt, Object key, Object value, Throwable e) {
+        return isEngineFailure(e) ? e : notSerialisable(attempt, kind(key), kind(value), e);
     }
 
     /** Whether to report the exception as it is, and not as a fault of the record. */
@@ -141,12 +141,12 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
         check();
     }
 
-    private static RondoException notSerialisable(String key, String value, Throwable e) {
+    private static RondoException notSerialisable(AttemptState attempt, String key, String value, Throwable e) {
         return new RondoException(
                 ErrorKind.USER,
                 "not-serialisable",
                 "A record that was emitted cannot be written: its key is " + key + ", its value " + value + ". "
-                        + FailureReports.describe(e),
+                        + attempt.describe(e),
                 e);
     }
 
@@ -163,7 +163,7 @@ final class CheckedEmitter<K, V> implements Emitter<K, V> {
     }
 
     /** Throws the first failure, if there is one. */
-    void check() {
+    public void check() {
         attempt.checkThreads();
         Throwable first = failure;
         if (first instanceof Error error) {

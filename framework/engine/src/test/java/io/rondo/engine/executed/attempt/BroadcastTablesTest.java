@@ -1,4 +1,4 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;

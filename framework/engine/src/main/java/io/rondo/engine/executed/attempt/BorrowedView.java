@@ -1,4 +1,4 @@
-package io.rondo.engine.executed.local;
+package io.rondo.engine.executed.attempt;
 
 import io.rondo.api.codec.ByteView;
 import java.util.Arrays;
@@ -31,11 +31,11 @@ public final class BorrowedView<T> {
     }
 
     /** The values of a group, each of which is valid until the next is asked for. */
-    static final class Values<V> implements Iterable<V> {
+    public static final class Values<V> implements Iterable<V> {
         private final Iterable<V> all;
         private BorrowedView<V> last = of(null);
 
-        Values(Iterable<V> all) {
+        public Values(Iterable<V> all) {
             this.all = all;
         }
 
@@ -58,7 +58,8 @@ public final class BorrowedView<T> {
             };
         }
 
-        void end() {
+        /** Ends the time of use of the last value. */
+        public void end() {
             last.end();
         }
     }

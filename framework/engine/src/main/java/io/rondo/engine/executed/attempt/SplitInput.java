@@ -1,14 +1,14 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.executed.io.SplitReader;
 import io.rondo.engine.executed.operator.BatchSource;
 import io.rondo.engine.executed.operator.SourceOperator;
@@ -18,27 +18,28 @@ import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
-import io.rondo.jobmaster.client.protocol.AttemptRun;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.Map;
+import java.util.function.Function;
 
 /** The input of a map task: the records of its split. */
 final class SplitInput implements TaskInput {
     private final TaskAttempt task;
-    private final RunningAttempt attempt;
+    private final AttemptState attempt;
     private final SplitReader reader;
     private final int inputNumber;
+    private final boolean overwritesViews;
     private long records;
     private long files;
 
-    SplitInput(TaskAttempt task, JobPlan plan, InputSplit split, Storages storages) {
+    SplitInput(TaskAttempt task, JobPlan plan, InputSplit split, Function<String, Storage> storages) {
         InputPlan<?, ?> input = plan.inputs().get(split.input());
         this.task = task;
         this.attempt = task.attempt();
         this.reader = SplitReader.of(task.passesViews() ? input.asViews().orElseThrow() : input, split, slice -> {
-            task.context().setPosition(slice.uri(), slice.start());
+            task.ownContext().setPosition(slice.uri(), slice.start());
             files += slice.start() == 0 ? 1 : 0;
             AttemptTimer.Work before = attempt.timer().switchTo(AttemptTimer.Work.READING);
             InputFile file = open(storages, slice);
@@ -46,13 +47,14 @@ final class SplitInput implements TaskInput {
             return new TimedInputFile(file, attempt.timer());
         });
         this.inputNumber = split.input();
+        this.overwritesViews = task.overwritesViews();
         attempt.position().reading(input, reader);
     }
 
     /** The submitter has listed the file, so a worker that lacks it is not at fault. */
-    private static InputFile open(Storages storages, FileSlice slice) throws IOException {
+    private static InputFile open(Function<String, Storage> storages, FileSlice slice) throws IOException {
         try {
-            return storages.of(slice.uri()).open(slice);
+            return storages.apply(slice.uri()).open(slice);
         } catch (NoSuchFileException | AccessDeniedException e) {
             if (!slice.uri().startsWith("file:")) {
                 throw e;
@@ -86,7 +88,7 @@ final class SplitInput implements TaskInput {
 
     /** Returns false at the end. A method that is called often is compiled much sooner than one long loop. */
     private boolean feedSome(SourceOperator first) throws Exception {
-        AttemptContext context = task.context();
+        AttemptContext context = task.ownContext();
         for (int i = 0; i < AttemptTimer.SAMPLE; i++) {
             if (first.hasEnough() || !next()) {
                 return false;
@@ -95,13 +97,23 @@ final class SplitInput implements TaskInput {
             try {
                 Object key = reader.key();
                 attempt.position().read(key);
-                first.emit(key, reader.value());
+                if (overwritesViews) {
+                    lend(first, BorrowedView.of(key), BorrowedView.of(reader.value()));
+                } else {
+                    first.emit(key, reader.value());
+                }
             } catch (Exception | Error e) {
                 throw task.failure(e);
             }
             records++;
         }
         return true;
+    }
+
+    private static void lend(SourceOperator first, BorrowedView<?> key, BorrowedView<?> value) {
+        first.emit(key.value(), value.value());
+        key.end();
+        value.end();
     }
 
     private void feedBatches(SourceOperator first) throws Exception {
@@ -111,7 +123,7 @@ final class SplitInput implements TaskInput {
             WatchedBatches batches = new WatchedBatches(slice, attempt.timer());
             source.begin(batches, reader.input());
             for (int count; (count = batches.nextBatch(rows)) >= 0; ) {
-                task.context().setPosition(reader.input(), reader.offset());
+                task.ownContext().setPosition(reader.input(), reader.offset());
                 try {
                     source.accept(rows, count);
                 } catch (Exception | Error e) {
@@ -160,7 +172,7 @@ final class SplitInput implements TaskInput {
                     CounterNames.WINDOWS_1252_ROWS, guessed.values().stream().reduce(0L, Long::sum));
         }
         if (files > 0) {
-            counters.put(AttemptRun.INPUT_FILES, files);
+            counters.put(CounterNames.INPUT_FILES, files);
         }
     }
 }

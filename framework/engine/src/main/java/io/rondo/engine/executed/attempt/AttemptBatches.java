@@ -1,4 +1,4 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.operator.BatchHost;
@@ -12,7 +12,7 @@ import java.util.Map;
 /** What an attempt gives its steps that work on batches, and what these have counted. For one thread. */
 final class AttemptBatches implements BatchHost {
     private final TaskAttempt task;
-    private final RunningAttempt attempt;
+    private final AttemptState attempt;
     private final ShuffleInputs shuffles;
     private final BroadcastTables tables;
 
@@ -44,7 +44,7 @@ final class AttemptBatches implements BatchHost {
 
     @Override
     public Throwable unwritable(Object key, Object value, Throwable e) {
-        return CheckedEmitter.failure(key, value, e);
+        return CheckedEmitter.failure(attempt, key, value, e);
     }
 
     @Override

@@ -1,27 +1,31 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import java.util.concurrent.CancellationException;
 
 /** Marks the exceptions that the user's code throws. */
-final class UserCode {
+public final class UserCode {
     private UserCode() {}
 
     /** A call of the user's mapper or reducer. */
-    interface Call {
+    public interface Call {
         void run() throws Exception;
     }
 
     /** Wraps an exception that the user's code threw. */
-    static final class Failed extends Exception {
+    public static final class Failed extends Exception {
         private static final long serialVersionUID = 1L;
 
-        Failed(Throwable cause) {
+        public Failed(Throwable cause) {
             super(null, cause); // null, since a message would be made by the cause's toString, which may fail
         }
     }
 
-    /** @param check throws an earlier failure of the engine, which the user's code may have caught or wrapped */
-    static void call(Call check, Call call) throws Exception {
+    /**
+     * Calls the user's code, and wraps what it throws.
+     *
+     * @param check throws an earlier failure of the engine, which the user's code may have caught or wrapped
+     */
+    public static void call(Call check, Call call) throws Exception {
         try {
             call.run();
         } catch (Exception | Error e) {

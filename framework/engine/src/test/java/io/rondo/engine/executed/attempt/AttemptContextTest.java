@@ -1,18 +1,14 @@
-package io.rondo.worker.attempt;
+package io.rondo.engine.executed.attempt;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.StageKind;
 import org.junit.jupiter.api.Test;
 
 /** Limits of counters: the master keeps them for each task and writes them to its journal. */
 class AttemptContextTest {
-    private final AttemptId id = new AttemptId("j1-1", StageKind.MAP.stage(), 3, 0);
-    private final AttemptContext context =
-            new AttemptContext(new RunningAttempt(id, report -> {}), null, null, null, null, 0);
+    private final AttemptContext context = new AttemptContext(new AttemptState(), null, null, null);
 
     @Test
     void theSameNameGivesTheSameCounter() {

@@ -1,0 +1,111 @@
+package io.rondo.engine.executed.attempt;
+
+import io.rondo.base.error.RondoException;
+import io.rondo.engine.executed.io.InputPosition;
+import io.rondo.engine.executed.resources.AttemptTimer;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Where an attempt is, how it spends its time, and whether it may go on. An engine that shows attempts to people extends
+ * it. For the attempt's thread, unless a method says otherwise.
+ */
+public class AttemptState {
+    /** The highest progress of an attempt that still fetches its partition. */
+    public static final double FETCHING = 0.4;
+
+    private final InputPosition position = new InputPosition();
+    private final AttemptTimer timer = new AttemptTimer();
+    private volatile boolean cancelled;
+    /** The first refusal of a call by another thread than the attempt's. */
+    private volatile RondoException misuse;
+
+    private volatile LongSupplier read = () -> 0;
+    /** Not volatile, since it changes for every record; other threads may read an old value. */
+    private long steps;
+
+    /**
+     * Where in its input the attempt is. Any thread may read it; it is exact only while the attempt's thread stands
+     * still.
+     */
+    public final InputPosition position() {
+        return position;
+    }
+
+    public final AttemptTimer timer() {
+        return timer;
+    }
+
+    /** Cancels the attempt; its results are ignored from now on. Repeatable, and for any thread. */
+    public void cancel() {
+        cancelled = true;
+    }
+
+    /** For any thread. */
+    public final boolean cancelled() {
+        return cancelled;
+    }
+
+    /**
+     * Throws if the attempt was cancelled, or another thread did what only the attempt's may do. Called whenever user
+     * code emits, so that code which ignores interrupts ends too.
+     */
+    public final void checkCancelled() {
+        steps++;
+        if (cancelled) {
+            throw new CancellationException("the attempt was cancelled");
+        }
+        checkThreads();
+    }
+
+    /** Throws the refusal of a call by another thread, if there was one, even if that thread caught it. */
+    final void checkThreads() {
+        if (misuse != null) {
+            throw misuse;
+        }
+    }
+
+    /**
+     * Refuses a call by another thread than the attempt's, and fails the attempt at its next step.
+     *
+     * @param did what the thread did, as a clause
+     */
+    final void refuseThread(String code, String did) {
+        RondoException refused = RondoException.user(
+                code,
+                "The thread " + Thread.currentThread().getName() + " " + did
+                        + ", and only the task's own may do that. Let other threads hand their results to it.");
+        if (misuse == null) {
+            misuse = refused;
+        }
+        throw refused;
+    }
+
+    /** A number that grows as long as the attempt does something. For any thread. */
+    public final long steps() {
+        return steps + position.changes() + read.getAsLong();
+    }
+
+    /**
+     * Counts the records that the attempt reads as steps too, since it may stay within one group for long. Other
+     * threads may read an old value.
+     */
+    final void reads(LongSupplier records) {
+        read = records;
+    }
+
+    /** Called often, with the part of the work that is done. Throws as {@link #checkCancelled} does. */
+    protected void reportProgress(double fraction, Supplier<Map<String, Long>> counters) {
+        checkCancelled();
+    }
+
+    /** Takes the progress of a task that reads and counts by itself, on any thread. */
+    protected void reportNow(double fraction, Map<String, Long> counters) {}
+
+    /** An exception of the user's code, as a message quotes it. */
+    protected String describe(Throwable failure) {
+        return failure.getClass().getName();
+    }
+}

@@ -1,0 +1,352 @@
+package io.rondo.engine.executed.attempt;
+
+import io.rondo.api.Emitter;
+import io.rondo.api.TaskContext;
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
+import io.rondo.base.log.Warnings;
+import io.rondo.engine.data.batch.BatchWriter;
+import io.rondo.engine.data.shuffle.LookupTable;
+import io.rondo.engine.executed.io.InputPosition;
+import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.executed.operator.TaskHost;
+import io.rondo.engine.executed.resources.AttemptTimer.Work;
+import io.rondo.engine.executed.resources.DataSettings;
+import io.rondo.engine.executed.shuffle.MapOutputBuilder;
+import io.rondo.engine.executed.shuffle.Partition;
+import io.rondo.engine.executed.table.Scatter;
+import io.rondo.engine.executed.task.Driver;
+import io.rondo.engine.planned.io.RecordLimits;
+import io.rondo.engine.planned.physical.PlanNode;
+import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.planned.physical.Stage;
+import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.recorded.CountedWarnings;
+import io.rondo.engine.recorded.FailedAt;
+import io.rondo.engine.recorded.InputSplit;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.JoinType;
+import io.rondo.plan.format.RecordLimit;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a task of any stage: gives its input to its operators, and their results to its {@link AttemptHost}. An engine
+ * makes it, calls {@link #run}, and closes it in any case, all on one thread.
+ */
+public final class TaskAttempt implements TaskHost, Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskAttempt.class);
+
+    private final AttemptState attempt;
+    private final AttemptTask task;
+    private final AttemptJob job;
+    private final AttemptHost host;
+    private final StageGraph graph;
+    private final Stage stage;
+    private final PlanNode head;
+    private final ShuffleInputs shuffles;
+    private final AttemptContext context;
+    private final AttemptBatches batches;
+    private final RecordLimit.Use limit;
+    private final Warnings.Watch warnings;
+    private final List<CheckedEmitter<Object, Object>> sent = new ArrayList<>();
+    private final List<CheckedEmitter<Object, Object>> written = new ArrayList<>();
+    private final Map<Integer, CheckedEmitter<Object, Object>> emitterOfOutput = new HashMap<>();
+    private final Map<String, Long> countedBySteps = new HashMap<>();
+    private TaskInput input;
+    private byte[] chosen;
+    private MapOutputBuilder mapOutput;
+
+    /** What an engine does after the last record: it keeps the map output, prepares the files, and {@linkplain #conclude concludes}. */
+    @FunctionalInterface
+    public interface Ending<R> {
+        R after(MapOutputBuilder output) throws IOException;
+    }
+
+    public TaskAttempt(AttemptState attempt, AttemptTask task, AttemptJob job, AttemptHost host) {
+        this.attempt = attempt;
+        this.task = task;
+        this.job = job;
+        this.host = host;
+        this.graph = task.graph();
+        this.stage = task.stage();
+        this.head = graph.head(stage, task.index());
+        this.shuffles = new ShuffleInputs(this, graph, stage, host);
+        this.context = new AttemptContext(attempt, task, job, host);
+        this.batches = new AttemptBatches(this, shuffles, job.shared().tables());
+        boolean fails = Settings.ofJob(SettingKey.FAIL_ON_WARNING, job.settings()).flag(SettingKey.FAIL_ON_WARNING);
+        this.limit = RecordLimits.use(job.settings());
+        this.warnings = Warnings.watch(fails);
+    }
+
+    /**
+     * Runs the task, and returns the result of its ending.
+     *
+     * @throws UserCode.Failed with what a function of the program has thrown
+     */
+    public <R> R run(Ending<R> ending) throws Exception {
+        input = openInput();
+        host.awaitTurn();
+        boolean sorts = stage.sends().stream().anyMatch(Shuffle::presorted);
+        mapOutput = new MapOutputBuilder(plan(), stage.sends(), settings(sorts), host.outputMemory());
+        try (MapOutputBuilder output = mapOutput;
+                Driver driver = new Driver(graph, stage, task.index(), this)) {
+            host.running(driver);
+            UserCode.call(this::check, driver::open);
+            input.feed(driver.source());
+            attempt.position().clear();
+            UserCode.call(this::checkAfterSteps, driver::finish);
+            if (LOG.isDebugEnabled()) {
+                LOG.debug("{}/{}: rows of its operators: {}", job.id(), task.name(), driver.rows());
+            }
+            context.check();
+            return ending.after(output);
+        }
+    }
+
+    /** Adds the task's warnings to its otherwise complete counters. Throws if the attempt must not succeed after all. */
+    public void conclude(Map<String, Long> counters) {
+        warnings.check(CountedWarnings.of(counters));
+        CountedWarnings.count(warnings.given(), counters);
+        attempt.checkThreads(); // a thread that a mapper has left behind may have emitted late
+    }
+
+    /** Tells the attempt's position what is worth finding out only after a function has failed. */
+    public void describeFailure(Throwable failure) {
+        InputPosition position = attempt.position();
+        FailedAt.in(failure).ifPresent(where -> position.describedBy(() -> where));
+        if (graph.plan().steps().stream()
+                .anyMatch(step -> step.action() instanceof Action.Join join
+                        && (join.type() == JoinType.LEFT || join.type() == JoinType.FULL))) {
+            position.joinsOuter();
+        }
+        if (input instanceof SplitInput) {
+            InputSplit split = split();
+            position.findRow(
+                    graph.plan().inputs().get(split.input()),
+                    split,
+                    slice -> job.storages().apply(slice.uri()).open(slice),
+                    attempt::checkCancelled);
+        }
+    }
+
+    private TaskInput openInput() throws IOException, InterruptedException {
+        if (stage.kind() != Stage.Kind.MAP) {
+            Shuffle shuffle = graph.physical().shuffle(head.shuffle());
+            return shuffle.format(plan()).isRaw()
+                    ? new RawPartitionInput(this, shuffle, shuffles)
+                    : new PartitionInput(this, shuffle, head.operator(), shuffles);
+        }
+        return new SplitInput(this, graph.plan(), split(), job.storages());
+    }
+
+    private InputSplit split() {
+        return job.splits().get(graph.split(stage, task.index()));
+    }
+
+    /** The choice that a planning task has made. */
+    public byte[] chosen() {
+        return chosen;
+    }
+
+    /** The records that the steps have left for shuffles. */
+    public long sentRecords() {
+        return records(sent) + batches.offered();
+    }
+
+    /** The records that the steps have written to their outputs. */
+    public long writtenRecords() {
+        return records(written);
+    }
+
+    private static long records(List<CheckedEmitter<Object, Object>> emitters) {
+        return emitters.stream().mapToLong(CheckedEmitter::records).sum();
+    }
+
+    /** The exception to throw when an operator has thrown one: an earlier failure of the engine comes first. */
+    Exception failure(Throwable e) throws IOException {
+        checkAfterSteps();
+        return UserCode.failure(e);
+    }
+
+    /** If the steps have failed, the cursor still stands at the row. */
+    private void checkAfterSteps() throws IOException {
+        attempt.position().keepCursor();
+        check();
+    }
+
+    /** Throws an earlier failure to read or write a record, even if user code caught it. */
+    void check() throws IOException {
+        shuffles.check();
+        mapOutput.check();
+        sent.forEach(CheckedEmitter::check);
+        written.forEach(CheckedEmitter::check);
+    }
+
+    AttemptState attempt() {
+        return attempt;
+    }
+
+    int index() {
+        return task.index();
+    }
+
+    JobPlan plan() {
+        return graph.plan();
+    }
+
+    @Override
+    public boolean passesViews() {
+        return head.operator().leavesViews();
+    }
+
+    /** Views that the plan has put in place of other types reach no function of the program. */
+    boolean overwritesViews() {
+        return host.overwritesViews() && !passesViews();
+    }
+
+    /** The timer's counters. */
+    public Map<String, Long> times() {
+        Map<String, Long> counters = new TreeMap<>();
+        attempt.timer().count(stage.kind() == Stage.Kind.MAP ? "map" : "reduce", counters);
+        return counters;
+    }
+
+    /** The counters to which the program or its steps have added, without the engine's measurements. */
+    public Map<String, Long> countedByProgram() {
+        Map<String, Long> counters = context.usedCounts();
+        counters.putAll(countedBySteps);
+        return counters;
+    }
+
+    /** A copy of all counters so far. */
+    public Map<String, Long> counters() {
+        Map<String, Long> counters = context.counts();
+        counters.putAll(times());
+        counters.putAll(countedBySteps);
+        input.count(counters);
+        batches.countInput(counters);
+        return counters;
+    }
+
+    @Override
+    public void reserve(long bytes) {
+        host.memory().need(bytes);
+    }
+
+    /** @param sorts whether to take the least memory of a sort now, before segments take all that there is */
+    DataSettings settings(boolean sorts) {
+        long least = job.memory().equalShare() / 4;
+        host.memory().need(sorts ? least : 0);
+        return new DataSettings(least, job.scratch(), host.memory(), attempt.timer(), attempt::checkCancelled);
+    }
+
+    @Override
+    public Map<String, Path> files() {
+        return job.files();
+    }
+
+    @Override
+    public TaskContext context() {
+        return context;
+    }
+
+    AttemptContext ownContext() {
+        return context;
+    }
+
+    @Override
+    public Scatter.Buckets send(Shuffle shuffle) {
+        return mapOutput.buckets(shuffle);
+    }
+
+    @Override
+    public Emitter<Object, Object> guard(Shuffle shuffle, Emitter<Object, Object> encoding) {
+        sent.add(new CheckedEmitter<>(
+                attempt, encoding, Work.SORTING, shuffle.format(plan()).isRaw()));
+        return sent.get(sent.size() - 1);
+    }
+
+    @Override
+    public Emitter<Object, Object> write(int output) throws IOException {
+        written.add(new CheckedEmitter<>(attempt, host.open(output), Work.WRITING));
+        emitterOfOutput.put(output, written.get(written.size() - 1));
+        return written.get(written.size() - 1);
+    }
+
+    @Override
+    public Optional<BatchWriter> batches(int output) {
+        return host.batches(output).map(writer -> {
+            CheckedEmitter<Object, Object> emitter = emitterOfOutput.get(output);
+            return emitter.batches(writer, graph.plan().outputs().get(output).types());
+        });
+    }
+
+    @Override
+    public Partition partition(Shuffle shuffle) throws IOException, InterruptedException {
+        DataSettings settings = settings(!shuffle.isReadInChunks());
+        return shuffles.open(shuffles.partition(shuffle), shuffle, settings);
+    }
+
+    @Override
+    public LookupTable table(Shuffle shuffle) throws Exception {
+        return job.shared().tables().get(shuffle.id(), LookupTable.class, threads -> load(shuffle), attempt::checkCancelled);
+    }
+
+    private LookupTable load(Shuffle shuffle) throws Exception {
+        try {
+            return shuffles.table(shuffle, LookupLimit.bytes());
+        } catch (LookupTable.TooLarge | OutOfMemoryError e) {
+            throw LookupLimit.refusal(graph.senders(shuffle).stream().map(host::label).toList(), job.memoryAdvice());
+        }
+    }
+
+    @Override
+    public BatchHost batchHost() {
+        return batches;
+    }
+
+    @Override
+    public void chose(byte[] choice) {
+        chosen = choice;
+    }
+
+    @Override
+    public byte[] choice(Stage planning) {
+        return host.choice(planning);
+    }
+
+    @Override
+    public Path scratch() throws IOException {
+        return Files.createDirectories(job.scratch());
+    }
+
+    @Override
+    public void count(String counter, long amount) {
+        countedBySteps.merge(counter, amount, Long::sum);
+    }
+
+    @Override
+    public void failedAt(Object key) {
+        attempt.position().failedAt(key);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (limit;
+                warnings) {
+            shuffles.close();
+        }
+    }
+}
