@@ -25,6 +25,12 @@ public record InputSplit(int input, List<FileSlice> slices, Optional<EncodedSpli
                 : slices.stream().mapToLong(FileSlice::length).sum();
     }
 
+    /** The URI of the file that all its records come from. Empty if it has several files or none. */
+    public Optional<String> onlyFile() {
+        List<String> files = slices.stream().map(FileSlice::uri).distinct().limit(2).toList();
+        return files.size() == 1 ? Optional.of(files.get(0)) : Optional.empty();
+    }
+
     /** The hosts on which it is best read. Of several slices, only the first is considered. */
     public List<String> hosts() {
         return slices.isEmpty()

@@ -10,6 +10,7 @@ import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.engine.recorded.CounterLimits;
 import io.rondo.engine.recorded.CounterNames;
+import io.rondo.engine.recorded.InputSplit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,11 @@ final class AttemptContext implements WorkerContext {
     private final AttemptHost host;
     private final Map<String, Count> counters = new TreeMap<>();
     private final Map<String, CheckedEmitter<?, ?>> named = new TreeMap<>();
+
+    /** Null before the first record of a split that is not one file's. */
     private String input = "";
+
+    private boolean askedEarly;
     private long inputOffset;
     private final Thread thread = Thread.currentThread();
 
@@ -165,6 +170,17 @@ final class AttemptContext implements WorkerContext {
         named.values().forEach(CheckedEmitter::check);
     }
 
+    /** Names the file of a split before its first record, if it has only one. */
+    void willRead(InputSplit split) {
+        boolean isEmpty = split.slices().isEmpty() && split.ofSource().isEmpty();
+        input = isEmpty ? "" : split.onlyFile().orElse(null);
+    }
+
+    /** Whether {@link #input} was asked for when it had no answer. */
+    boolean wasAskedEarly() {
+        return askedEarly;
+    }
+
     void setPosition(String uri, long offset) {
         input = uri;
         inputOffset = offset;
@@ -173,6 +189,10 @@ final class AttemptContext implements WorkerContext {
 
     @Override
     public String input() {
+        if (input == null) {
+            askedEarly = true;
+            return "";
+        }
         return isAtRowOfFile() ? (String) attempt.position().cursor().place() : input;
     }
 

@@ -49,6 +49,7 @@ final class SplitInput implements TaskInput {
         this.inputNumber = split.input();
         this.overwritesViews = task.overwritesViews();
         attempt.position().reading(input, reader);
+        task.ownContext().willRead(split);
     }
 
     /** The submitter has listed the file, so a worker that lacks it is not at fault. */

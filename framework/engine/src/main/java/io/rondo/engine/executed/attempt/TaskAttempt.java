@@ -21,7 +21,9 @@ import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.recorded.CountedNotices;
 import io.rondo.engine.recorded.CountedWarnings;
+import io.rondo.engine.recorded.CounterLimits;
 import io.rondo.engine.recorded.FailedAt;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.graph.Action;
@@ -115,9 +117,13 @@ public final class TaskAttempt implements TaskHost, Closeable {
         }
     }
 
-    /** Adds the task's warnings to its otherwise complete counters. Throws if the attempt must not succeed after all. */
+    /** Adds the task's warnings and notices to its otherwise complete counters. Throws if the attempt must not succeed after all. */
     public void conclude(Map<String, Long> counters) {
         warnings.check(CountedWarnings.of(counters));
+        if (context.wasAskedEarly() && CounterLimits.roomOfEngine(counters.keySet()) > 0) {
+            counters.put(CountedNotices.EARLY_INPUT, 1L);
+        }
+        CountedNotices.of(counters).forEach(Warnings::notice);
         CountedWarnings.count(warnings.given(), counters);
         attempt.checkThreads(); // a thread that a mapper has left behind may have emitted late
     }

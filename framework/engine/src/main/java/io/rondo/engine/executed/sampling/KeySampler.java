@@ -108,6 +108,7 @@ public final class KeySampler {
             MapTask task = tasks.get((int) ((long) i * tasks.size() / chosen));
             InputSplit split = ordered.get(graph.split(task.stage, task.index));
             try (Driver driver = new Driver(graph, task.stage, task.index, host)) {
+                context.at(split.onlyFile().orElse(""), 0);
                 driver.open();
                 read(
                         SplitReader.of(

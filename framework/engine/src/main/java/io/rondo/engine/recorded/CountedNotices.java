@@ -1,0 +1,20 @@
+package io.rondo.engine.recorded;
+
+import java.util.List;
+import java.util.Map;
+
+/** The notices that tasks give through counters, so that they reach the submitter from any machine. None fails a job. */
+public final class CountedNotices {
+    /** The counter of the tasks that were asked for their input before their first record, and had no single answer. */
+    public static final String EARLY_INPUT = "rondo.early-input-tasks";
+
+    private CountedNotices() {}
+
+    /** The notices among the counters of a task or a job. */
+    public static List<String> of(Map<String, Long> counters) {
+        return counters.containsKey(EARLY_INPUT)
+                ? List.of("context.input() was empty in setup, since the task reads several files or a source."
+                        + " Call it in map, where it names the input of each record.")
+                : List.of();
+    }
+}
