@@ -13,7 +13,7 @@
 
   <artifactId>rondo-testing</artifactId>
   <name>rondo-testing</name>
-  <description>Drivers with which the authors of jobs test mappers and reducers.</description>
+  <description>Drivers with which the authors of jobs test mappers, reducers and whole jobs.</description>
 
   <dependencies>
     <dependency>

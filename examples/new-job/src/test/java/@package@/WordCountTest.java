@@ -2,8 +2,8 @@ package @package@;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.rondo.api.local.LocalJobRunner;
 import io.rondo.api.local.TestJob;
+import io.rondo.testing.driver.JobDriver;
 import io.rondo.testing.driver.MapDriver;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,10 +25,11 @@ class WordCountTest {
                 .verify();
     }
 
+    /** The driver also runs the job with several splits and reducers, and fails if that changes a row. */
     @Test
     void wordsAreCounted() throws Exception {
-        Path input = Files.writeString(directory.resolve("in.txt"), "a b a\n");
+        Path input = Files.writeString(directory.resolve("in.txt"), "a b a\nb c\nc a\n");
         TestJob job = TestJob.of(WordCount.class, input, directory.resolve("out"));
-        assertEquals("a\t2\nb\t1\n", LocalJobRunner.run(job).text("main"));
+        assertEquals("a\t3\nb\t2\nc\t2\n", JobDriver.verify(job).text("main"));
     }
 }

@@ -295,7 +295,7 @@ class FailureReportsTest {
                 () -> main.emit("after", 1),
                 () -> named.emit("after", 1),
                 () -> attempt.reportProgress(0.5, Map::of),
-                () -> new AttemptContext(attempt, null, null, null, null, 0).progress())) {
+                () -> new AttemptContext(attempt, null, null, null).progress())) {
             RondoException told = assertThrows(RondoException.class, next);
             assertEquals("emitted-elsewhere", told.code());
             assertTrue(report(told).message().contains("(Helper.java:"), told::toString);

@@ -13,9 +13,11 @@ import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
 /**
- * Runs a program in the calling thread, with its results in memory, for unit tests. Inputs are found, outputs refused
- * and part files named and written as on a cluster. A byte view is overwritten as soon as it is no longer valid, so
+ * Runs a program in the calling thread, with its results in memory, for unit tests. Inputs are found, outputs refused,
+ * tasks run, and part files named and written as on a cluster. A byte view is overwritten as soon as it is no longer valid, so
  * that code that keeps one too long shows at once.
+ *
+ * <p>A small input makes one task of each kind. {@code JobDriver} of {@code rondo-testing} also runs a job with several.
  *
  * <p>Paths are local files. Sinks are written and committed for real. An incremental input is read whole, and its position is neither read nor written. The artifact {@code rondo-minicluster} must be on
  * the class path.

@@ -189,7 +189,8 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
             Code code,
             StepTypes types,
             Object functions) {
-        return reduce(verb, reducer, code, types, functions, Form.OPAQUE);
+        GroupSteps groups = input.plan().leavesOutCombiners() ? with(grouping.withoutCombiner()) : this;
+        return groups.reduce(verb, reducer, code, types, functions, Form.OPAQUE);
     }
 
     private Form formOf(Aggregation aggregation) {

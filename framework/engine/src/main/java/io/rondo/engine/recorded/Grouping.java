@@ -93,6 +93,10 @@ record Grouping(
         return new Grouping(combiner, partitioner, totalOrder, reducers, components, order, between);
     }
 
+    Grouping withoutCombiner() {
+        return new Grouping(null, partitioner, totalOrder, reducers, components, order, split);
+    }
+
     Grouping ofWholeKeys() {
         return new Grouping(combiner, partitioner, totalOrder, reducers, List.of(), order, split);
     }

@@ -125,6 +125,10 @@ final class PlanRecorder implements Plan {
                 key, any -> settings.containsKey(key) ? settings.get(key) : finder.apply(settings));
     }
 
+    boolean leavesOutCombiners() {
+        return settings.containsKey(JobPlan.WITHOUT_COMBINERS);
+    }
+
     void forgetName() {
         name = Optional.empty();
     }

@@ -36,7 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Files of the local file system, scheme {@code file}. A file's identity is a {@link LocalIdentity}. */
-public final class LocalStorage implements OutputStorage {
+public class LocalStorage implements OutputStorage {
     private static final long BLOCK = 64L << 20;
     /** The longest file name in bytes, on all common file systems. */
     private static final int MAX_NAME = 255;

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** The attempt as user code sees it. For one thread. */
-final class AttemptContext implements WorkerContext {
+public final class AttemptContext implements WorkerContext {
     private final AttemptState attempt;
     private final AttemptTask task;
     private final AttemptJob job;
@@ -35,7 +35,7 @@ final class AttemptContext implements WorkerContext {
     private long inputOffset;
     private final Thread thread = Thread.currentThread();
 
-    AttemptContext(AttemptState attempt, AttemptTask task, AttemptJob job, AttemptHost host) {
+    public AttemptContext(AttemptState attempt, AttemptTask task, AttemptJob job, AttemptHost host) {
         this.attempt = attempt;
         this.task = task;
         this.job = job;

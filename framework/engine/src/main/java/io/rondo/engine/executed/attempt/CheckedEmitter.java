@@ -76,7 +76,7 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
     }
 
     /** Takes batches for the place to which this emitter writes, with the same checks, count and first failure. */
-    BatchWriter batches(BatchWriter writer, StepTypes types) {
+    public BatchWriter batches(BatchWriter writer, StepTypes types) {
         return new BatchWriter() {
             @Override
             public void write(Column[] components, int[] rows, int count) {
@@ -174,7 +174,7 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
         }
     }
 
-    long records() {
+    public long records() {
         return records;
     }
 }

@@ -39,7 +39,7 @@ final class SplitInput implements TaskInput {
         this.task = task;
         this.attempt = task.attempt();
         this.reader = SplitReader.of(task.passesViews() ? input.asViews().orElseThrow() : input, split, slice -> {
-            task.ownContext().setPosition(slice.uri(), slice.start());
+            task.context().setPosition(slice.uri(), slice.start());
             files += slice.start() == 0 ? 1 : 0;
             AttemptTimer.Work before = attempt.timer().switchTo(AttemptTimer.Work.READING);
             InputFile file = open(storages, slice);
@@ -49,7 +49,7 @@ final class SplitInput implements TaskInput {
         this.inputNumber = split.input();
         this.overwritesViews = task.overwritesViews();
         attempt.position().reading(input, reader);
-        task.ownContext().willRead(split);
+        task.context().willRead(split);
     }
 
     /** The submitter has listed the file, so a worker that lacks it is not at fault. */
@@ -89,7 +89,7 @@ final class SplitInput implements TaskInput {
 
     /** Returns false at the end. A method that is called often is compiled much sooner than one long loop. */
     private boolean feedSome(SourceOperator first) throws Exception {
-        AttemptContext context = task.ownContext();
+        AttemptContext context = task.context();
         for (int i = 0; i < AttemptTimer.SAMPLE; i++) {
             if (first.hasEnough() || !next()) {
                 return false;
@@ -124,7 +124,7 @@ final class SplitInput implements TaskInput {
             WatchedBatches batches = new WatchedBatches(slice, attempt.timer());
             source.begin(batches, reader.input());
             for (int count; (count = batches.nextBatch(rows)) >= 0; ) {
-                task.ownContext().setPosition(reader.input(), reader.offset());
+                task.context().setPosition(reader.input(), reader.offset());
                 try {
                     source.accept(rows, count);
                 } catch (Exception | Error e) {

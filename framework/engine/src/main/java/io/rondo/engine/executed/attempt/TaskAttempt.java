@@ -1,7 +1,6 @@
 package io.rondo.engine.executed.attempt;
 
 import io.rondo.api.Emitter;
-import io.rondo.api.TaskContext;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.log.Warnings;
@@ -264,11 +263,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
     }
 
     @Override
-    public TaskContext context() {
-        return context;
-    }
-
-    AttemptContext ownContext() {
+    public AttemptContext context() {
         return context;
     }
 

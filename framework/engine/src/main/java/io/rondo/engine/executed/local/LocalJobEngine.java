@@ -26,11 +26,11 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Plans a job as for a cluster, and runs its tasks one after the other. */
 public final class LocalJobEngine implements LocalEngine {
-    private final LocalStorage files = new LocalStorage();
-
     @Override
     public Program newProgram(Class<? extends Program> type) {
         return Plans.program(type);
@@ -49,27 +49,39 @@ public final class LocalJobEngine implements LocalEngine {
 
     @Override
     public Outcome run(Job job) throws Exception {
+        return withRun(job, UnaryOperator.identity(), new LocalStorage(), LocalRun::run);
+    }
+
+    /**
+     * Plans a job, and gives its run to a function.
+     *
+     * @param change makes the request that is planned of the job's own
+     * @param files the storage of local files
+     */
+    static <R> R withRun(Job job, UnaryOperator<JobRequest> change, Storage files, Function1<LocalRun, R> use)
+            throws Exception {
+        Function<String, Storage> storages = uri -> storage(uri, files);
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[0], Thread.currentThread().getContextClassLoader())) {
-            JobRequest request = JobRequest.of(
+            JobRequest request = change.apply(JobRequest.of(
                     new LoadedProgram(job.program().get(), loader),
                     job.arguments(),
                     job.files(),
                     job.settings(),
                     Settings.of(Map.of()),
-                    job.overwrite() ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS);
-            JobPlanner planner = new JobPlanner(
-                    this::storage, new PathResolution(true), KeySampler::withRanges, job.checksOutputs());
+                    job.overwrite() ? SaveMode.OVERWRITE : SaveMode.ERROR_IF_EXISTS));
+            JobPlanner planner =
+                    new JobPlanner(storages, new PathResolution(true), KeySampler::withRanges, job.checksOutputs());
             RecordLimit.Use limit = RecordLimits.use(request.settings());
             try (limit;
                     HeldResources held = new HeldResources();
-                    LocalRun run = new LocalRun(job, held.collect(() -> planner.plan(request, output -> {})), this::storage)) {
-                return run.run();
+                    LocalRun run = new LocalRun(job, held.collect(() -> planner.plan(request, output -> {})), storages)) {
+                return use.apply(run);
             }
         }
     }
 
-    private Storage storage(String uri) {
+    private static Storage storage(String uri, Storage files) {
         if (uri.startsWith("file:")) {
             return files;
         }

@@ -32,6 +32,7 @@ import io.rondo.engine.planned.stage.JobLimits;
 import io.rondo.engine.recorded.FailedAt;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.engine.recorded.graph.OutputPlan;
 import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.spi.LocalEngine;
 import java.io.ByteArrayOutputStream;
@@ -75,6 +76,11 @@ final class LocalRun implements AutoCloseable {
 
     private final BitSet skipped = new BitSet();
 
+    /** Takes the records that a run writes. */
+    interface Witness {
+        void saw(OutputPlan<?, ?> output, Object key, Object value);
+    }
+
     LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages) {
         this.job = job;
         this.planned = planned;
@@ -92,30 +98,59 @@ final class LocalRun implements AutoCloseable {
                 resources.add(new SharedObjects()));
     }
 
+    JobPlanner.PlannedJob planned() {
+        return planned;
+    }
+
     /** Runs and commits the job. Exceptions of the user's code pass unchanged but for a {@link FailedAt}. */
     LocalEngine.Outcome run() throws Exception {
+        withSinks(sinks -> {
+            runTasks(0, null);
+            sinks.prepare(receipts);
+            sinks.publish();
+        });
+        return new LocalEngine.Outcome(files, counters);
+    }
+
+    /**
+     * Runs the job, and aborts it after its last task.
+     *
+     * @param lostAttempts how many attempts of each task run before the one that counts
+     */
+    void rehearse(int lostAttempts, Witness witness) throws Exception {
+        withSinks(sinks -> runTasks(lostAttempts, witness));
+    }
+
+    private interface Work {
+        void run(DirectCommit sinks) throws Exception;
+    }
+
+    private void withSinks(Work work) throws Exception {
         JobStorages.Use storages = JobStorages.use(common.storages());
         try (storages;
                 DirectCommit sinks = new DirectCommit(planned.plan(), name)) {
             sinks.reserve();
-            runTasks();
-            sinks.prepare(receipts);
-            sinks.publish();
+            work.run(sinks);
         } catch (ConnectorFailure e) {
             throw e.getCause() instanceof ConnectorRefusal refusal ? refusal.asIllegalPlan() : (Exception) e.getCause();
         }
-        return new LocalEngine.Outcome(files, counters);
     }
 
-    private void runTasks() throws Exception {
+    private void runTasks(int lostAttempts, Witness witness) throws Exception {
         for (Stage stage : planned.graph().stages()) {
             for (int task = 0; task < stage.tasks() && !skipped.get(stage.index()); task++) {
-                JobPlan plan = Plans.define(job.program().get(), job.arguments(), planned.settings());
-                JobPlanner.requireSame(planned.plan().fingerprint(), plan);
-                StageGraph graph = new StageGraph(plan, planned.graph().physical());
-                new LocalAttempt(new AttemptTask(graph, stage, task, 0)).run();
+                for (int lost = 0; lost < lostAttempts; lost++) {
+                    new LocalAttempt(defined(stage, task, lost), null).run(false);
+                }
+                new LocalAttempt(defined(stage, task, lostAttempts), witness).run(true);
             }
         }
+    }
+
+    private AttemptTask defined(Stage stage, int task, int attempt) {
+        JobPlan plan = Plans.define(job.program().get(), job.arguments(), planned.settings());
+        JobPlanner.requireSame(planned.plan().fingerprint(), plan);
+        return new AttemptTask(new StageGraph(plan, planned.graph().physical()), stage, task, attempt);
     }
 
     /** What a test gets in place of a task's failure: the program's own exception, if there is one. */
@@ -138,20 +173,25 @@ final class LocalRun implements AutoCloseable {
         private final WorkerMemory.Share memory = common.memory().open();
         private final TaskOutputs outputs;
 
-        LocalAttempt(AttemptTask task) {
+        /** Null if nobody looks at the records. */
+        private final Witness witness;
+
+        LocalAttempt(AttemptTask task, Witness witness) {
             this.task = task;
+            this.witness = witness;
             this.outputs = new TaskOutputs(task.graph(), task.stage(), task.index(), this);
         }
 
-        void run() throws Exception {
+        void run(boolean counts) throws Exception {
             AttemptState state = new AttemptState();
             try (memory;
                     TaskAttempt attempt = new TaskAttempt(state, task, common, this);
                     outputs) {
                 try {
-                    mapOutputs
-                            .computeIfAbsent(task.stage().index(), first -> new ArrayList<>())
-                            .add(attempt.run(output -> finish(attempt, output)));
+                    MapOutputBuilder.Finished output = attempt.run(builder -> finish(attempt, builder));
+                    if (counts) {
+                        keep(attempt, output);
+                    }
                 } catch (UserCode.Failed | RuntimeException | Error e) {
                     Throwable thrown = forTests(e);
                     if (!(thrown instanceof UnreadableInput)) { // which names its row
@@ -170,12 +210,18 @@ final class LocalRun implements AutoCloseable {
             MapOutputBuilder.Finished finished = resources.add(output.finish());
             receipts.add(outputs.prepare());
             attempt.conclude(attempt.counters());
+            return finished;
+        }
+
+        private void keep(TaskAttempt attempt, MapOutputBuilder.Finished output) {
+            mapOutputs
+                    .computeIfAbsent(task.stage().index(), first -> new ArrayList<>())
+                    .add(output);
             attempt.countedByProgram().forEach((counter, value) -> counters.merge(counter, value, Long::sum));
             if (task.stage().kind() == Stage.Kind.PLAN) {
                 choices.put(task.stage().index(), attempt.chosen());
                 task.graph().skipped(task.stage(), attempt.chosen()).forEach(needless -> skipped.set(needless.index()));
             }
-            return finished;
         }
 
         @Override
@@ -207,17 +253,31 @@ final class LocalRun implements AutoCloseable {
 
         @Override
         public Emitter<Object, Object> open(int output) throws IOException {
-            return outputs.open(output);
+            return witnessed(planned.plan().outputs().get(output), outputs.open(output));
         }
 
         @Override
         public Optional<BatchWriter> batches(int output) {
-            return outputs.batches(output);
+            return witness == null ? outputs.batches(output) : Optional.empty();
         }
 
         @Override
         public Emitter<Object, Object> named(String output) {
-            return outputs.named(output);
+            OutputPlan<?, ?> plan = planned.plan().outputs().stream()
+                    .filter(each -> each.name().equals(output))
+                    .findFirst()
+                    .orElseThrow(() -> OutputPlan.unknown(output));
+            return witnessed(plan, outputs.named(output));
+        }
+
+        private Emitter<Object, Object> witnessed(OutputPlan<?, ?> output, Emitter<Object, Object> out) {
+            if (witness == null) {
+                return out;
+            }
+            return (key, value) -> {
+                out.emit(key, value);
+                witness.saw(output, key, value);
+            };
         }
 
         @Override

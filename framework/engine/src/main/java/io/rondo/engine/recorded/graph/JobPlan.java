@@ -39,6 +39,9 @@ public record JobPlan(
     /** The setting of a job that is refused if it could append the rows of a recovered run again. */
     public static final String APPENDS_ONCE = "rondo.appends-once";
 
+    /** The setting of a test's run in which reducers get their values as the mappers have emitted them. */
+    public static final String WITHOUT_COMBINERS = "rondo.without-combiners";
+
     public JobPlan {
         inputs = List.copyOf(inputs);
         steps = List.copyOf(steps);
