@@ -155,11 +155,13 @@ final class LocalRun implements AutoCloseable {
 
     /** What a test gets in place of a task's failure: the program's own exception, if there is one. */
     private static Throwable forTests(Throwable failure) {
-        String code = failure instanceof RondoException refusal ? refusal.code() : "";
-        if (failure instanceof UserCode.Failed || code.equals("not-serialisable")) {
-            return failure.getCause();
+        if (failure instanceof RondoException refusal && MISUSES.contains(refusal.code())) {
+            return new IllegalStateException(refusal.getMessage(), refusal);
         }
-        return MISUSES.contains(code) ? new IllegalStateException(failure.getMessage(), failure) : failure;
+        Throwable thrown = failure instanceof UserCode.Failed ? failure.getCause() : failure;
+        return thrown instanceof RondoException refusal && refusal.code().equals("not-serialisable")
+                ? refusal.getCause()
+                : thrown;
     }
 
     @Override
