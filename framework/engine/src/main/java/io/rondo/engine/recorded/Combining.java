@@ -22,8 +22,11 @@ import java.util.function.Supplier;
 /**
  * Makes the mappers of a step in which a reducer is the combiner. It is a step of its own and not the fold of the
  * shuffle, since a reducer needs the key and may emit any number of records.
+ *
+ * @param leftOut whether the records only pass through, as in a test's run without combiners
  */
-public record Combining(Supplier<Reducer<Object, Object, Object, Object>> reducer, DataType keys, DataType values)
+record Combining(
+        Supplier<Reducer<Object, Object, Object, Object>> reducer, DataType keys, DataType values, boolean leftOut)
         implements Supplier<Mapper<Object, Object, Object, Object>> {
     /** It does not follow the heap, so that a task that runs again emits the same records. */
     private static final int MAX_BYTES = 8 << 20;
@@ -33,6 +36,9 @@ public record Combining(Supplier<Reducer<Object, Object, Object, Object>> reduce
 
     @Override
     public Mapper<Object, Object, Object, Object> get() {
+        if (leftOut) {
+            return (key, value, out) -> out.emit(key, value);
+        }
         return new Table(reducer.get(), Codecs.shuffleKey(keys), new Delimited<>(Codecs.value(values)));
     }
 

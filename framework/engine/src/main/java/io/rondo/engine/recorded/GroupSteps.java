@@ -55,7 +55,8 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
         boolean folded = last instanceof LastShuffle.ByKey earlier
                 && earlier.grouping().combiner() != null;
         GroupSteps groups = folded ? this : merged();
-        Action each = new Action.Each(new Combining(reducer, input.keyType(), input.valueType()), Code.USER);
+        boolean leftOut = input.plan().leavesOutCombiners();
+        Action each = new Action.Each(new Combining(reducer, input.keyType(), input.valueType(), leftOut), Code.USER);
         return new GroupSteps(
                 groups.input.calling("combine", name).then("combine", each, input.types(), given),
                 null,

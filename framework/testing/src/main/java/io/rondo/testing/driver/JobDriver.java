@@ -30,7 +30,7 @@ public final class JobDriver {
 
     private static final String SPLITS = "A mapper takes its task for the whole input: it skips a header by a flag, numbers"
             + " its records, or emits a result from cleanup. A header is the line at offset 0, and a step that must see all"
-            + " records can be declared sequential(). Or else a fold depends on how its values are paired, as a mean does.";
+            + " records can be declared sequential(). Or else a combiner or a fold depends on how its values are paired, as a mean does.";
 
     private static final String REDUCERS = "A reducer takes its task for all keys: it emits a best value or a total from"
             + " cleanup, or numbers its keys. Each reducer gets only some keys, and perhaps none. Give that step"

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -188,6 +189,37 @@ class JobDriverTest {
         assertBegins("MeanOfMeans writes other rows to main without its combiner.\n  expected: north → 0.46", message);
         assertTrue(message.contains("found:    north → 0.32"), message);
         assertTrue(message.contains("Likely cause: The combiner"), message);
+    }
+
+    static final class MeanAsCombiner extends OfSales {
+        @Override
+        Dataset<?, ?> steps(Dataset<String, Double> sales, Plan plan) {
+            return sales.combine(Mean.class).reduce(Mean.class);
+        }
+    }
+
+    static final class CountAsCombiner extends OfSales {
+        static final class Count implements Reducer<String, Double, String, Double> {
+            @Override
+            public void reduce(String shop, Iterable<Double> amounts, Emitter<String, Double> out) {
+                double count = 0;
+                for (Iterator<Double> each = amounts.iterator(); each.hasNext(); each.next()) {
+                    count++;
+                }
+                out.emit(shop, count);
+            }
+        }
+
+        @Override
+        Dataset<?, ?> steps(Dataset<String, Double> sales, Plan plan) {
+            return sales.combine(Count.class).reduce(Count.class);
+        }
+    }
+
+    @Test
+    void aReducerThatCannotBeTheCombinerIsFound() {
+        assertTrue(failure(CountAsCombiner.class).contains("Likely cause: The combiner"));
+        assertTrue(failure(MeanAsCombiner.class).contains("a combiner or a fold depends on how its values are paired"));
     }
 
     @Test
