@@ -8,6 +8,7 @@ import io.rondo.base.text.Json;
 import io.rondo.client.engine.ClusterEngine;
 import io.rondo.command.Actions;
 import io.rondo.command.ExitCode;
+import io.rondo.engine.recorded.CountedNotices;
 import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobDetails;
@@ -243,6 +244,7 @@ final class JobsCommand extends ClusterCommand {
     private ExitCode end(JobStatus end, JobClient jobs, boolean json) {
         List<OutputTarget> outputs = jobs.show(end.job()).submission().outputs();
         CountedWarnings.of(end.counters()).forEach(Warnings::give);
+        CountedNotices.of(end.counters()).forEach(Warnings::notice);
         print(json ? JobJson.job(end, outputs) : JobReport.ending(end, outputs));
         return JobReport.exitCode(end);
     }

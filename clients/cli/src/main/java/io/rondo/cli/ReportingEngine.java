@@ -9,6 +9,7 @@ import io.rondo.client.engine.ForwardingEngine;
 import io.rondo.client.engine.IdleRuns;
 import io.rondo.client.engine.TemporaryDirectory;
 import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.recorded.CountedNotices;
 import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -112,6 +113,7 @@ final class ReportingEngine extends ForwardingEngine {
             running.remove(status.job());
             ended.add(new Ended(status, job.outputs()));
             CountedWarnings.of(status.counters()).forEach(Warnings::give);
+            CountedNotices.of(status.counters()).forEach(Warnings::notice);
             if (onCluster && status.state() == JobState.SUCCEEDED) {
                 master().ifPresent(jobs -> ShownTables.print(jobs, status));
             }
