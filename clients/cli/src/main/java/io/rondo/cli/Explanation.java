@@ -74,7 +74,8 @@ final class Explanation {
             String name = graph.plan().name();
             return Printout.done(
                     ControlCharacters.escaped(name) + " has "
-                            + Quantities.count(graph.stages().size(), "stage") + ".\n" + report.text() + state.text() + columns.text()
+                            + Quantities.count(graph.stages().size(), "stage") + ".\n" + report.text() + state.text()
+                            + columns.text()
                             + skips.text()
                             + text(job.news()),
                     new JsonObject()

@@ -152,7 +152,10 @@ final class ProgressDisplay {
 
     private static void bar(StringBuilder text, StageProgress stage, int width) {
         int full = percent(stage) * width / 100;
-        text.append('[').append("#".repeat(full)).append(".".repeat(width - full)).append("] ");
+        text.append('[')
+                .append("#".repeat(full))
+                .append(".".repeat(width - full))
+                .append("] ");
         text.append(stage.done()).append('/').append(stage.tasks());
     }
 

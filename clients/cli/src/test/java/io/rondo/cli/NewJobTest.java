@@ -80,7 +80,9 @@ class NewJobTest {
 
     @Test
     void onlyTheArchiveServesTheReleaseWhichMavenKeepsForEver() throws Exception {
-        assertEquals(List.of("0.1.0-SNAPSHOT", "0.4.0-SNAPSHOT", "0.5.0-SNAPSHOT", "7.0"), names(repository("archive", "classes")));
+        assertEquals(
+                List.of("0.1.0-SNAPSHOT", "0.4.0-SNAPSHOT", "0.5.0-SNAPSHOT", "7.0"),
+                names(repository("archive", "classes")));
         Path ofClone = repository("clone", "classes");
         assertEquals(List.of("0.1.0-SNAPSHOT", "0.4.0-SNAPSHOT", "0.5.0-SNAPSHOT", "7.0-SNAPSHOT"), names(ofClone));
         assertEquals(

@@ -55,7 +55,8 @@ class ShownStagesTest {
     void theProgressOfSeveralStagesNamesThoseThatRun() {
         assertEquals("j1-1 running: 1/3 stages, reduce2 50%\n", shown(false, SEVERAL, SEVERAL));
         assertEquals(
-                "\r\u001b[K\u001b[?7lj1-1 running  1/3 stages  reduce2 [############............] 1/2\u001b[?7h", shown(true, SEVERAL));
+                "\r\u001b[K\u001b[?7lj1-1 running  1/3 stages  reduce2 [############............] 1/2\u001b[?7h",
+                shown(true, SEVERAL));
     }
 
     private static String visible(int columns, JobStatus status) {

@@ -52,7 +52,8 @@ class CopyIntoTargetTest extends ReadDatabases {
 
     private List<String> columnsOf(String table) throws Exception {
         return postgres("SELECT format_type(atttypid, atttypmod) || CASE WHEN attnotnull THEN '!' ELSE '' END"
-                + " FROM pg_attribute WHERE attrelid = '" + table + "'::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum");
+                + " FROM pg_attribute WHERE attrelid = '" + table
+                + "'::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum");
     }
 
     @Test
@@ -67,8 +68,15 @@ class CopyIntoTargetTest extends ReadDatabases {
         load(0, header + "1,0b0e8c1e-7c1f-4c53-9a53-1f1f1f1f1f1f,,7,2024-01-31T10:00+02:00,1.50,0.1,yes,[1]\n", into);
         assertEquals(
                 List.of("7.00 1706688000 1.50 0.1 t [1]"),
-                postgres("SELECT concat_ws(' ', bonus, extract(epoch FROM seen)::bigint, code, share, paid, extra) FROM staff"));
-        for (String row : List.of("2,,,N/A,,a,,,", "2,,,5 kg,,a,,,", "2,,,1.234,,a,,,", "2,,,,,longer,,,", "2,,,,,,,,", "3000000000,,,,,a,,,")) {
+                postgres(
+                        "SELECT concat_ws(' ', bonus, extract(epoch FROM seen)::bigint, code, share, paid, extra) FROM staff"));
+        for (String row : List.of(
+                "2,,,N/A,,a,,,",
+                "2,,,5 kg,,a,,,",
+                "2,,,1.234,,a,,,",
+                "2,,,,,longer,,,",
+                "2,,,,,,,,",
+                "3000000000,,,,,a,,,")) {
             load(0, header + "4,,,2.5,,b,,,\n" + row + "\n", into + " --overwrite --rejects @bad" + row.hashCode());
             assertEquals(List.of("4 2.50"), postgres("SELECT id || ' ' || bonus FROM staff"), row);
         }
@@ -113,7 +121,9 @@ class CopyIntoTargetTest extends ReadDatabases {
             copy(0, from + " --overwrite");
             assertEquals(
                     List.of("1,10.5,2,a", "2,30.0,,1.50", "id,amount,discount,code"),
-                    Files.readAllLines(directory.resolve("all.csv")).stream().sorted().toList());
+                    Files.readAllLines(directory.resolve("all.csv")).stream()
+                            .sorted()
+                            .toList());
         }
     }
 
@@ -126,7 +136,9 @@ class CopyIntoTargetTest extends ReadDatabases {
                 1,0.5,12345678901234567.891,123456789012345678901234,true,0b0e8c1e-7c1f-4c53-9a53-1f1f1f1f1f1f,31/03/2024,2024-01-31T10:00:00Z,2024-01-31T10:00:00,10:00:01,a,
                 """;
         for (String into : List.of(databases.url(kind) + " --as again --append", "@again --append")) {
-            assertEquals(load(0, csv, into).at("/tables/0/columns"), load(0, csv, into).at("/tables/0/columns"));
+            assertEquals(
+                    load(0, csv, into).at("/tables/0/columns"),
+                    load(0, csv, into).at("/tables/0/columns"));
         }
     }
 

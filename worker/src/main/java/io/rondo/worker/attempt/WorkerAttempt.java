@@ -91,7 +91,8 @@ final class WorkerAttempt implements AttemptHost {
                 if (hasPositions() && id.task() == 0) {
                     PositionWriter.write(code, services.storages(), outputs);
                 }
-                return task.run(output -> stage.kind() == Stage.Kind.PLAN ? planned(task.chosen()) : finish(task, output));
+                return task.run(
+                        output -> stage.kind() == Stage.Kind.PLAN ? planned(task.chosen()) : finish(task, output));
             } catch (IOException e) {
                 throw cause(e);
             } catch (UserCode.Failed e) {

@@ -202,8 +202,8 @@ final class JobProcess {
     private void run(Assignment assignment, Running one) {
         one.thread = Thread.currentThread();
         one.attempt.measure();
-        Report end = one.log.during(() ->
-                attempts.run(assignment, this::code, one.attempt, begin.submission().taskTimeoutHere(), one.log::tail));
+        Report end = one.log.during(() -> attempts.run(
+                assignment, this::code, one.attempt, begin.submission().taskTimeoutHere(), one.log::tail));
         running.remove(one.attempt.id());
         send(new FromChild.Ended(end));
         if (end instanceof Report.Failed failed && failed.code().equals(ErrorCode.OUT_OF_MEMORY.text())) {

@@ -62,7 +62,8 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         this.memory = processes.memory(slots);
         this.slots = slots;
         this.outputs = outputs;
-        this.pool = new ProcessPool(scratch, processes.users(), processes.machine(), memory.total(), slots, Clock.SYSTEM);
+        this.pool =
+                new ProcessPool(scratch, processes.users(), processes.machine(), memory.total(), slots, Clock.SYSTEM);
         upkeep.scheduleWithFixedDelay(
                 RepeatedTask.loggingFailures(this::keepUp), CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
     }

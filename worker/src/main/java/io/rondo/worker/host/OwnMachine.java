@@ -63,8 +63,8 @@ public record OwnMachine(Path directory, List<String> options) {
     /** Warns if a job has made files in its working directory, since its author may look for them in this one. */
     void warnOfNewFiles(String job, Path working) {
         File[] made = working.toFile()
-                .listFiles(entry -> !entry.getName().startsWith(".")
-                        && !Files.isSymbolicLink(working.resolve(entry.getName())));
+                .listFiles(entry ->
+                        !entry.getName().startsWith(".") && !Files.isSymbolicLink(working.resolve(entry.getName())));
         if (made != null && made.length > 0) {
             LOG.warn(
                     "What {} has made at relative paths, such as {}, is removed with the job. To keep it, use an"

@@ -31,6 +31,11 @@ final class RelativePaths {
                 + " TaskContext.file."
                 + (machine.isPresent() ? " A minicluster with --threads runs tasks in its own directory." : "");
         return new Report.Failed(
-                failed.attempt(), failed.kind(), failed.code(), failed.message() + advice, failed.where(), failed.log());
+                failed.attempt(),
+                failed.kind(),
+                failed.code(),
+                failed.message() + advice,
+                failed.where(),
+                failed.log());
     }
 }

@@ -39,7 +39,9 @@ record SourceTables(CopyArguments given) {
     List<Table> find(Map<String, String> settings, Consumer<Note> notes) throws Exception {
         Optional<Tables> source = given.source();
         List<Table> tables = new ArrayList<>(
-                source.isPresent() ? source.get().describe(chosen(source.get().names())) : List.of(ofFiles(settings, notes)));
+                source.isPresent()
+                        ? source.get().describe(chosen(source.get().names()))
+                        : List.of(ofFiles(settings, notes)));
         if (!given.from().startsWith(Location.JDBC)
                 && (Location.isAddress(given.to()) || !FileTarget.of(given).keepsNanos())) {
             tables.replaceAll(table -> table.withSchema(Shapes.lossless(table.schema(), WITH_NANOS::contains)));

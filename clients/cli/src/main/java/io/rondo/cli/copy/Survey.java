@@ -16,8 +16,8 @@ import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Schema;
 import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
-import io.rondo.formats.table.Tables.Role;
 import io.rondo.formats.table.Tables;
+import io.rondo.formats.table.Tables.Role;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -113,13 +113,15 @@ public final class Survey {
         // Whoever names a table's key first, or with its table, has chosen it for that table.
         List<String> fallbacks = given.items("rising").stream().skip(1).toList();
         List<String> byKey = namesOf(mirrored.stream()
-                .filter(one -> one.table().key().containsAll(one.rising().stream().toList())
-                        && fallbacks.contains(one.rising().orElseThrow()))
+                .filter(one ->
+                        one.table().key().containsAll(one.rising().stream().toList())
+                                && fallbacks.contains(one.rising().orElseThrow()))
                 .toList());
         if (!byKey.isEmpty()) {
-            notices.add("An update does not raise a primary key, so the mirror gets only the new rows of "
-                    + String.join(", ", byKey)
-                    + ". To copy such a table whole in each run, leave its key out of --rising. If its rows never change, name the key as TABLE.COLUMN.");
+            notices.add(
+                    "An update does not raise a primary key, so the mirror gets only the new rows of "
+                            + String.join(", ", byKey)
+                            + ". To copy such a table whole in each run, leave its key out of --rising. If its rows never change, name the key as TABLE.COLUMN.");
         }
         return notices;
     }
@@ -189,7 +191,10 @@ public final class Survey {
         }
         Action action = transfer.action();
         var types = new TargetTypes(
-                columns.get(), source.declared(table), action.replaces() && given.to().startsWith(Location.ICEBERG), action.appends() && given.to().startsWith(Location.JDBC));
+                columns.get(),
+                source.declared(table),
+                action.replaces() && given.to().startsWith(Location.ICEBERG),
+                action.appends() && given.to().startsWith(Location.JDBC));
         Schema schema = types.applyTo(table.schema());
         schema.names().stream().filter(name -> types.columnOf(name).isPresent()).forEach(typed::add);
         if (action == Action.CREATE || action == Action.REPLACE) {
@@ -197,7 +202,8 @@ public final class Survey {
             if (changes.isEmpty()) {
                 action = action == Action.CREATE ? Action.FILL : Action.REPLACE_ROWS;
             } else {
-                Warnings.notice("The copy changes the table " + transfer.target() + ": " + String.join("; ", changes) + ".");
+                Warnings.notice(
+                        "The copy changes the table " + transfer.target() + ": " + String.join("; ", changes) + ".");
             }
         }
         return new Transfer(table.withSchema(schema), transfer.target(), action, transfer.rising());

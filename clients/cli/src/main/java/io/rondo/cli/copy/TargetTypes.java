@@ -4,7 +4,6 @@ import io.rondo.formats.shape.Shape;
 import io.rondo.formats.shape.Shape.Member;
 import io.rondo.formats.table.Schema;
 import io.rondo.formats.table.Shapes;
-import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -84,7 +83,9 @@ record TargetTypes(Schema target, Set<String> declared, boolean takesFractions, 
             return column;
         } else if (guess.type() == String.class) {
             boolean parses = takesText ? WITH_DATE.contains(wanted.type()) : wanted.type() != byte[].class;
-            return !parses ? column : new Member(column.name(), wanted, column.optional(), !OF_MANY_SPELLINGS.contains(wanted.type()));
+            return !parses
+                    ? column
+                    : new Member(column.name(), wanted, column.optional(), !OF_MANY_SPELLINGS.contains(wanted.type()));
         } else if (wanted.type() == String.class && guess.type() != UUID.class) {
             return new Member(column.name(), wanted, column.optional());
         } else if (isNumber(guess) && isNumber(wanted) && guess.type() != BigInteger.class) {

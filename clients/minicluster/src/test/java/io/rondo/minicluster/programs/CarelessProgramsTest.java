@@ -86,7 +86,8 @@ class CarelessProgramsTest {
                         case "flag" -> lines.map(AfterHeader.class);
                         case "sample" -> lines.map(Sample.class);
                         case "cleanup" -> lines.map(Longest.class);
-                        case "command" -> lines.pipe("tail -n +2").keyBy(line -> "result").map(line -> 1L);
+                        case "command" ->
+                            lines.pipe("tail -n +2").keyBy(line -> "result").map(line -> 1L);
                         default -> lines.keyBy(line -> "result").map(line -> (long) random.nextInt(100));
                     };
             values.fold(Long::sum).write(Text.values(args.get(2)));
@@ -98,7 +99,10 @@ class CarelessProgramsTest {
         return switch (program) {
             case "flag", "command" -> ROWS;
             case "cleanup" -> (ROWS + ",").length() + 1000;
-            default -> IntStream.rangeClosed(0, ROWS).mapToLong(line -> random.nextInt(100)).sum();
+            default ->
+                IntStream.rangeClosed(0, ROWS)
+                        .mapToLong(line -> random.nextInt(100))
+                        .sum();
         };
     }
 
@@ -107,9 +111,9 @@ class CarelessProgramsTest {
     void aCarelessProgramIsRightTwice(String program, MiniCluster cluster) throws Exception {
         for (int run = 0; run < 2; run++) {
             Path output = directory.resolve(program + run);
-            cluster.run(TestJob.of(Careless.class, program, directory.resolve("in.csv"), output).reducers(1));
-            assertEquals(
-                    List.of(Long.toString(expected(program))), Files.readAllLines(output.resolve("part-r-00000")));
+            cluster.run(TestJob.of(Careless.class, program, directory.resolve("in.csv"), output)
+                    .reducers(1));
+            assertEquals(List.of(Long.toString(expected(program))), Files.readAllLines(output.resolve("part-r-00000")));
         }
     }
 }

@@ -100,12 +100,14 @@ class MapperContractTest {
 
     @Test
     void aCombinerGetsMoreKeysThanItsTableHolds() throws Exception {
-        assertEquals(List.of(100_000L), LocalJobRunner.collect(plan -> plan.read(Range.of(300_000, 1))
-                .map((n, none, out) -> out.emit("k" + n % 100_000, 1L), String.class, Long.class)
-                .combine(Sum.class)
-                .reduce(Sum.class)
-                .groupBy(sum -> sum == 3)
-                .count()));
+        assertEquals(
+                List.of(100_000L),
+                LocalJobRunner.collect(plan -> plan.read(Range.of(300_000, 1))
+                        .map((n, none, out) -> out.emit("k" + n % 100_000, 1L), String.class, Long.class)
+                        .combine(Sum.class)
+                        .reduce(Sum.class)
+                        .groupBy(sum -> sum == 3)
+                        .count()));
     }
 
     /** Each of these methods has an overload that would fit a mapper or a reducer. */
@@ -185,8 +187,8 @@ class MapperContractTest {
             (words, resource) -> words.reduce(resource),
             (words, resource) -> words.byKey().sortedBy(n -> n).reduce(resource),
             (words, resource) -> words.fold(Long::sum).reduce(resource),
-            (words, resource) ->
-                    words.combine((Reducer<String, Long, String, Long>) resource).reduce(Sum.class));
+            (words, resource) -> words.combine((Reducer<String, Long, String, Long>) resource)
+                    .reduce(Sum.class));
 
     @Test
     void anInstanceIsClosedAfterAnyEnd() throws Exception {
@@ -199,7 +201,8 @@ class MapperContractTest {
             for (String failing : List.of("setup", "work", "cleanup")) {
                 List<String> calls = new CopyOnWriteArrayList<>();
                 assertRefused(
-                        failing + " has failed", () -> lines(plan -> use.of(words(plan), new Resource(calls, failing))));
+                        failing + " has failed",
+                        () -> lines(plan -> use.of(words(plan), new Resource(calls, failing))));
                 assertEquals(
                         failing.equals("cleanup") ? List.of("setup", "cleanup", "close") : List.of("setup", "close"),
                         calls);

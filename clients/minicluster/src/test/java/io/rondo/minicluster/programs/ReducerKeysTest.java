@@ -145,8 +145,10 @@ class ReducerKeysTest {
     @Test
     void aDeclaredListKeepsItsPartFile() throws Exception {
         assertEquals(
-                partFiles(keyed -> keyed.byKey().mapGroups(group -> group.iterator().next())),
-                partFiles(keyed -> keyed.reduce((key, all, out) -> out.emit(key, all.iterator().next()))));
+                partFiles(keyed ->
+                        keyed.byKey().mapGroups(group -> group.iterator().next())),
+                partFiles(keyed -> keyed.reduce(
+                        (key, all, out) -> out.emit(key, all.iterator().next()))));
     }
 
     private static List<List<String>> partFiles(Function<Dataset<Phrase, Integer>, Dataset<?, ?>> step)
@@ -156,7 +158,10 @@ class ReducerKeysTest {
                         plan.createDataset(numbers, Integer.class).keyBy(n -> phrase("w" + n, "x")))
                 .write(Text.values("out"));
         return LocalJobRunner.run(program, 3).files().get("main").values().stream()
-                .map(file -> new String(file, StandardCharsets.UTF_8).lines().sorted().toList())
+                .map(file -> new String(file, StandardCharsets.UTF_8)
+                        .lines()
+                        .sorted()
+                        .toList())
                 .toList();
     }
 
@@ -190,11 +195,15 @@ class ReducerKeysTest {
     @Test
     void halfOfASurrogatePairSurvivesAsKeyAndValue() throws Exception {
         List<String> halves = List.of("a\ud83d", "\ude00b", "\udc80", "\ud83d\ud83d\ude00");
-        assertEquals(List.of(true, true, true, true), LocalJobRunner.collect(plan -> plan.createDataset(
-                        List.of(0, 1, 2, 3), Integer.class)
-                .map((key, n, out) -> out.emit(halves.get(n), new Row(n, halves.get(n))), String.class, Row.class)
-                .sorted()
-                .mapWithKey((key, row) -> key.equals(halves.get(row.number)) && key.equals(row.note))));
+        assertEquals(
+                List.of(true, true, true, true),
+                LocalJobRunner.collect(plan -> plan.createDataset(List.of(0, 1, 2, 3), Integer.class)
+                        .map(
+                                (key, n, out) -> out.emit(halves.get(n), new Row(n, halves.get(n))),
+                                String.class,
+                                Row.class)
+                        .sorted()
+                        .mapWithKey((key, row) -> key.equals(halves.get(row.number)) && key.equals(row.note))));
     }
 
     @Test

@@ -88,6 +88,7 @@ class TaskBordersTest {
         final int number = MADE.incrementAndGet();
     }
 
+    @SuppressWarnings({"DateFormatConstant", "JavaUtilDate"}) // as a careless program has them
     static final class SharesFormat extends Words {
         private static final SimpleDateFormat YEAR = new SimpleDateFormat("yyyy", Locale.ROOT);
         private static final Set<String> STOP_WORDS = new HashSet<>(List.of("a"));
@@ -122,7 +123,12 @@ class TaskBordersTest {
         Program program = (plan, args) ->
                 steps.apply(plan.read(Text.lines(input.toString()))).write(Text.table("out"));
         JobRequest request = JobRequest.of(
-                new LoadedProgram(program, LoadedProgram.beside(getClass(), List.of())), List.of(), List.of(), settings, Settings.of(Map.of()), SaveMode.ERROR_IF_EXISTS);
+                new LoadedProgram(program, LoadedProgram.beside(getClass(), List.of())),
+                List.of(),
+                List.of(),
+                settings,
+                Settings.of(Map.of()),
+                SaveMode.ERROR_IF_EXISTS);
         List<String> notices = new CopyOnWriteArrayList<>();
         ProcessLog.divert(event -> event.level() == LogLevel.INFO && notices.add(event.message()));
         try {
@@ -160,12 +166,14 @@ class TaskBordersTest {
     void statelessCodeNeedsNoDeclaration() {
         assertFitted(lines -> lines.map(Words.class).reduce(Sum.class));
         assertFitted(lines -> lines.map(new Words(), String.class, Long.class));
-        assertFitted(lines -> lines.filter(line -> !line.isEmpty()).groupBy(String::length).count());
+        assertFitted(lines ->
+                lines.filter(line -> !line.isEmpty()).groupBy(String::length).count());
     }
 
     @Test
     void aDeclarationIsBelieved() {
-        assertFitted(lines -> lines.map(WithSetup.class).stateless().reduce(WithCleanup.class).stateless());
+        assertFitted(lines ->
+                lines.map(WithSetup.class).stateless().reduce(WithCleanup.class).stateless());
         assertFixed("declared perTask", lines -> lines.map(Words.class).perTask());
         Observed.assertRefused(
                 "both perTask and stateless",
@@ -181,7 +189,11 @@ class TaskBordersTest {
         assertFixed("NumbersItself.MADE", lines -> lines.map(NumbersItself.class));
         assertFixed("SharesFormat.", lines -> lines.map(SharesFormat.class));
         assertFixed("command", lines -> lines.pipe("tail -n +2"));
-        assertFixed("partitioner", lines -> lines.map(Words.class).partitionBy((word, all) -> all - 1).reduce(Sum.class));
+        assertFixed(
+                "partitioner",
+                lines -> lines.map(Words.class)
+                        .partitionBy((word, all) -> all - 1)
+                        .reduce(Sum.class));
         assertFixed("a captured Random", lines -> {
             Random random = new Random(42);
             return lines.filter(line -> random.nextBoolean());
@@ -191,7 +203,10 @@ class TaskBordersTest {
     @Test
     void aReducerWithStateIsNotMultipliedToFitMemory() {
         Map<String, String> small = Map.of("rondo.slots", "2", "rondo.worker-memory", "32m");
-        assertEquals(List.of(1, 2), plan(30, small, lines -> lines.map(Words.class).reduce(Sum.class)).tasks());
+        assertEquals(
+                List.of(1, 2),
+                plan(30, small, lines -> lines.map(Words.class).reduce(Sum.class))
+                        .tasks());
         assertEquals(
                 new Planned(List.of(1, 1), List.of("WithCleanup has a cleanup"), List.of()),
                 plan(30, small, lines -> lines.map(Words.class).reduce(WithCleanup.class)));
@@ -210,15 +225,20 @@ class TaskBordersTest {
 
     @Test
     void aStaticFieldThatMayChangeGetsANotice() {
-        List<String> notices = plan(1, slots(2), lines -> lines.map(SharesFormat.class)).notices();
+        List<String> notices =
+                plan(1, slots(2), lines -> lines.map(SharesFormat.class)).notices();
         assertEquals(1, notices.size(), notices::toString);
         assertTrue(notices.get(0).contains("uses the static field SharesFormat.YEAR. Tasks"), notices::toString);
-        assertEquals(List.of(), plan(1, slots(2), lines -> lines.map(SharesFormat.class).perTask()).notices());
+        assertEquals(
+                List.of(),
+                plan(1, slots(2), lines -> lines.map(SharesFormat.class).perTask())
+                        .notices());
     }
 
     @Test
     void aSplitSizeThatEqualsTheDefaultCounts() {
         Map<String, String> given = Map.of("rondo.slots", "32", "rondo.split-size", "64m");
-        assertEquals(List.of(3), plan(150, given, lines -> lines.map(Words.class)).tasks());
+        assertEquals(
+                List.of(3), plan(150, given, lines -> lines.map(Words.class)).tasks());
     }
 }

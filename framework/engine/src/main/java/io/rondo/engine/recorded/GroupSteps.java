@@ -52,8 +52,8 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
     GroupSteps combinedBy(Supplier<Reducer<Object, Object, Object, Object>> reducer, String name, Object given) {
         input.refusePositions("combine");
         // The fold of an earlier shuffle must see the records before the reducer does.
-        boolean folded = last instanceof LastShuffle.ByKey earlier
-                && earlier.grouping().combiner() != null;
+        boolean folded =
+                last instanceof LastShuffle.ByKey earlier && earlier.grouping().combiner() != null;
         GroupSteps groups = folded ? this : merged();
         boolean leftOut = input.plan().leavesOutCombiners();
         Action each = new Action.Each(new Combining(reducer, input.keyType(), input.valueType(), leftOut), Code.USER);
@@ -80,7 +80,8 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
     /** The format for a step that takes groups. The user's reducer gets their keys in the order of a sort. */
     private ShuffleFormat formatFor(Code code) {
         ShuffleFormat format = format();
-        if (!grouping.totalOrder() && (code == Code.USER || !grouping.components().isEmpty())) {
+        if (!grouping.totalOrder()
+                && (code == Code.USER || !grouping.components().isEmpty())) {
             IgnoredCode.inGroups(input.keyType());
         }
         return code != Code.USER
@@ -93,7 +94,8 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
 
     /** Whether the keys hold lists, which an earlier shuffle has left in another order than a sort's. */
     private boolean mustSortLists() {
-        return Codecs.withOrderedLists(input.keyType()).isPresent() && input.plan().isKnownToSubmitter(ORDERS_LISTS);
+        return Codecs.withOrderedLists(input.keyType()).isPresent()
+                && input.plan().isKnownToSubmitter(ORDERS_LISTS);
     }
 
     <K, V> Dataset<K, V> records(String verb) {
@@ -228,7 +230,12 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
                 ? reducer
                 : () -> new SortedGroupReducer(reducer.get(), grouping, input.valueType());
         return underSortKeys()
-                .then(verb, new Action.Gather(formatFor(code), Optional.of(adapted), code, form), types, functions, grouping)
+                .then(
+                        verb,
+                        new Action.Gather(formatFor(code), Optional.of(adapted), code, form),
+                        types,
+                        functions,
+                        grouping)
                 .with(keys);
     }
 

@@ -27,7 +27,8 @@ public record InputSplit(int input, List<FileSlice> slices, Optional<EncodedSpli
 
     /** The URI of the file that all its records come from. Empty if it has several files or none. */
     public Optional<String> onlyFile() {
-        List<String> files = slices.stream().map(FileSlice::uri).distinct().limit(2).toList();
+        List<String> files =
+                slices.stream().map(FileSlice::uri).distinct().limit(2).toList();
         return files.size() == 1 ? Optional.of(files.get(0)) : Optional.empty();
     }
 

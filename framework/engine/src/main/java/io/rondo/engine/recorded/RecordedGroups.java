@@ -124,7 +124,8 @@ final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> 
     }
 
     private Grouped<K, V> combined(Supplier<?> reducer, Class<?> type, Object given) {
-        return new RecordedGroups<>("combine", use().combinedBy(closedWithTask(reducer), CallSites.nameOf(type), given));
+        return new RecordedGroups<>(
+                "combine", use().combinedBy(closedWithTask(reducer), CallSites.nameOf(type), given));
     }
 
     @Override
@@ -282,7 +283,8 @@ final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> 
         return reduced(
                 () -> reducer,
                 reducer.getClass(),
-                Generics.emittedBy(reducer, Reducer.class, "reducer", "byKey().reduce(reducer, Key.class, Value.class)"),
+                Generics.emittedBy(
+                        reducer, Reducer.class, "reducer", "byKey().reduce(reducer, Key.class, Value.class)"),
                 reducer);
     }
 

@@ -48,11 +48,12 @@ final class StateDeclarations {
             }
         }
         if (!applies) {
-            throw new IllegalPlan(scope.method()
-                    + " applies to the step before it, and cannot apply to " + verb
-                    + (scope == StateScope.STATELESS
-                            ? ". Declare it right after a step that runs your code, such as map or reduce."
-                            : ". Keep the state in a step such as map or filter, and declare it right after that step."));
+            throw new IllegalPlan(
+                    scope.method()
+                            + " applies to the step before it, and cannot apply to " + verb
+                            + (scope == StateScope.STATELESS
+                                    ? ". Declare it right after a step that runs your code, such as map or reduce."
+                                    : ". Keep the state in a step such as map or filter, and declare it right after that step."));
         }
     }
 }

@@ -20,21 +20,25 @@ import java.util.concurrent.Callable;
  * }</pre>
  */
 public final class JobDriver {
-    private static final String REPEATED = "The result depends on something beside the input: a static field that changes,"
-            + " the clock, or random numbers without a seed. Keep state in the mapper's or reducer's own fields, and take"
-            + " the time from plan.startTime().";
+    private static final String REPEATED =
+            "The result depends on something beside the input: a static field that changes,"
+                    + " the clock, or random numbers without a seed. Keep state in the mapper's or reducer's own fields, and take"
+                    + " the time from plan.startTime().";
 
-    private static final String COMBINER = "The combiner changes the result, as a mean of means or a count of counts does."
-            + " Combine what can be added up, such as a sum with a count, and finish in the reducer. If the reducer relies"
-            + " on getting one value, write fold in place of combine.";
+    private static final String COMBINER =
+            "The combiner changes the result, as a mean of means or a count of counts does."
+                    + " Combine what can be added up, such as a sum with a count, and finish in the reducer. If the reducer relies"
+                    + " on getting one value, write fold in place of combine.";
 
-    private static final String SPLITS = "A mapper takes its task for the whole input: it skips a header by a flag, numbers"
-            + " its records, or emits a result from cleanup. A header is the line at offset 0, and a step that must see all"
-            + " records can be declared sequential(). Or else a combiner or a fold depends on how its values are paired, as a mean does.";
+    private static final String SPLITS =
+            "A mapper takes its task for the whole input: it skips a header by a flag, numbers"
+                    + " its records, or emits a result from cleanup. A header is the line at offset 0, and a step that must see all"
+                    + " records can be declared sequential(). Or else a combiner or a fold depends on how its values are paired, as a mean does.";
 
-    private static final String REDUCERS = "A reducer takes its task for all keys: it emits a best value or a total from"
-            + " cleanup, or numbers its keys. Each reducer gets only some keys, and perhaps none. Give that step"
-            + " reducers(1).";
+    private static final String REDUCERS =
+            "A reducer takes its task for all keys: it emits a best value or a total from"
+                    + " cleanup, or numbers its keys. Each reducer gets only some keys, and perhaps none. Give that step"
+                    + " reducers(1).";
 
     private JobDriver() {}
 
@@ -59,7 +63,12 @@ public final class JobDriver {
         compare(expected, runs::withRepeatedAttempts, name, "when its tasks run again", REPEATED);
         compare(expected, runs::withoutCombiners, name, "without its combiner", COMBINER);
         for (int pieces : List.of(2, 3, 32)) {
-            compare(expected, () -> runs.withSplits(pieces), name, "with up to " + pieces + " splits of each input", SPLITS);
+            compare(
+                    expected,
+                    () -> runs.withSplits(pieces),
+                    name,
+                    "with up to " + pieces + " splits of each input",
+                    SPLITS);
         }
         for (int count : List.of(2, 7)) {
             compare(expected, () -> runs.withReducers(count), name, "with " + count + " reducers", REDUCERS);
@@ -79,10 +88,11 @@ public final class JobDriver {
         outputs.addAll(found.rows().keySet());
         for (String output : outputs) {
             Optional<String> difference = RowComparison.firstDifference(
-                    expected.rows().getOrDefault(output, List.of()), found.rows().getOrDefault(output, List.of()));
+                    expected.rows().getOrDefault(output, List.of()),
+                    found.rows().getOrDefault(output, List.of()));
             if (difference.isPresent()) {
-                throw new AssertionError(program + " writes other rows to " + output + " " + way + ".\n" + difference.get()
-                        + "\nLikely cause: " + cause);
+                throw new AssertionError(program + " writes other rows to " + output + " " + way + ".\n"
+                        + difference.get() + "\nLikely cause: " + cause);
             }
         }
     }

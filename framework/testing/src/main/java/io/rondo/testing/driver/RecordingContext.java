@@ -26,7 +26,11 @@ final class RecordingContext implements TaskContext {
     }
 
     private RecordingContext(
-            String stage, Given given, TaskThread thread, Map<String, Long> counters, Map<String, List<Pair<Object, Object>>> outputs) {
+            String stage,
+            Given given,
+            TaskThread thread,
+            Map<String, Long> counters,
+            Map<String, List<Pair<Object, Object>>> outputs) {
         this.attempt = stage + "-00000-0";
         this.given = given;
         this.thread = thread;

@@ -68,13 +68,18 @@ final class RowComparison {
         Map<List<String>, Deque<Parts>> unmatched = new HashMap<>();
         for (int place = 0; place < found.size(); place++) {
             Parts parts = Parts.of(place, found.get(place));
-            unmatched.computeIfAbsent(parts.words(), words -> new ArrayDeque<>()).add(parts);
+            unmatched
+                    .computeIfAbsent(parts.words(), words -> new ArrayDeque<>())
+                    .add(parts);
         }
         List<Row> missing = new ArrayList<>();
         for (Row row : expected) {
             Parts parts = Parts.of(0, row);
             Deque<Parts> alike = unmatched.getOrDefault(parts.words(), new ArrayDeque<>());
-            alike.stream().filter(parts::hasFractionsOf).findFirst().ifPresentOrElse(alike::remove, () -> missing.add(row));
+            alike.stream()
+                    .filter(parts::hasFractionsOf)
+                    .findFirst()
+                    .ifPresentOrElse(alike::remove, () -> missing.add(row));
         }
         List<Row> extra = unmatched.values().stream()
                 .flatMap(Deque::stream)

@@ -54,7 +54,8 @@ class JobDriverTest {
     }
 
     private String failure(Class<? extends Program> program) {
-        return assertThrows(AssertionError.class, () -> JobDriver.verify(job(program))).getMessage();
+        return assertThrows(AssertionError.class, () -> JobDriver.verify(job(program)))
+                .getMessage();
     }
 
     private static void assertBegins(String expected, String message) {
@@ -153,7 +154,9 @@ class JobDriverTest {
         assertBegins("BestOfEachTask writes other rows to main with 2 reducers.\n  expected: no such row\n", message);
         assertTrue(message.contains("reducers(1)"), message);
         assertEquals("west\t9.9\n", JobDriver.verify(job(BestOfAll.class)).text("main"));
-        assertEquals("west\t9.9\n", JobDriver.verify(job(BestOfEachTask.class).reducers(1)).text("main"));
+        assertEquals(
+                "west\t9.9\n",
+                JobDriver.verify(job(BestOfEachTask.class).reducers(1)).text("main"));
     }
 
     static final class Mean implements Reducer<String, Double, String, Double> {
@@ -329,14 +332,18 @@ class JobDriverTest {
 
     @Test
     void aSequentialStepMaySkipItsHeaderByAFlag() throws Exception {
-        assertEquals(9, JobDriver.verify(job(Sequential.class)).text("main").lines().count());
+        assertEquals(
+                9, JobDriver.verify(job(Sequential.class)).text("main").lines().count());
     }
 
     /** Chooses among shops of which two have two sales, and among all in no order. */
     static final class Ties implements Program {
         @Override
         public void define(Plan plan, Args args) {
-            Dataset<String, Long> counts = plan.read(Text.lines(args.get(0))).map(ByOffset.class).byKey().count();
+            Dataset<String, Long> counts = plan.read(Text.lines(args.get(0)))
+                    .map(ByOffset.class)
+                    .byKey()
+                    .count();
             counts.top(2, count -> count).write(Text.table(args.get(1)));
             counts.limit(1).write(Text.table(args.get(1) + "-any"));
         }

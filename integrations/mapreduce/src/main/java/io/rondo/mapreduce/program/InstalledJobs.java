@@ -24,7 +24,8 @@ import org.apache.hadoop.security.UserGroupInformation;
 
 /** Gives workers and recoveries the class loaders and programs of Hadoop's jobs. */
 public final class InstalledJobs implements HadoopJobs {
-    private static final Pattern USUAL_DEFAULTS = Pattern.compile("(core|hdfs|hdfs-rbf|mapred|yarn)-(default|site)\\.xml");
+    private static final Pattern USUAL_DEFAULTS =
+            Pattern.compile("(core|hdfs|hdfs-rbf|mapred|yarn)-(default|site)\\.xml");
 
     @Override
     public URLClassLoader loader(JobSubmission job, List<Path> jobJars, List<Path> libraries, ClassLoader engine)
@@ -63,7 +64,8 @@ public final class InstalledJobs implements HadoopJobs {
             return ((List<?>) names.get(null))
                     .stream()
                             .map(String::valueOf)
-                            .anyMatch(name -> !USUAL_DEFAULTS.matcher(name).matches() && classes.findResource(name) != null);
+                            .anyMatch(name ->
+                                    !USUAL_DEFAULTS.matcher(name).matches() && classes.findResource(name) != null);
         } catch (ReflectiveOperationException anotherHadoop) {
             return true;
         }

@@ -15,7 +15,8 @@ class CurrentDirectoryLinksTest {
         Path users = Files.writeString(directory.resolve("side"), "the user's");
         Path working = Files.createDirectory(directory.resolve("working"));
         Files.createSymbolicLink(working.resolve("side"), users);
-        Path targets = Files.createDirectories(directory.resolve(".hadoop").resolve(CurrentDirectoryLinks.targetsName()));
+        Path targets =
+                Files.createDirectories(directory.resolve(".hadoop").resolve(CurrentDirectoryLinks.targetsName()));
         Files.writeString(targets.resolve("side"), "cached");
         CurrentDirectoryLinks links = new CurrentDirectoryLinks(working);
 

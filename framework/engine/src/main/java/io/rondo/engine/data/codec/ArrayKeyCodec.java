@@ -46,6 +46,8 @@ final class ArrayKeyCodec implements Codec<Object> {
 
     /** Whether a key of this type is compared by its elements, unlike its {@code equals}. */
     static boolean isArrayOfPrimitives(Type type) {
-        return type instanceof Class<?> raw && raw.isArray() && raw.componentType().isPrimitive();
+        return type instanceof Class<?> raw
+                && raw.isArray()
+                && raw.componentType().isPrimitive();
     }
 }

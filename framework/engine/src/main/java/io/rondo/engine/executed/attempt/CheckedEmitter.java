@@ -89,7 +89,10 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
                 try {
                     writer.write(components, rows, count);
                 } catch (Throwable e) {
-                    fail(isEngineFailure(e) ? e : notSerialisable(attempt, declared(types.keys()), declared(types.values()), e));
+                    fail(
+                            isEngineFailure(e)
+                                    ? e
+                                    : notSerialisable(attempt, declared(types.keys()), declared(types.values()), e));
                 } finally {
                     attempt.timer().switchTo(before);
                 }

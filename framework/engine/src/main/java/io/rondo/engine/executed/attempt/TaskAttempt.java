@@ -86,7 +86,8 @@ public final class TaskAttempt implements TaskHost, Closeable {
         this.shuffles = new ShuffleInputs(this, graph, stage, host);
         this.context = new AttemptContext(attempt, task, job, host);
         this.batches = new AttemptBatches(this, shuffles, job.shared().tables());
-        boolean fails = Settings.ofJob(SettingKey.FAIL_ON_WARNING, job.settings()).flag(SettingKey.FAIL_ON_WARNING);
+        boolean fails =
+                Settings.ofJob(SettingKey.FAIL_ON_WARNING, job.settings()).flag(SettingKey.FAIL_ON_WARNING);
         this.limit = RecordLimits.use(job.settings());
         this.warnings = Warnings.watch(fails);
     }
@@ -302,14 +303,17 @@ public final class TaskAttempt implements TaskHost, Closeable {
 
     @Override
     public LookupTable table(Shuffle shuffle) throws Exception {
-        return job.shared().tables().get(shuffle.id(), LookupTable.class, threads -> load(shuffle), attempt::checkCancelled);
+        return job.shared()
+                .tables()
+                .get(shuffle.id(), LookupTable.class, threads -> load(shuffle), attempt::checkCancelled);
     }
 
     private LookupTable load(Shuffle shuffle) throws Exception {
         try {
             return shuffles.table(shuffle, LookupLimit.bytes());
         } catch (LookupTable.TooLarge | OutOfMemoryError e) {
-            throw LookupLimit.refusal(graph.senders(shuffle).stream().map(host::label).toList(), job.memoryAdvice());
+            throw LookupLimit.refusal(
+                    graph.senders(shuffle).stream().map(host::label).toList(), job.memoryAdvice());
         }
     }
 

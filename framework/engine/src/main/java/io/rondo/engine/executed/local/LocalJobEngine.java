@@ -75,7 +75,8 @@ public final class LocalJobEngine implements LocalEngine {
             RecordLimit.Use limit = RecordLimits.use(request.settings());
             try (limit;
                     HeldResources held = new HeldResources();
-                    LocalRun run = new LocalRun(job, held.collect(() -> planner.plan(request, output -> {})), storages)) {
+                    LocalRun run =
+                            new LocalRun(job, held.collect(() -> planner.plan(request, output -> {})), storages)) {
                 return use.apply(run);
             }
         }

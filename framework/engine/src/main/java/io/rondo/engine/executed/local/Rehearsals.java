@@ -85,7 +85,8 @@ public final class Rehearsals {
     }
 
     /** @param internal settings that no user can give */
-    private Written run(TestJob test, Map<String, String> internal, Storage storage, int lostAttempts) throws Exception {
+    private Written run(TestJob test, Map<String, String> internal, Storage storage, int lostAttempts)
+            throws Exception {
         Map<String, List<Row>> rows = new TreeMap<>();
         LocalRun.Witness witness = (output, key, value) ->
                 rows.computeIfAbsent(output.name(), name -> new ArrayList<>()).add(row(output, key, value));

@@ -81,7 +81,8 @@ public final class Partition implements Closeable {
         FlatRows flat = FlatRows.of(shuffle, plan);
         if (format.receivedKeys().isPresent()) {
             Codec<Object> keys = format.receivedKeys().get();
-            return new Partition(segments, Order.SORT, flat, keys, new KeyRecoding(flat, format.keys(), keys), settings);
+            return new Partition(
+                    segments, Order.SORT, flat, keys, new KeyRecoding(flat, format.keys(), keys), settings);
         }
         Order order = shuffle.content() != Shuffle.Content.RECORDS
                 ? Order.AS_SENT

@@ -31,7 +31,10 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
     List<List<InputSplit>> splits(List<List<InputSplit>> byInput, IntPredicate isFixed) {
         List<List<InputSplit>> merged = new ArrayList<>(byInput);
         for (Step step : plan.steps()) {
-            if (step.action() instanceof Action.Read read && !isFixed.test(read.input()) && !layouts.reachesOutput(step) && readsColumns(step)) {
+            if (step.action() instanceof Action.Read read
+                    && !isFixed.test(read.input())
+                    && !layouts.reachesOutput(step)
+                    && readsColumns(step)) {
                 List<InputSplit> splits = byInput.get(read.input());
                 if (splits.stream()
                         .allMatch(split ->

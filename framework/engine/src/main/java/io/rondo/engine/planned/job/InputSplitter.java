@@ -83,7 +83,8 @@ final class InputSplitter {
      * @param resolve turns a path of the plan into a URI
      * @param isFixed whether an input's splits keep their size, whatever the slots are
      */
-    List<InputSplit> split(JobPlan plan, Function<String, String> resolve, Increments increments, IntPredicate isFixed) {
+    List<InputSplit> split(
+            JobPlan plan, Function<String, String> resolve, Increments increments, IntPredicate isFixed) {
         List<InputSplit> splits = new ArrayList<>();
         for (int input = 0; input < plan.inputs().size(); input++) {
             InputPlan<?, ?> description = plan.inputs().get(input);

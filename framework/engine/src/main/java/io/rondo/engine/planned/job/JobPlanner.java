@@ -235,7 +235,8 @@ public final class JobPlanner {
     }
 
     /** @param news of each incremental input */
-    public record Explained(StageGraph graph, List<InputSplit> splits, List<News> news, List<StatefulSteps.Verdict> state) {}
+    public record Explained(
+            StageGraph graph, List<InputSplit> splits, List<News> news, List<StatefulSteps.Verdict> state) {}
 
     /** The stages that {@link #plan} would make, and what is new. It looks at no output, and recovers no run. */
     public Explained explain(JobRequest request) {
@@ -246,7 +247,11 @@ public final class JobPlanner {
         StatefulSteps stateful = new StatefulSteps(plan, new PlanEffects(plan));
         List<InputSplit> splits = splitter.split(plan, paths::uri, increments, stateful::fixesSplitsOf);
         return new Explained(
-                planned(stateful, splits, List.of(), List.of(), List.of(), request).graph(), splits, increments.news(), stateful.verdicts());
+                planned(stateful, splits, List.of(), List.of(), List.of(), request)
+                        .graph(),
+                splits,
+                increments.news(),
+                stateful.verdicts());
     }
 
     /** The local runner keeps its results in memory, so it reads everything and leaves its positions alone. */

@@ -78,8 +78,7 @@ final class LostOrders {
     private static boolean isLikelyMeant(Order order) {
         return groups(order.lostAt)
                 || order.selects
-                || (order.lostAt.verb().equals("distinct")
-                        && ASCENDING.contains(order.sort.verb()));
+                || (order.lostAt.verb().equals("distinct") && ASCENDING.contains(order.sort.verb()));
     }
 
     private Order after(Step step, Order order) {

@@ -119,7 +119,8 @@ public final class StatefulSteps {
             }
         }
         if (own.shared().isPresent() && sharedStateChanges) {
-            return Optional.of("it uses " + own.shared().get() + (own.isCertain() ? "" : ", and Rondo cannot read all its code"));
+            return Optional.of(
+                    "it uses " + own.shared().get() + (own.isCertain() ? "" : ", and Rondo cannot read all its code"));
         }
         return readerOrWriterOf(step)
                 .map(Object::getClass)
@@ -185,7 +186,8 @@ public final class StatefulSteps {
     }
 
     /** Gives a notice for each mapper or reducer with state whose tasks would be more or fewer on another machine. */
-    void noteReducersThatFollowSlots(List<List<InputSplit>> splits, ReducerCount reducers, List<ObjectStep> objectSteps) {
+    void noteReducersThatFollowSlots(
+            List<List<InputSplit>> splits, ReducerCount reducers, List<ObjectStep> objectSteps) {
         for (Verdict verdict : verdicts) {
             Step step = verdict.step();
             if (verdict.stateless()
@@ -201,8 +203,9 @@ public final class StatefulSteps {
                     && gather.format().partitions() == 0
                     && !ObjectStep.isAlone(head.id(), objectSteps)
                     && reducers.followsSlots(bytesLeadingTo(head, splits))) {
-                Warnings.notice(step.shown() + " may keep state, since " + verdict.reason()
-                        + ", and the number of its tasks follows this machine's processors. If its result depends on that number, choose one with .reducers(n). Otherwise add .perTask() or .stateless() after the step.");
+                Warnings.notice(
+                        step.shown() + " may keep state, since " + verdict.reason()
+                                + ", and the number of its tasks follows this machine's processors. If its result depends on that number, choose one with .reducers(n). Otherwise add .perTask() or .stateless() after the step.");
             }
         }
     }

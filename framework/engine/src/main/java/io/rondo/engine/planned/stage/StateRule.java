@@ -103,9 +103,10 @@ final class StateRule {
                     .map(Members::nameOf)
                     .toList();
             if (!fields.isEmpty() && said.add("static " + fields)) {
-                Warnings.notice(step.shown() + " uses the static field" + (fields.size() > 1 ? "s " : " ")
-                        + String.join(", ", fields)
-                        + ". Tasks in one process share static fields, and those in other processes have their own. Use an instance field for what changes or is not thread-safe, or else add .perTask() or .stateless() after the step.");
+                Warnings.notice(
+                        step.shown() + " uses the static field" + (fields.size() > 1 ? "s " : " ")
+                                + String.join(", ", fields)
+                                + ". Tasks in one process share static fields, and those in other processes have their own. Use an instance field for what changes or is not thread-safe, or else add .perTask() or .stateless() after the step.");
             }
         }
     }

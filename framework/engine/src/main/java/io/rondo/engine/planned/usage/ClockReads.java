@@ -179,7 +179,9 @@ public final class ClockReads {
                         + line.map(" at "::concat).orElse("") + " reads the clock with "
                         + (call.name.equals("<init>") ? "new " + type : type + "." + call.name)
                         + "(). Tasks run that code again, and get other times. Use plan.startTime(), or a parameter from args.named(…).";
-        if (mayBeUnused(method, call) || isCoarse(method, call) || LoggedTime.isOnlyLogged(calls, program, defining, method, call)) {
+        if (mayBeUnused(method, call)
+                || isCoarse(method, call)
+                || LoggedTime.isOnlyLogged(calls, program, defining, method, call)) {
             Warnings.notice(message);
         } else {
             Warnings.give(message);

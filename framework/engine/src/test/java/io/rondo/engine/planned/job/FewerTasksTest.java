@@ -54,9 +54,11 @@ class FewerTasksTest {
                 .mapToObj(start -> new FileSlice("file:/in", "", start, 1, splits, List.of()))
                 .toList();
         List<InputSplit> tasks = new FewerTasks(plan, new Layouts(plan, List.of()), new ReducerCount(0, 2))
-                .splits(List.of(slices.stream()
-                        .map(slice -> new InputSplit(0, List.of(slice)))
-                        .toList()), input -> false)
+                .splits(
+                        List.of(slices.stream()
+                                .map(slice -> new InputSplit(0, List.of(slice)))
+                                .toList()),
+                        input -> false)
                 .get(0);
         assertEquals(
                 slices, tasks.stream().flatMap(task -> task.slices().stream()).toList());

@@ -22,7 +22,8 @@ public record TaskRequests(Map<String, String> settings) {
             SettingKey.TASK_MEMORY, SettingKey.TASK_JAVA_OPTIONS, SettingKey.RUNNING_MAPS, SettingKey.RUNNING_REDUCERS);
 
     public boolean any() {
-        return KEYS.stream().anyMatch(key -> !Settings.ofJob(key, settings).text(key).equals(key.defaultValue()));
+        return KEYS.stream()
+                .anyMatch(key -> !Settings.ofJob(key, settings).text(key).equals(key.defaultValue()));
     }
 
     /** Throws unless all values are valid. */

@@ -218,7 +218,8 @@ public final class StateUse {
     /** @param observed where the values of a cache are used */
     private List<State> stateIn(Set<Object> origins, Set<Object> observed, Predicate<Cell.Write> counts) {
         Set<Object> all = Cell.closure(origins, origin -> true);
-        Set<Object> besideCaches = Cell.closure(origins, origin -> !(origin instanceof Cell cell && cell.mayCacheOneEntry()));
+        Set<Object> besideCaches =
+                Cell.closure(origins, origin -> !(origin instanceof Cell cell && cell.mayCacheOneEntry()));
         List<State> found = new ArrayList<>();
         for (Object origin : all) {
             if (origin instanceof Cell cell && cell.outlivesCall()) {
@@ -232,7 +233,8 @@ public final class StateUse {
                     boolean isInDoubt = !isMemo && (cell.fillsMissingKey(write) || write.growsBuffer());
                     if (isMemo || isInDoubt ? showsMisses(cell, all, observed) : !isHandedOn(write)) {
                         boolean mayBeCache = write.kind == Kind.OTHER
-                                && (cell.mayCacheOneEntry() || (cell.holdsPartOfLastRecord() && !besideCaches.contains(cell)));
+                                && (cell.mayCacheOneEntry()
+                                        || (cell.holdsPartOfLastRecord() && !besideCaches.contains(cell)));
                         found.add(new State(cell.name, mayBeCache ? Kind.UNKNOWN : write.kind, write.function));
                     } else if (isInDoubt) {
                         found.add(new State(cell.name, Kind.UNKNOWN, write.function));
