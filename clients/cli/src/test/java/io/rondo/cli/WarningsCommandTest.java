@@ -72,7 +72,9 @@ class WarningsCommandTest {
         assertEquals(1, printed.errors().lines().count(), printed.errors());
         assertTrue(printed.errors().contains("day=mon, but"), printed.errors());
         assertFalse(printed.errors().contains("day=tue"), printed.errors());
-        assertTrue(printed.json().contains("\"warnings\":[\"" + printed.errors().strip() + "\"]"), printed.json());
+        assertTrue(printed.errors().startsWith("Warning: "), printed.errors());
+        String warning = printed.errors().strip().substring("Warning: ".length());
+        assertTrue(printed.json().contains("\"warnings\":[\"" + warning + "\"]"), printed.json());
     }
 
     @Test
@@ -108,7 +110,7 @@ class WarningsCommandTest {
                 ExitCode.SUCCEEDED,
                 List.of("--json", jar.toString(), Warns.class.getName(), uri("in"), uri("copy")));
 
-        assertEquals(Warns.TEXT, printed.errors().strip());
+        assertEquals("Warning: " + Warns.TEXT, printed.errors().strip());
         assertTrue(printed.json().contains("\"warnings\":[\"" + Warns.TEXT + "\"]"), printed.json());
     }
 
@@ -123,7 +125,7 @@ class WarningsCommandTest {
                     run(new JobsCommand(), ExitCode.SUCCEEDED, List.of("--json", "--cluster", master, "wait", job));
 
             String warning = Warns.TEXT.substring(0, 400) + "…";
-            assertEquals(warning, printed.errors().strip());
+            assertEquals("Warning: " + warning, printed.errors().strip());
             assertTrue(printed.json().contains("\"warnings\":[\"" + warning + "\"]"), printed.json());
             assertFalse(printed.json().contains("rondo.warning "), printed.json());
         }

@@ -146,11 +146,11 @@ final class ChildProcess {
         // A file with the report of a crash would be deleted with the job's other files.
         flags.add("-XX:+ErrorFileToStderr");
         flags.add("-Dslf4j.internal.verbosity=ERROR"); // remarks on the class path are nothing that a task has said
+        how.machine().ifPresent(machine -> flags.addAll(machine.options()));
         // Libraries unpack native code into the temporary directory. A task user's directory is set below.
         if (!job.jvmPerTask() && user.isEmpty() && Workspace.allowsExecution(directory)) {
             flags.add("-Djava.io.tmpdir=" + workspace.temporaryDirectory());
         }
-        how.machine().ifPresent(machine -> flags.addAll(machine.options()));
         command.addAll(jvm.options(flags));
         if (user.isPresent()) { // it has no account, and HDFS must see the same name as from the worker
             command.addAll(List.of(

@@ -42,6 +42,7 @@ record TargetTypes(Schema target, Set<String> declared, boolean takesFractions, 
     /** How the target's columns must change to be those of a source whose types {@link #applyTo} has given, as clauses. */
     List<String> changesFor(Schema source) {
         List<String> changes = new ArrayList<>();
+        List<String> possible = new ArrayList<>();
         List<String> dropped = new ArrayList<>(target.names());
         for (Member column : Shapes.structOf(source).members()) {
             Optional<Member> present = columnOf(column.name());
@@ -56,9 +57,14 @@ record TargetTypes(Schema target, Set<String> declared, boolean takesFractions, 
                     || (declared.contains(column.name()) && !type.equals(Shapes.describe(old)))
                     || !(old instanceof Shape.Scalar || type.equals(Shapes.describe(old)))) {
                 changes.add("it makes room for " + type + " in " + column.name());
+            } else if (!type.equals(Shapes.describe(old))) {
+                possible.add("it may make room for " + type + " in " + column.name());
             }
         }
         dropped.forEach(column -> changes.add("it drops " + column));
+        if (!changes.isEmpty()) { // only a sink that changes the table looks at these
+            changes.addAll(possible);
+        }
         return changes;
     }
 

@@ -192,6 +192,25 @@ class ReducerKeysTest {
         ofSteps(numbers -> numbers.groupBy(n -> new int[] {7}).count()).assertQuietly("3");
     }
 
+    @SuppressWarnings("ArrayRecordComponent")
+    record Cell(int[] at, String label) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Cell cell && Arrays.equals(at, cell.at);
+        }
+
+        @Override
+        public int hashCode() {
+            return Arrays.hashCode(at);
+        }
+    }
+
+    @Test
+    void anEqualsThatMayLeaveOutAComponentBesideAnArrayIsNamed() throws Exception {
+        ofSteps(numbers -> numbers.groupBy(n -> new Cell(new int[] {7}, "" + n)).count())
+                .assertNotices("Its equals is ignored");
+    }
+
     @Test
     void halfOfASurrogatePairSurvivesAsKeyAndValue() throws Exception {
         List<String> halves = List.of("a\ud83d", "\ude00b", "\udc80", "\ud83d\ud83d\ude00");

@@ -90,15 +90,20 @@ public final class IgnoredCode implements AutoCloseable {
     /** Examines a class that is encoded as its components. */
     static void inEncoding(Properties properties, boolean key) {
         Class<?> type = properties.owner();
-        if (CURRENT.get() == null || !Properties.isKotlin(type)) {
+        if (CURRENT.get() == null) {
+            return;
+        }
+        if (key && properties.hasArray() && properties.all().size() > 1 && Properties.declaresEquals(type)) {
+            notice("Keys of " + type.getName()
+                    + " are compared by all their components, and arrays by their contents. Its equals is ignored.");
+        }
+        if (!Properties.isKotlin(type)) {
             return;
         }
         List<String> names =
                 properties.all().stream().map(Properties.Property::name).toList();
         // An equals that compares the contents of arrays gives what the encodings give.
-        if (key
-                && properties.all().stream().noneMatch(one -> ArrayKeyCodec.isArrayOfPrimitives(one.type()))
-                && FieldCode.comparesOtherwise(type, names)) {
+        if (key && !properties.hasArray() && FieldCode.comparesOtherwise(type, names)) {
             warn("Keys of " + type.getName() + " are compared by all their properties, and its equals is ignored."
                     + " Make the key a data class of what must be equal.");
         }

@@ -180,9 +180,14 @@ public record Properties(Class<?> owner, List<Property> all, MethodHandle constr
      * but so may the author's be. One that compares an array's content gives what the bytes give, so it does not count.
      */
     boolean ownEquals(Class<?> type) {
-        if (all.stream().anyMatch(one -> ArrayKeyCodec.isArrayOfPrimitives(one.type()))) {
-            return false;
-        }
+        return !hasArray() && declaresEquals(type);
+    }
+
+    boolean hasArray() {
+        return all.stream().anyMatch(one -> ArrayKeyCodec.isArrayOfPrimitives(one.type()));
+    }
+
+    static boolean declaresEquals(Class<?> type) {
         if (!type.isRecord()) {
             return ScalaTypes.isCaseClass(type) && ScalaTypes.ownEquals(type);
         }

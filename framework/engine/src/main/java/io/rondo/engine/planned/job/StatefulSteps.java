@@ -205,7 +205,7 @@ public final class StatefulSteps {
                     && reducers.followsSlots(bytesLeadingTo(head, splits))) {
                 Warnings.notice(
                         step.shown() + " may keep state, since " + verdict.reason()
-                                + ", and the number of its tasks follows this machine's processors. If its result depends on that number, choose one with .reducers(n). Otherwise add .perTask() or .stateless() after the step.");
+                                + ", and the number of its tasks follows this machine's processors. If its result depends on that number, choose one with .reducers(n). Otherwise add .perTask() after the step, or .stateless() if it keeps nothing.");
             }
         }
     }

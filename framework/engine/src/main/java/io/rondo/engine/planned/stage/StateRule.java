@@ -106,7 +106,7 @@ final class StateRule {
                 Warnings.notice(
                         step.shown() + " uses the static field" + (fields.size() > 1 ? "s " : " ")
                                 + String.join(", ", fields)
-                                + ". Tasks in one process share static fields, and those in other processes have their own. Use an instance field for what changes or is not thread-safe, or else add .perTask() or .stateless() after the step.");
+                                + ". Tasks in one process share static fields, and those in other processes have their own. Use an instance field for what changes or is not thread-safe, or add .perTask() after the step to accept that.");
             }
         }
     }

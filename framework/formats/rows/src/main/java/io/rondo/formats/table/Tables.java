@@ -41,7 +41,6 @@ public interface Tables {
     Sink<Object, Row> upsert(Table table, Optional<String> mark);
 
     /** Replaces the table's rows. Its columns keep their types and constraints. */
-    @Internal
     default Sink<Object, Row> replaceRows(Table table) {
         return replace(table);
     }
