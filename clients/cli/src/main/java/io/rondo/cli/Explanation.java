@@ -86,7 +86,7 @@ final class Explanation {
                                     NodeDescription.allOf(graph).stream()
                                             .map(Explanation::operator)
                                             .toList())
-                            .with("state", state.json())
+                            .with("stateOfSteps", state.json())
                             .with("columns", columns.json())
                             .with("skipped", skips.json())
                             .with(

@@ -163,7 +163,8 @@ class ExplainTest {
                 document.contains("\"columns\":[{\"path\":\"in\",\"read\":[\"shop\",\"net price\"],\"declared\":3}]"),
                 document);
         assertTrue(
-                document.contains("\"state\":[{\"step\":\"groupBy at Count.java:15\",\"stateless\":true,"), document);
+                document.contains("\"stateOfSteps\":[{\"step\":\"groupBy at Count.java:15\",\"stateless\":true,"),
+                document);
         assertTrue(text.contains("read in [2 of 3 columns: shop, price]\n"), text);
         assertTrue(text.contains("groupBy [loop]\n"), text);
         assertEquals(text, explain(ExitCode.SUCCEEDED, "Totals", input, "--engine=spark"));
