@@ -33,7 +33,7 @@ public final class JobDriver {
     private static final String SPLITS =
             "A mapper takes its task for the whole input: it skips a header by a flag, numbers"
                     + " its records, or emits a result from cleanup. A header is the line at offset 0, and a step that must see all"
-                    + " records can be declared sequential(). Or else a combiner or a fold depends on how its values are paired, as a mean does.";
+                    + " records can be declared sequential(). Or else a fold depends on how its values are paired, as a mean does.";
 
     private static final String REDUCERS =
             "A reducer takes its task for all keys: it emits a best value or a total from"
@@ -63,12 +63,9 @@ public final class JobDriver {
         compare(expected, runs::withRepeatedAttempts, name, "when its tasks run again", REPEATED);
         compare(expected, runs::withoutCombiners, name, "without its combiner", COMBINER);
         for (int pieces : List.of(2, 3, 32)) {
-            compare(
-                    expected,
-                    () -> runs.withSplits(pieces),
-                    name,
-                    "with up to " + pieces + " splits of each input",
-                    SPLITS);
+            String splits = "with up to " + pieces + " splits of each input";
+            compare(expected, () -> runs.withSplitsWithoutCombiners(pieces), name, splits, SPLITS);
+            compare(expected, () -> runs.withSplits(pieces), name, "with its combiner and " + splits, COMBINER);
         }
         for (int count : List.of(2, 7)) {
             compare(expected, () -> runs.withReducers(count), name, "with " + count + " reducers", REDUCERS);

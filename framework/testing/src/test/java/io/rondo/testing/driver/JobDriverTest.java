@@ -222,7 +222,7 @@ class JobDriverTest {
     @Test
     void aReducerThatCannotBeTheCombinerIsFound() {
         assertTrue(failure(CountAsCombiner.class).contains("Likely cause: The combiner"));
-        assertTrue(failure(MeanAsCombiner.class).contains("a combiner or a fold depends on how its values are paired"));
+        assertTrue(failure(MeanAsCombiner.class).contains("Likely cause: The combiner"));
     }
 
     @Test

@@ -66,6 +66,15 @@ public final class Rehearsals {
 
     /** Cuts each input into about this many splits, as far as its format or its source allows. */
     public Written withSplits(int pieces) throws Exception {
+        return withSplits(pieces, Map.of());
+    }
+
+    /** The same splits, without each {@code combine} before a reducer. */
+    public Written withSplitsWithoutCombiners(int pieces) throws Exception {
+        return withSplits(pieces, Map.of(JobPlan.WITHOUT_COMBINERS, "true"));
+    }
+
+    private Written withSplits(int pieces, Map<String, String> internal) throws Exception {
         String key = SettingKey.SPLIT_SIZE.key();
         OptionalLong smallest = first.splits().stream()
                 .mapToLong(InputSplit::length)
@@ -75,7 +84,7 @@ public final class Rehearsals {
             return asGiven();
         }
         TestJob cut = job.setting(key, Math.max(1, smallest.getAsLong() / pieces));
-        return run(cut, Map.of(), new SmallBlocks(pieces), 0);
+        return run(cut, internal, new SmallBlocks(pieces), 0);
     }
 
     /** Gives this many reducers to each shuffle for which the program has not chosen. */
