@@ -223,6 +223,28 @@ class TaskBordersTest {
                         .notices());
     }
 
+    static final class Ranks implements Mapper<String, Long, String, Long> {
+        private long rank;
+
+        @Override
+        public void map(String word, Long count, Emitter<String, Long> out) {
+            out.emit(word, ++rank);
+        }
+    }
+
+    @Test
+    void aSmallSortedResultReachesAStepWithStateInOneTask() {
+        Planned planned = plan(
+                150,
+                slots(32),
+                lines -> lines.map(Words.class)
+                        .fold(Long::sum)
+                        .sortedBy(count -> count)
+                        .map(Ranks.class));
+        assertEquals(List.of(3, 5, 1), planned.tasks());
+        assertEquals(List.of(), planned.notices());
+    }
+
     @Test
     void aStaticFieldThatMayChangeGetsANotice() {
         List<String> notices =

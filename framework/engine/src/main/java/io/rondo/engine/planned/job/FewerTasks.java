@@ -89,15 +89,25 @@ record FewerTasks(JobPlan plan, Layouts layouts, ReducerCount reducers) {
                         step.id(),
                         new JobSizes.StepSize(
                                 size.bytes(), fewer(size.partitions(), reducers.slots()), size.boundaries()));
-            } else if (reducers.given() == 0 && sortsFolded(step) && size.bytes() < SMALL_RESULT / reducers.slots()) {
+            } else if (reducers.given() == 0
+                    && sortsFolded(plan, step)
+                    && size.bytes() < SMALL_RESULT / reducers.slots()) {
                 steps.set(step.id(), new JobSizes.StepSize(size.bytes(), 1, size.boundaries()));
             }
         }
         return sizes.with(steps);
     }
 
+    /**
+     * Whether a step sorts a result that is small even for one slot. Before a step with state, such as a mapper that
+     * numbers the rows, it has one task on every machine and cluster.
+     */
+    static boolean sortsSmallResult(JobPlan plan, Step step, long bytes) {
+        return bytes < SMALL_RESULT && sortsFolded(plan, step);
+    }
+
     /** Several tasks for such a sort need two more stages: one chooses key ranges, and one sends the records again. */
-    private boolean sortsFolded(Step step) {
+    private static boolean sortsFolded(JobPlan plan, Step step) {
         return step.action() instanceof Action.Gather sort
                 && sort.format().totalOrder()
                 && plan.leadingTo(step.id()).stream()

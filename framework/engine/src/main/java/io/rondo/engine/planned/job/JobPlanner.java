@@ -296,7 +296,7 @@ public final class JobPlanner {
         FewerTasks.readAlone(plan, objectSteps, byInput);
         JobSizes sizes = sizes(stateful, byInput, objectSteps, request);
         ObjectStep.noteLargeInputs(plan, sizes, request.splitBytes());
-        stateful.noteReducersThatFollowSlots(byInput, request.reducers(), objectSteps);
+        stateful.noteReducersThatFollowSlots(byInput, request.reducers(), sizes);
         if (paths.local() && ReducerCount.bytes(splits) >= bytes(SettingKey.BATCH_THRESHOLD, request)) {
             FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps), request.reducers());
             ofTasks = fewer.splits(byInput, stateful::fixesSplitsOf);

@@ -95,7 +95,10 @@ public final class SizeEstimates {
                     && !(step.action() instanceof Action.Broadcast)
                     && !layouts.isUnsorted(step);
             long sorted = sorts ? (long) (sent(step, estimates) * work / Math.max(1, bytes)) : 0;
-            int usual = stateful.fixesTasksOf(step) ? reducers.orForState(bytes) : reducers.orFor(bytes, work, sorted);
+            boolean small = FewerTasks.sortsSmallResult(plan, step, (long) estimates.get(step.id()).bytes);
+            int usual = stateful.fixesTasksOf(step)
+                    ? reducers.orForState(small ? 0 : bytes)
+                    : reducers.orFor(bytes, work, sorted);
             int partitions = alone ? 1 : usual;
             int chosen = sorts && !alone ? step.action().formatOf(0).partitions() : 0;
             if (reducers.areTooFewToSort(chosen > 0 ? chosen : partitions, sorted)) {

@@ -6,6 +6,7 @@ import io.rondo.api.Partitioner;
 import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
 import io.rondo.base.log.Warnings;
+import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.planned.usage.Effects;
 import io.rondo.engine.planned.usage.PlanEffects;
@@ -186,8 +187,7 @@ public final class StatefulSteps {
     }
 
     /** Gives a notice for each mapper or reducer with state whose tasks would be more or fewer on another machine. */
-    void noteReducersThatFollowSlots(
-            List<List<InputSplit>> splits, ReducerCount reducers, List<ObjectStep> objectSteps) {
+    void noteReducersThatFollowSlots(List<List<InputSplit>> splits, ReducerCount reducers, JobSizes sizes) {
         for (Verdict verdict : verdicts) {
             Step step = verdict.step();
             if (verdict.stateless()
@@ -201,7 +201,9 @@ public final class StatefulSteps {
             }
             if (head.action() instanceof Action.Gather gather
                     && gather.format().partitions() == 0
-                    && !ObjectStep.isAlone(head.id(), objectSteps)
+                    && !ObjectStep.isAlone(head.id(), sizes.objectSteps())
+                    && !FewerTasks.sortsSmallResult(
+                            plan, head, sizes.steps().get(head.id()).bytes())
                     && reducers.followsSlots(bytesLeadingTo(head, splits))) {
                 Warnings.notice(
                         step.shown() + " may keep state, since " + verdict.reason()
