@@ -82,7 +82,7 @@ class ReadSnapshotsTest extends ReadDatabases {
             System.setErr(before);
         }
         String warning = printed.toString(StandardCharsets.UTF_8);
-        assertTrue(warning.startsWith("The job's snapshot of jdbc:postgresql:"), warning);
+        assertTrue(warning.startsWith("Warning: The job's snapshot of jdbc:postgresql:"), warning);
     }
 
     @Test
