@@ -6,10 +6,14 @@ import io.rondo.command.ExitCode;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -19,15 +23,19 @@ import java.util.function.Consumer;
 final class JobShutdownHook implements AutoCloseable {
     private static final int SIGNALLED = 130;
 
+    /** Half of the time that Kubernetes allows. A job that waits for a database or a bucket might never end. */
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+
     private final Consumer<String> json;
     private final String interruption;
     private final Thread hook = new Thread(this::interrupted, "rondo-interruption");
-    private final Map<String, List<OutputTarget>> running = new LinkedHashMap<>();
-    private Engine engine;
+    private final Map<String, List<OutputTarget>> running = Collections.synchronizedMap(new LinkedHashMap<>());
+    private final Object halting = new Object();
+    private volatile Engine engine;
     private Runnable closing = () -> {};
     private Runnable cleaning = () -> {};
     private boolean workflow;
-    private boolean over;
+    private volatile boolean over;
 
     private JobShutdownHook(Consumer<String> json, String interruption) {
         this.json = json;
@@ -70,6 +78,8 @@ final class JobShutdownHook implements AutoCloseable {
     synchronized String start(Engine.PreparedJob prepared) {
         String job = prepared.start().get();
         running.put(job, prepared.outputs());
+        over = false; // a run with an id may need a second job
+
         return job;
     }
 
@@ -88,7 +98,7 @@ final class JobShutdownHook implements AutoCloseable {
         return cleaning;
     }
 
-    private synchronized void interrupted() {
+    private void interrupted() {
         if (over) {
             return;
         }
@@ -102,6 +112,12 @@ final class JobShutdownHook implements AutoCloseable {
         System.err.println("\n" + reason);
         int exit = signal ? SIGNALLED : (running.isEmpty() ? ExitCode.BAD_USE : ExitCode.FAILED).number();
         String document = JobJson.endedEarly(signal, exit, reason);
+        haltLater(exit, document); // before the monitor is taken, which a blocked submission may hold
+        stop(reason, exit, document);
+    }
+
+    private synchronized void stop(String reason, int exit, String withoutJob) {
+        String document = withoutJob;
         try {
             for (Map.Entry<String, List<OutputTarget>> job : running.entrySet()) {
                 Optional<JobStatus> end = kill(job.getKey(), reason);
@@ -115,6 +131,24 @@ final class JobShutdownHook implements AutoCloseable {
             closing.run();
             cleaning.run();
         } finally {
+            halt(exit, document);
+        }
+    }
+
+    private void haltLater(int exit, String document) {
+        String advice = engine == null || engine.embedded()
+                ? "The next run finishes or undoes it."
+                : "It may still run: see bin/jobs list.";
+        CompletableFuture.delayedExecutor(PATIENCE.toSeconds(), TimeUnit.SECONDS, Runnable::run)
+                .execute(() -> {
+                    System.err.println("The job has not ended within " + PATIENCE.toSeconds() + " s. " + advice);
+                    halt(exit, document);
+                });
+    }
+
+    /** Only the first caller prints its document. */
+    private void halt(int exit, String document) {
+        synchronized (halting) {
             json.accept(document);
             Runtime.getRuntime().halt(exit);
         }
