@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.coordination.Term;
+import io.rondo.jobmaster.client.protocol.ExternalDecisions;
 import io.rondo.jobmaster.server.core.FinishedJob;
 import io.rondo.jobmaster.server.core.JobCommand;
 import io.rondo.jobmaster.server.core.JobEffect;
@@ -35,6 +36,7 @@ final class EffectRunner implements AutoCloseable {
 
     private final Set<RequestedEffect> runningEffects = ConcurrentHashMap.newKeySet();
     private final StoreEffects storeEffects;
+    private final Optional<ExternalDecisions> decisions;
     private final JobHistory history;
     private final ScheduledExecutorService timer;
     private final Questions core;
@@ -64,11 +66,13 @@ final class EffectRunner implements AutoCloseable {
 
     EffectRunner(
             StoreEffects storeEffects,
+            Optional<ExternalDecisions> decisions,
             JobHistory history,
             ScheduledExecutorService timer,
             Questions core,
             Consumer<JobCommand> results) {
         this.storeEffects = storeEffects;
+        this.decisions = decisions;
         this.history = history;
         this.timer = timer;
         this.core = core;
@@ -169,6 +173,10 @@ final class EffectRunner implements AutoCloseable {
         }
         if (effect instanceof JobEffect.RemoveSetAside) {
             return Optional.of(storeEffects.remove(job));
+        }
+        if (effect instanceof JobEffect.ProposeCommit || effect instanceof JobEffect.ProposeAbort) {
+            return Optional.of(storeEffects.propose(
+                    job, effect instanceof JobEffect.ProposeCommit, decisions.orElseThrow(), term));
         }
         boolean commit = storeEffects
                 .readDecision(effect.job())

@@ -32,6 +32,7 @@ import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.ClusterProtocol.ClusterView;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.jobmaster.client.protocol.ClientProtocol;
+import io.rondo.jobmaster.client.protocol.ExternalDecisions;
 import io.rondo.jobmaster.client.protocol.JobFeature;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.LogProtocol;
@@ -93,7 +94,8 @@ public final class JobMaster implements AutoCloseable {
             Coordination coordination,
             FileStore store,
             SnapshotStore snapshots,
-            AccessControl control) {
+            AccessControl control,
+            Optional<ExternalDecisions> decisions) {
         longestPoll = settings.workerTimeout().toMillis() / 3;
         groups = control.groups();
         workerAddresses = new WorkerAddresses(settings.workerTimeout(), System::nanoTime);
@@ -101,7 +103,8 @@ public final class JobMaster implements AutoCloseable {
         JobHistory history = new JobHistory(store, coordination::level, settings.historyJobs());
         StoreEffects onStore =
                 new StoreEffects(store, coordination, Runtime.getRuntime().maxMemory());
-        effects = parts.add(new EffectRunner(onStore, history, timer, this::await, this::submitWithoutReply));
+        effects =
+                parts.add(new EffectRunner(onStore, decisions, history, timer, this::await, this::submitWithoutReply));
         HistorySearch search = new HistorySearch(history, new HistoryIndex(store));
         lookup = parts.add(new JobLookup(history, search));
         profiles =
@@ -136,7 +139,9 @@ public final class JobMaster implements AutoCloseable {
                                 term.journal().level(),
                                 settings.maxAttempts(),
                                 settings.workerTimeout().toMillis(),
-                                settings.keepJobs()),
+                                settings.keepJobs(),
+                                Runtime.getRuntime().maxMemory(),
+                                decisions.isPresent()),
                         Wire.of(JobRecord.class),
                         Clock.SYSTEM,
                         this::run,
@@ -204,7 +209,18 @@ public final class JobMaster implements AutoCloseable {
             FileStore store,
             SnapshotStore snapshots,
             AccessControl control) {
-        return new JobMaster(settings, network, coordination, store, snapshots, control);
+        return new JobMaster(settings, network, coordination, store, snapshots, control, Optional.empty());
+    }
+
+    /** @param decisions present if the master's journal ends with this process */
+    public static JobMaster start(
+            JobMasterSettings settings,
+            RpcNetwork network,
+            Coordination coordination,
+            FileStore store,
+            SnapshotStore snapshots,
+            Optional<ExternalDecisions> decisions) {
+        return new JobMaster(settings, network, coordination, store, snapshots, AccessControl.NONE, decisions);
     }
 
     /** Completes when this master first leads, which may be never. */

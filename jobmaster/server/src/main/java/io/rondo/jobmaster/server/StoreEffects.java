@@ -20,6 +20,7 @@ import io.rondo.dfs.model.OutputKind;
 import io.rondo.dfs.model.SealedFile;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.planned.stage.JobLevel;
+import io.rondo.jobmaster.client.protocol.ExternalDecisions;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.SuccessFile;
@@ -183,6 +184,18 @@ final class StoreEffects {
         return readDecision(job.id())
                 .map(commit -> (JobCommand) new JobCommand.DecisionKnown(job.id(), commit))
                 .orElseThrow(() -> RondoException.retryable(ErrorCode.NOT_LEADER, ""));
+    }
+
+    /** Such a master's store ends with its process, and may refuse its outputs, so it publishes before the decision. */
+    JobCommand propose(StoreJob job, boolean commit, ExternalDecisions decisions, Term term) {
+        if (commit && !job.inStore().isEmpty() && publish(job, term) instanceof JobCommand.StoreFailed refusal) {
+            return refusal;
+        }
+        try {
+            return new JobCommand.DecisionKnown(job.id(), decisions.decide(job.submission(), commit, job.counters()));
+        } catch (RondoException e) {
+            return failed(job, e);
+        }
     }
 
     void forgetDecision(String job) {

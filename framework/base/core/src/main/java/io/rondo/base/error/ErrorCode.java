@@ -56,6 +56,10 @@ public enum ErrorCode {
     DIRECTORY_REFUSED,
     /** A warning is a failure, as the user has asked, so the task is not repeated. */
     WARNING,
+    /** Another process has recovered a run without a cluster, so the run's steps are not repeated. */
+    RUN_TAKEN_OVER,
+    /** Another job holds an output, so a run with an id waits. */
+    OUTPUT_RESERVED,
     UNREACHABLE,
     VIEW_UNREADABLE,
     WRONG_CLUSTER,

@@ -51,7 +51,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private final JobAdoption adoption;
     private final PollHandler polls;
     private final LiveProgress live = new LiveProgress();
-    private final JobLifecycle lifecycle = new JobLifecycle(workers, live);
+    private final JobLifecycle lifecycle;
     private final Stragglers stragglers = new Stragglers(live);
     private final ShareTree shares = new ShareTree(state, workers);
     private final SlotReclaim reclaim = new SlotReclaim(state, workers, shares, live);
@@ -83,6 +83,19 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     }
 
     JobCore(long epoch, int clusterLevel, int maxAttempts, long workerTimeoutMillis, int keepJobs, long heapBytes) {
+        this(epoch, clusterLevel, maxAttempts, workerTimeoutMillis, keepJobs, heapBytes, false);
+    }
+
+    /** @param proposes whether the decisions are {@linkplain io.rondo.jobmaster.client.protocol.ExternalDecisions external} */
+    public JobCore(
+            long epoch,
+            int clusterLevel,
+            int maxAttempts,
+            long workerTimeoutMillis,
+            int keepJobs,
+            long heapBytes,
+            boolean proposes) {
+        this.lifecycle = new JobLifecycle(workers, live, proposes);
         this.memory = new JobMemory(heapBytes);
         this.epoch = epoch;
         this.retries = new RetryPolicy(maxAttempts);

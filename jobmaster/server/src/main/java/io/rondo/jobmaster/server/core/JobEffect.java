@@ -39,4 +39,10 @@ public sealed interface JobEffect {
 
     /** Read the decision cell. */
     record ReadDecision(String job) implements OnStore {}
+
+    /** Propose COMMIT to the holder of external decisions. */
+    record ProposeCommit(String job) implements OnStore {}
+
+    /** Propose ABORT to the holder of external decisions. */
+    record ProposeAbort(String job) implements OnStore {}
 }

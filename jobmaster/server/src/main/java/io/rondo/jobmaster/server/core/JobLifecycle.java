@@ -34,7 +34,11 @@ final class JobLifecycle {
     private final Workers workers;
     private final LiveProgress live;
 
-    JobLifecycle(Workers workers, LiveProgress live) {
+    /** Whether the decisions are {@linkplain io.rondo.jobmaster.client.protocol.ExternalDecisions external}. */
+    private final boolean proposes;
+
+    JobLifecycle(Workers workers, LiveProgress live, boolean proposes) {
+        this.proposes = proposes;
         this.workers = workers;
         this.live = live;
     }
@@ -63,8 +67,8 @@ final class JobLifecycle {
     }
 
     /** Enters a state, and starts the store's work for it. */
-    private static CommandResult<JobRecord, JobEffect> move(Job job, JobState state, long now) {
-        List<JobEffect> work = storeWork(job, state);
+    private CommandResult<JobRecord, JobEffect> move(Job job, JobState state, long now) {
+        List<JobEffect> work = proposes && state == JobState.COMMITTING ? List.of() : storeWork(job, state);
         return changed(new StateChanged(job.id(), state, null, now), work.toArray(JobEffect[]::new));
     }
 
@@ -99,13 +103,19 @@ final class JobLifecycle {
             return job.state() == JobState.COMMITTING && job.committed()
                     || job.state() == JobState.ABORTING && job.aborted();
         }
-        if (effect instanceof JobEffect.ReadDecision) {
+        if (effect instanceof JobEffect.ProposeCommit) {
+            return job.undecided() && job.state() == JobState.COMMITTING;
+        }
+        if (effect instanceof JobEffect.ReadDecision || effect instanceof JobEffect.ProposeAbort) {
             return job.undecided();
         }
         return storeWork(job, job.state()).stream().anyMatch(due -> due.getClass() == effect.getClass());
     }
 
-    private static CommandResult<JobRecord, JobEffect> committing(Job job, long now) {
+    private CommandResult<JobRecord, JobEffect> committing(Job job, long now) {
+        if (job.undecided() && proposes) {
+            return only(new JobEffect.ProposeCommit(job.id()));
+        }
         if (job.undecided()) {
             // With an output in Rondo's store, the namespace leader writes the decision; without one, this master does.
             return job.anyInStore() ? await(job) : decideCell(job, true);
@@ -124,7 +134,7 @@ final class JobLifecycle {
 
     private CommandResult<JobRecord, JobEffect> aborting(Job job, long now) {
         if (job.undecided()) {
-            return decideCell(job, false);
+            return proposes ? only(new JobEffect.ProposeAbort(job.id())) : decideCell(job, false);
         }
         if (job.committed()) {
             return move(job, JobState.COMMITTING, now); // the job was already committed

@@ -27,6 +27,10 @@ final class OutputActionPlanner {
         return Job.actionOf(step.task()) == OutputAction.PUBLISH ? PUBLICATION_BLOCKED : CLEANING_BLOCKED;
     }
 
+    static boolean publishes(AttemptId attempt) {
+        return attempt.kind() == StageKind.OUTPUT && Job.actionOf(attempt.task()) == OutputAction.PUBLISH;
+    }
+
     /** Such a note is out of date once a step has succeeded. Another step that is still blocked writes it again. */
     static boolean saysBlocked(String note) {
         return note != null && (note.startsWith(PUBLICATION_BLOCKED) || note.startsWith(CLEANING_BLOCKED));

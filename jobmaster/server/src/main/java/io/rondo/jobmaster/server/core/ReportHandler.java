@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.recorded.CountedWarnings;
@@ -202,6 +203,10 @@ final class ReportHandler {
         Verdict verdict = verdict(job, task, failed, message);
         AttemptEnd end = verdict == Verdict.RETRY_UNCOUNTED ? AttemptEnd.LOST : AttemptEnd.FAILED;
         records.add(new AttemptEnded(failed.attempt(), end, message, now, failed.kind()));
+        if (failed.code().equals(ErrorCode.RUN_TAKEN_OVER.text()) && OutputActionPlanner.publishes(failed.attempt())) {
+            giveUpPublication(job, Job.outputOf(failed.attempt().task()));
+            return;
+        }
         switch (verdict) {
             case FAIL_JOB -> {
                 if (failed.attempt().kind() == StageKind.OUTPUT || job.state() == JobState.RUNNING) {
@@ -216,6 +221,15 @@ final class ReportHandler {
                         job.id(), Job.outputOf(failed.attempt().task()), OutputStep.CLEANED, now));
             }
             case RETRY, RETRY_UNCOUNTED -> {}
+        }
+    }
+
+    /** As after a {@link SinkRemoval}, the job keeps the failure and goes on with its other outputs. */
+    private void giveUpPublication(Job job, int output) {
+        records.add(new OutputStepDone(job.id(), output, OutputStep.PUBLISHED, now));
+        JobRecord failure = new JobRecord.StateChanged(job.id(), JobState.ABORTING, SinkRemoval.UNCONFIRMED, now);
+        if (job.state() == JobState.COMMITTING && !records.contains(failure)) {
+            records.add(failure);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -21,11 +22,23 @@ final class SinkRemoval {
 
     private static final String UNPUBLISHED = "sink-given-up";
 
+    /** The failure of a committed job whose publication a recovery has taken over, and has left no evidence of. */
+    static final Failure UNCONFIRMED = new Failure(
+            ErrorKind.RESOURCE.name(),
+            ErrorCode.OUTCOME_UNKNOWN.text(),
+            "Another run has taken this one for dead during its commit, and may have published its outputs."
+                    + " Look at them before you run the job again, which could append its rows twice.",
+            "",
+            "",
+            "",
+            "");
+
     private SinkRemoval() {}
 
     /** Whether a committed job must end as failed, since one of its outputs may be missing. */
     static boolean leftUnpublished(Job job) {
-        return job.failure() != null && UNPUBLISHED.equals(job.failure().code());
+        return job.failure() != null
+                && (UNPUBLISHED.equals(job.failure().code()) || job.failure().equals(UNCONFIRMED));
     }
 
     private static boolean isUnpublished(Job job, int output) {
