@@ -23,6 +23,7 @@ import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
 import io.rondo.minicluster.EmbeddedEngine;
@@ -49,6 +50,7 @@ public final class CopyCommand extends Command {
             "D",
             "libjars",
             "queue",
+            "run-id",
             "rejects",
             "max-rejects",
             "fail-on-warning",
@@ -129,7 +131,9 @@ public final class CopyCommand extends Command {
                     URLClassLoader drivers = LoadedProgram.classLoader(jars, usual)) {
                 interruption.connected(engine, rondo::close);
                 thread.setContextClassLoader(drivers);
-                Survey.Result found = survey(given, engine);
+                Survey.Result found = settings.has(SettingKey.RUN_ID) && !line.hasOption("dry-run")
+                        ? surveyForRetry(given, engine, ofSurvey)
+                        : survey(given, engine);
                 List<Transfer> transfers = found.transfers();
                 ofSurvey.putAll(found.settings(given));
                 var report = new CopyReport(found.isIdle() ? List.of() : transfers);
@@ -185,6 +189,19 @@ public final class CopyCommand extends Command {
         }
     }
 
+    /** An earlier try may have filled the targets. Only the job can find that out, so it is given the refusal to make. */
+    private static Survey.Result surveyForRetry(CopyArguments given, Engine engine, Map<String, String> ofJob) {
+        try {
+            return survey(given, engine);
+        } catch (RondoException e) {
+            if (!e.code().equals("output-exists")) {
+                throw e;
+            }
+            ofJob.put(JobPlan.TAKEN, e.getMessage());
+            return survey(given.overwriting(), engine);
+        }
+    }
+
     /** A real run leaves this to its job, which may find that a dead run of the same command has written them. */
     private static void requireFreePaths(CopyArguments given, List<Transfer> transfers, Engine engine)
             throws IOException {
@@ -211,7 +228,7 @@ public final class CopyCommand extends Command {
             exit = JobReport.exitCode(engine.endOf(e));
             System.err.println(CopyReport.of(e));
         }
-        ReportingEngine.Ended end = engine.ended().get(0);
+        ReportingEngine.Ended end = engine.lastEnded();
         if (line.hasOption("json")) {
             print(report.json(end).with("exitCode", exit.number()).toString());
         } else if (exit == ExitCode.SUCCEEDED && !line.hasOption("quiet")) {

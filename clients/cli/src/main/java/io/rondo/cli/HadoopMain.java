@@ -24,6 +24,7 @@ final class HadoopMain {
     private static final Map<String, String> OPTIONS = new TreeMap<>(Map.ofEntries(
             Map.entry("overwrite", "Remove the output first."),
             Map.entry("append", OWN_OUTPUT),
+            Map.entry("run-id", OWN_OUTPUT),
             Map.entry("overwrite-partitions", OWN_OUTPUT),
             Map.entry("rejects", OWN_INPUT),
             Map.entry("max-rejects", OWN_INPUT),
@@ -47,6 +48,7 @@ final class HadoopMain {
             Map.entry(SettingKey.OUTPUT_COMPRESSION, "Set mapreduce.output.fileoutputformat.compress."),
             Map.entry(SettingKey.INPUT_COMPRESSION, OWN_INPUT),
             Map.entry(SettingKey.CSV, OWN_INPUT),
+            Map.entry(SettingKey.RUN_ID, OWN_OUTPUT),
             Map.entry(SettingKey.REJECTS, OWN_INPUT),
             Map.entry(SettingKey.FAIL_ON, OWN_INPUT),
             Map.entry(SettingKey.MAX_REJECTS, OWN_INPUT),

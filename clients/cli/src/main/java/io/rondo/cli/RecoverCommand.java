@@ -1,5 +1,8 @@
 package io.rondo.cli;
 
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -17,7 +20,12 @@ import io.rondo.commit.run.RunSites;
 import io.rondo.commit.run.Sinks;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.planned.io.Passwords;
 import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.formats.table.FileTable;
+import io.rondo.formats.table.Location;
+import io.rondo.formats.table.Table;
+import io.rondo.formats.table.Tables;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +44,7 @@ final class RecoverCommand extends Command {
                 "recover",
                 "PATH [ARGS]",
                 "Finishes a run that died without a cluster if it had committed, and otherwise undoes it. PATH is one"
-                        + " of its outputs, or a directory with the hidden records of runs, such as ~/.rondo/runs."
+                        + " of its outputs, the JDBC URL of its database, or a directory with the hidden records of runs, such as ~/.rondo/runs."
                         + " A living run is left alone.");
     }
 
@@ -52,7 +60,8 @@ final class RecoverCommand extends Command {
                         "JAR",
                         "for a run with sinks whose jars are gone, or whose arguments held a password: its jar,"
                                 + " source file or directory; ARGS are then its arguments"))
-                .addOption(option("libjars", "JARS", "with --program: the jars that it needs, separated by commas"));
+                .addOption(
+                        option("libjars", "JARS", "the jars that --program or a JDBC URL needs, separated by commas"));
     }
 
     /** The words after PATH are the program's. */
@@ -67,11 +76,17 @@ final class RecoverCommand extends Command {
         if (words.isEmpty()) {
             throw new UsageException("Name an output of the run.", null);
         }
-        if (!line.hasOption(PROGRAM) && (words.size() > 1 || line.hasOption("libjars"))) {
+        boolean database = words.get(0).startsWith(Location.JDBC);
+        if (!line.hasOption(PROGRAM) && (words.size() > 1 || (line.hasOption("libjars") && !database))) {
             throw new UsageException(
                     "Name one path, after the options. Further arguments and --libjars need --program.", null);
         }
-        String uri = new PathResolution(true).uri(words.get(0));
+        if (database && line.hasOption(PROGRAM)) {
+            throw new UsageException(
+                    "A JDBC URL takes no --program. To recover a run with other sinks too, repeat it.", null);
+        }
+        String shown = Passwords.hiddenIn(words.get(0));
+        String uri = database ? words.get(0) : new PathResolution(true).uri(words.get(0));
         if (StoreUri.isInStore(uri)) {
             throw new UsageException("A cluster recovers the jobs that write to its store by itself.", null);
         }
@@ -85,22 +100,43 @@ final class RecoverCommand extends Command {
         try (FetchedFiles fetched = new FetchedFiles();
                 ProgramPacker packer = new ProgramPacker(true)) {
             List<Path> jars = line.hasOption(PROGRAM) ? jars(line, fetched, packer) : List.of();
-            List<Recovered> all = recovery.at(
-                    uri,
-                    (run, own) -> jars.isEmpty()
-                            ? recordedSinks(run, own)
-                            : Sinks.load(
-                                    jars, run.program().programClass(), words.subList(1, words.size()), run.fixed()));
+            List<Recovered> all = database
+                    ? inDatabase(recovery, uri, fetched.of(line, "libjars"))
+                    : recovery.at(
+                            uri,
+                            (run, own) -> jars.isEmpty()
+                                    ? recordedSinks(run, own)
+                                    : Sinks.load(
+                                            jars,
+                                            run.program().programClass(),
+                                            words.subList(1, words.size()),
+                                            run.fixed()));
             return print(Printout.checked(
                     all.stream().allMatch(Recovered::isSound),
-                    all.isEmpty() ? "There is no run to recover at " + words.get(0) + "." : "",
+                    all.isEmpty() ? "There is no run to recover at " + shown + "." : "",
                     new JsonObject()
                             .with(
                                     "runs",
                                     all.stream().map(RecoverCommand::document).toList())));
         } catch (IOException e) {
             throw new RondoException(
-                    ErrorKind.USER, "output-unusable", "The output " + words.get(0) + " cannot be searched: " + e, e);
+                    ErrorKind.USER, "output-unusable", "The output " + shown + " cannot be searched: " + e, e);
+        }
+    }
+
+    private static List<Recovered> inDatabase(Recovery recovery, String url, List<Path> drivers) throws IOException {
+        try (Sinks sinks = Sinks.load(drivers, AnyTable.class.getName(), List.of(url))) {
+            return recovery.inTables(sinks, place -> true);
+        }
+    }
+
+    /** Stands in for all programs that write to a database, since one sink there can finish the others. It is never run. */
+    public static final class AnyTable implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            Tables tables = Location.of(args.get(0)).tables();
+            Table table = FileTable.placeholder("any");
+            plan.read(tables.read(table)).write(tables.append(table));
         }
     }
 
@@ -122,7 +158,7 @@ final class RecoverCommand extends Command {
         String obstacle;
         if (run.argumentsWithheld()) {
             obstacle = "its arguments are not recorded, since they may hold a password";
-        } else if (!run.place().startsWith("file:") || !own) {
+        } else if (!own) {
             obstacle = "its record may be another user's";
         } else if (!Sinks.hasSameJars(run.program())) {
             obstacle = "its jars are gone or have changed";

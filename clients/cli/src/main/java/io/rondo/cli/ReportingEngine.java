@@ -9,6 +9,7 @@ import io.rondo.client.engine.ForwardingEngine;
 import io.rondo.client.engine.IdleRuns;
 import io.rondo.client.engine.TemporaryDirectory;
 import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.RunIds;
 import io.rondo.engine.recorded.CountedNotices;
 import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -62,6 +63,7 @@ final class ReportingEngine extends ForwardingEngine {
         PreparedJob prepared = prepareOrExplain(request);
         List<OutputTarget> lasting = prepared.outputs().stream()
                 .filter(output -> !temporary.contains(parent(output.uri())))
+                .filter(output -> !output.name().startsWith(RunIds.OUTPUT))
                 .toList();
         return new PreparedJob(prepared.outputs(), () -> {
             String job = hook.start(prepared);
@@ -143,6 +145,11 @@ final class ReportingEngine extends ForwardingEngine {
     /** In the order of their ends. */
     synchronized List<Ended> ended() {
         return List.copyOf(ended);
+    }
+
+    /** A run with an id may have needed several jobs. */
+    synchronized Ended lastEnded() {
+        return ended.get(ended.size() - 1);
     }
 
     /** The end of the job that has failed. If there is none, throws the refusal that the client has wrapped. */

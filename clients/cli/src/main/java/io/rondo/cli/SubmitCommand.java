@@ -127,6 +127,8 @@ public final class SubmitCommand extends Command {
         options.addOption(option("overwrite", null, "replace existing outputs when the job succeeds"));
         options.addOption(option("append", null, "add the job's files to existing output directories"));
         options.addOption(option("overwrite-partitions", null, "replace only the partitions that the job writes to"));
+        options.addOption(option(
+                "run-id", "ID", "the same for all tries of one load: once it has committed, a retry changes nothing"));
         options.addOption(
                 option("incremental", "PATH", "read only new files, and keep the list of those read at this path"));
         options.addOption(
@@ -297,6 +299,12 @@ public final class SubmitCommand extends Command {
         }
         if (line.hasOption("queue")) {
             engine.put(SettingKey.QUEUE.key(), line.getOptionValue("queue"));
+        }
+        if (line.hasOption("run-id")) {
+            if (line.getOptionValue("run-id").isBlank()) { // as from an unset variable, and a retry would load again
+                throw new UsageException("--run-id needs an id that is not empty.", null);
+            }
+            engine.put(SettingKey.RUN_ID.key(), line.getOptionValue("run-id"));
         }
         if (line.hasOption("rejects")) {
             engine.put(SettingKey.REJECTS.key(), line.getOptionValue("rejects"));
@@ -516,7 +524,7 @@ public final class SubmitCommand extends Command {
             }
         }
         if (json) {
-            ReportingEngine.Ended end = run.engine().ended().get(0);
+            ReportingEngine.Ended end = run.engine().lastEnded();
             print(JobJson.job(end.status(), end.outputs()));
         }
         return exit;

@@ -1,6 +1,7 @@
 package io.rondo.client;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
@@ -121,6 +122,9 @@ final class Connection implements AutoCloseable {
                 program, arguments, options.sideFiles(), options.settings(), engine.settings(), options.mode());
         Map<String, String> settings = new HashMap<>(plain.settings());
         settings.putAll(hints);
+        if (temporaryResult) {
+            settings.remove(SettingKey.RUN_ID.key()); // each try needs the result anew
+        }
         if (!engine.embedded() && engine.master().isPresent()) { // only a cluster has warm processes
             SharedState.reachedFrom(owner, code, program.loader())
                     .ifPresent(use -> settings.put(JobSubmission.OWN_PROCESS, use));

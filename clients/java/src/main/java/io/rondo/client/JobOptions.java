@@ -34,6 +34,17 @@ public interface JobOptions<T> {
         return setting(SettingKey.INCREMENTAL.key(), position);
     }
 
+    /**
+     * Names the load, like {@code --run-id}. Once a job with this id has committed to the same targets, a further one changes
+     * nothing, and succeeds with {@link JobResult#nothingNew}. While such a job is under way, the submission waits for it.
+     */
+    default T runId(String id) {
+        if (id.isBlank()) {
+            throw new IllegalArgumentException("runId needs an id that is not empty.");
+        }
+        return setting(SettingKey.RUN_ID.key(), id);
+    }
+
     /** Replaces outputs that exist, at the moment of the commit. */
     T overwrite();
 

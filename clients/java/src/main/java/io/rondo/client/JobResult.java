@@ -14,7 +14,7 @@ public record JobResult(String job, Map<String, Long> counters) {
         counters = Map.copyOf(counters);
     }
 
-    /** Whether no job has run and nothing has changed, since the incremental inputs had nothing new. */
+    /** Whether no job has run and nothing has changed, since no input was new, or the run id had committed. */
     public boolean nothingNew() {
         return counters.containsKey(CounterNames.NOTHING_NEW);
     }

@@ -1,6 +1,7 @@
 package io.rondo.client;
 
 import io.rondo.api.Args;
+import io.rondo.api.IllegalPlan;
 import io.rondo.api.Program;
 import io.rondo.api.SaveMode;
 import io.rondo.base.error.RondoException;
@@ -114,7 +115,7 @@ class JobRunner implements Jobs {
                 ? List.of()
                 : List.of(connection.call(() -> connection.jars().withResource(LambdaProgram.RESOURCE, encoded)));
         try {
-            return finish(connection.call(() -> {
+            IdentifiedJob.Submitter once = () -> connection.call(() -> {
                 List<Path> jars = new ArrayList<>(connection.jars().of(owner, options.classPath()));
                 jars.addAll(resources);
                 List<Path> libraries = connection.jars().loadable(options.classPath());
@@ -133,7 +134,8 @@ class JobRunner implements Jobs {
                             Map.of(JobSubmission.SHARED_CLASSES, temporary.id()),
                             !output.isEmpty());
                 }
-            }));
+            });
+            return finish(IdentifiedJob.submit(connection, options, once));
         } finally {
             Reference.reachabilityFence(lambda); // what it has captured stays stored while the job reads it
             resources.forEach(connection.jars()::remove);
@@ -172,6 +174,11 @@ class JobRunner implements Jobs {
 
     @Override
     public void runWorkflow(Workflow workflow, String... args) throws Exception {
+        if (IdentifiedJob.hasId(connection, options)) {
+            throw JobFailed.of(
+                    new IllegalPlan("A run id is committed with one job, and a workflow has several. Pass the id as an"
+                            + " argument, and call runId with an id of its own for each job that writes results."));
+        }
         TemporaryOutputs own = connection.openOutputs(true);
         try {
             workflow.run(new JobRunner(connection, own, options), new Args(List.of(args)));

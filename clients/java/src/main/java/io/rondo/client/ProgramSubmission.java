@@ -39,6 +39,10 @@ record ProgramSubmission(
 
     @Override
     public Job submit() throws JobFailed, InterruptedException {
+        return IdentifiedJob.submit(connection, options, this::submitOnce);
+    }
+
+    private Job submitOnce() throws JobFailed, InterruptedException {
         return connection.call(() -> {
             List<Path> jars = connection.jars().of(program, options.classPath());
             try (LoadedProgram loaded = new LoadedProgram(

@@ -419,7 +419,8 @@ public final class MiniCluster implements AutoCloseable {
                 networks.calls(PeerRole.MASTER),
                 coordination,
                 store,
-                snapshots)));
+                snapshots,
+                supervisor.decisions())));
     }
 
     private List<Address> masterAddresses() {

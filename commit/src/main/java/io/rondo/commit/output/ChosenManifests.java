@@ -28,10 +28,4 @@ public final class ChosenManifests {
         } while (from >= 0);
         return page.counters();
     }
-
-    /** The job's counters alone. */
-    static Map<String, Long> counters(JobMasterClient master, String job) {
-        return master.call(WorkerProtocol.LIST_MANIFESTS, new ListManifests(job, 0), TIMEOUT)
-                .counters();
-    }
 }

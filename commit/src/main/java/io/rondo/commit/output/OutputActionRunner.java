@@ -58,19 +58,9 @@ public final class OutputActionRunner {
      */
     public Report run(RunOutput work, JobSubmission submission, Function<RunOutput, Report> sinks) {
         OutputTarget target = submission.outputs().get(work.output());
-        StepSupervisor.Steps steps = new StepSupervisor.Steps() {
-            @Override
-            public Report take(RunOutput step) {
-                return target.isSink()
-                        ? sinks.apply(step)
-                        : reported(step, target, () -> ofDirectory(step, target, submission));
-            }
-
-            @Override
-            public Map<String, Long> counters() {
-                return ChosenManifests.counters(master, work.attempt().job());
-            }
-        };
+        StepSupervisor.Steps steps = step -> target.isSink()
+                ? sinks.apply(step)
+                : reported(step, target, () -> ofDirectory(step, target, submission));
         return reported(work, target, () -> supervisor.supervise(work, submission, steps));
     }
 

@@ -8,6 +8,7 @@ import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.BucketStorage.Content;
 import io.rondo.engine.data.storage.Storage.Entry;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -103,6 +104,13 @@ final class BucketPlace implements RunPlace {
     public boolean takeOver() throws IOException {
         Optional<Content> last = bucket.get(entry(ALIVE));
         return (last.isPresent() || exists()) && hold(last);
+    }
+
+    @Override
+    public Optional<String> remoteBeat() throws IOException {
+        return read(ALIVE)
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .filter(beat -> !LocalWitness.seesAlive(beat.split(" ", 2)[0]));
     }
 
     private boolean hold(Optional<Content> last) throws IOException {

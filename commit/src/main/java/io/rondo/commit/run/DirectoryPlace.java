@@ -178,6 +178,12 @@ final class DirectoryPlace implements RunPlace {
     }
 
     @Override
+    public Optional<String> remoteBeat() throws IOException {
+        Optional<String> beat = Heartbeat.last(storage, uri).map(Entry::uri);
+        return beat.isEmpty() && storage instanceof LocalStorage ? LockedFile.remoteBeat(LocalStorage.path(uri)) : beat;
+    }
+
+    @Override
     public boolean isAt(String other) throws IOException {
         return other.equals(uri)
                 || (other.startsWith(storage.scheme() + ":")

@@ -3,8 +3,6 @@ package io.rondo.commit.run;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.planned.io.ConnectorFailure;
-import io.rondo.jobmaster.client.protocol.JobSubmission;
-import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,7 +21,7 @@ public final class DriverCommit implements AutoCloseable {
 
     private final RunSites sites;
     private final Run run;
-    private Optional<Sinks> sinks = Optional.empty();
+
     /** Null until the directories are reserved. */
     private RunOutputs outputs;
 
@@ -43,10 +41,7 @@ public final class DriverCommit implements AutoCloseable {
         } catch (IOException e) {
             throw new RondoException(ErrorKind.USER, "output-unusable", "An output cannot be written: " + e, e);
         }
-        JobSubmission submission = run.submission();
-        if (submission.outputs().stream().anyMatch(OutputTarget::isSink)) {
-            sinks = Optional.of(Sinks.load(submission));
-        }
+        Optional<Sinks> sinks = run.record().sinks().isEmpty() ? Optional.empty() : Optional.of(run.program());
         outputs = new RunOutputs(run.record(), sites, sinks, 0);
         outputs.reserveSinks();
     }
@@ -72,7 +67,7 @@ public final class DriverCommit implements AutoCloseable {
         settled = Optional.empty();
         boolean committed;
         try {
-            committed = run.commit(prepared);
+            committed = run.decide(prepared);
             if (committed) {
                 outputs.publish(prepared, run.log(), blocked);
             }
@@ -102,7 +97,9 @@ public final class DriverCommit implements AutoCloseable {
             if (run.hasBegun() && settled.isPresent()) {
                 RunOutputs reserved =
                         outputs == null ? new RunOutputs(run.record(), sites, Optional.empty(), 0) : outputs;
-                failures.addAll(reserved.cleanSinks(settled.get()));
+                if (settled.get().commit() || !run.mayHaveCommitted()) { // else a recovery may have published them
+                    failures.addAll(reserved.cleanSinks(settled.get()));
+                }
                 failures.addAll(reserved.cleanDirectories());
                 cleaned = failures.isEmpty();
             }
@@ -111,7 +108,6 @@ public final class DriverCommit implements AutoCloseable {
             }
         } finally {
             run.end(cleaned, settled.filter(Decision::commit).isPresent());
-            sinks.ifPresent(Sinks::close);
         }
     }
 }

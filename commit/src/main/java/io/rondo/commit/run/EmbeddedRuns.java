@@ -3,9 +3,8 @@ package io.rondo.commit.run;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.commit.output.StepSupervisor;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.ExternalDecisions;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunOutput;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
@@ -20,7 +19,7 @@ public final class EmbeddedRuns implements StepSupervisor {
     private final Map<String, MasteredRun> bySubmission = new ConcurrentHashMap<>();
     /** The submissions of the jobs whose end has not been seen. */
     private final Map<String, String> submissions = new ConcurrentHashMap<>();
-    /** The ends that the master does not know: of jobs that a recovery has finished, and of those that one has undone. */
+    /** The ends of the jobs that the master has never had, since a recovery has done their work. */
     private final Map<String, JobStatus> ends = new ConcurrentHashMap<>();
 
     /**
@@ -51,7 +50,15 @@ public final class EmbeddedRuns implements StepSupervisor {
         return run == null ? steps.take(step) : run.take(step, steps);
     }
 
-    /** Whether the job has ended in a way that the master does not know. */
+    @Override
+    public Optional<ExternalDecisions> decisions() {
+        return Optional.of((job, commit, counters) -> {
+            MasteredRun run = bySubmission.get(job.submission());
+            return run == null ? commit : run.decide(commit, counters);
+        });
+    }
+
+    /** Whether the job has ended without reaching the master. */
     public boolean hasEnded(String job) {
         return ends.containsKey(job);
     }
@@ -63,7 +70,10 @@ public final class EmbeddedRuns implements StepSupervisor {
         }
         try {
             JobStatus status = ofMaster.get();
-            return status.state().isFinal() ? end(status) : status;
+            if (status.state().isFinal()) {
+                forget(job);
+            }
+            return status;
         } catch (RondoException e) {
             if (e.kind() == ErrorKind.USER) { // it has left the history
                 forget(job);
@@ -72,34 +82,7 @@ public final class EmbeddedRuns implements StepSupervisor {
         }
     }
 
-    private synchronized JobStatus end(JobStatus status) {
-        String submission = submissions.remove(status.job());
-        if (submission != null) {
-            MasteredRun run = bySubmission.remove(submission);
-            run.end();
-            run.overruling().ifPresent(why -> ends.put(status.job(), failed(status, why)));
-        }
-        return ends.getOrDefault(status.job(), status);
-    }
-
     private synchronized void forget(String job) {
         Optional.ofNullable(submissions.remove(job)).map(bySubmission::remove).ifPresent(MasteredRun::end);
-    }
-
-    private static JobStatus failed(JobStatus status, RondoException why) {
-        return new JobStatus(
-                status.job(),
-                status.version(),
-                status.name(),
-                status.user(),
-                JobState.FAILED,
-                status.submitted(),
-                status.finished(),
-                status.maps(),
-                status.reduces(),
-                new Failure(why.kind().name(), why.code(), why.getMessage(), "", "", "", ""),
-                "",
-                status.counters(),
-                status.stages());
     }
 }

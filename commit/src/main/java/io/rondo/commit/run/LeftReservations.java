@@ -24,15 +24,18 @@ final class LeftReservations {
 
     /**
      * A run removes its place after its reservations, so one that outlasts its place will never go by itself. If both
-     * are in one bucket, the place cannot just be out of sight: the run has ended, and a late request has reserved.
+     * are in one bucket, or the place is in a table of the job, it
+     * cannot just be out of sight: the run has ended, and a late request has reserved.
      */
-    void requireRecord(String uri, ForeignOutput.Owner holder) {
+    void requireRecord(String uri, ForeignOutput.Owner holder, Ledgers ledgers) {
         try {
-            Optional<RunPlace> place = sites.namedBy(holder);
+            Optional<RunPlace> inTable = ledgers.at(holder.run());
+            Optional<RunPlace> place = inTable.or(() -> sites.at(holder.run()));
             if (place.isPresent()
                     && !place.get().exists()
                     && sites.output(uri).holder().equals(Optional.of(holder))) {
-                if (sites.isInBucket(holder.run()) && place.get().vouchesFor(uri)) {
+                if (inTable.isPresent()
+                        || (sites.isInBucket(holder.run()) && place.get().vouchesFor(uri))) {
                     sites.output(uri, holder).clean();
                     return;
                 }
@@ -49,7 +52,15 @@ final class LeftReservations {
 
     /** Throws if the holder names no place, and is none of the runs that were met. */
     void requireKnown(String uri, ForeignOutput.Owner holder, List<Recovered> met) throws IOException {
-        if (sites.namedBy(holder).isEmpty()
+        if (LedgerPlace.isInDatabase(holder.run())
+                && met.stream().noneMatch(recovered -> recovered.run().place().equals(holder.run()))) {
+            throw RondoException.user(
+                    "output-reserved",
+                    "The output " + readable(uri)
+                            + " is reserved by a run whose record is in a database. If it has died, repeat it, or run "
+                            + Recovery.commandAt(holder.run()) + ".");
+        }
+        if (!RunPlace.isUri(holder.run())
                 && met.stream()
                         .noneMatch(recovered -> recovered.run().uniqueName().equals(holder.submission()))) {
             throw RondoException.user(

@@ -55,6 +55,16 @@ final class LocalWitness implements Hold {
         }
     }
 
+    static boolean seesAlive(String holder) {
+        try {
+            return Files.exists(directory(holder).resolve(LockedFile.NAME))
+                    && new LocalStorage().isOwn(directory(holder).toUri().toString())
+                    && !sawDeathOf(holder);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     static void forget(String holder) {
         try {
             Disk.deleteTree(directory(holder));

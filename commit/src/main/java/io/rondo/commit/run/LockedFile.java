@@ -116,6 +116,18 @@ final class LockedFile implements Hold {
         }
     }
 
+    /** The last beat of a holder on a network file system, unless that is this process. */
+    static Optional<String> remoteBeat(Path directory) throws IOException {
+        if (Mount.of(directory).local() || !HELD.add(directory.getFileName())) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Files.readString(directory.resolve(NAME), StandardCharsets.US_ASCII));
+        } finally {
+            HELD.remove(directory.getFileName());
+        }
+    }
+
     private boolean lock() throws IOException {
         Path file = directory.resolve(NAME);
         try {

@@ -1,6 +1,9 @@
 package io.rondo.commit.run;
 
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.commit.output.StepSupervisor.Steps;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunOutput;
@@ -10,13 +13,12 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Keeps the log of a run whose steps an embedded master orders. The master's own decision would die with the process, so
- * the first order to publish writes COMMIT to the log, and nothing is published before that. If ABORT is there first, the
- * remaining steps undo the run. Thread-safe.
+ * Keeps the log of a run whose steps an embedded master orders. The master's journal would die with the process,
+ * so the master has its job {@linkplain #decide decided} in the log, as Spark's driver does. This object's monitor
+ * guards its state and the {@link Run}.
  */
 final class MasteredRun {
     private final Run run;
@@ -28,7 +30,7 @@ final class MasteredRun {
     private final BitSet reservedSinks = new BitSet();
     private final BitSet cleaned = new BitSet();
     private Phase phase = Phase.NEW;
-    private boolean takenOver;
+    private boolean warnedOfBlockedLog;
     private boolean ended;
 
     private enum Phase {
@@ -62,7 +64,7 @@ final class MasteredRun {
                         ? noteReserved(step, steps.take(step))
                         : done;
             case PREPARE -> keepReceipt(step, steps.take(step));
-            case PUBLISH -> commit(steps) ? unlessRecovered(steps.take(step), done) : done;
+            case PUBLISH -> unlessRecovered(steps.take(step));
             case CLEAN -> clean(step, steps);
         };
     }
@@ -84,13 +86,18 @@ final class MasteredRun {
     }
 
     private synchronized Report noteReserved(RunOutput step, Report report) {
-        if (report instanceof Report.OutputDone) {
+        if (report instanceof Report.OutputDone
+                || !run.record().runId().isEmpty()) { // a failed step may have claimed the id
+
             reservedSinks.set(step.output());
         }
         return report;
     }
 
     private synchronized Report keepReceipt(RunOutput step, Report report) {
+        if (report instanceof Report.Failed && run.isTakenOver()) {
+            return takenOver(report);
+        }
         if (report instanceof Report.OutputDone done && step.call() > calls.getOrDefault(step.output(), 0L)) {
             calls.put(step.output(), step.call());
             receipts.put(step.output(), done.receipt());
@@ -98,26 +105,51 @@ final class MasteredRun {
         return report;
     }
 
-    private synchronized boolean commit(Steps steps) throws IOException {
-        if (phase == Phase.RESERVED) {
-            takenOver = !run.commit(new Decision(true, receipts, steps.counters()));
-            enter(takenOver ? Phase.ABORTED : Phase.COMMITTED);
+    /** As {@link io.rondo.jobmaster.client.protocol.ExternalDecisions#decide}. */
+    synchronized boolean decide(boolean commit, Map<String, Long> counters) {
+        if (phase == Phase.NEW) {
+            return commit; // nothing outside this process depends on it
         }
-        return phase == Phase.COMMITTED;
+        if (phase == Phase.RESERVED) {
+            try {
+                enter(
+                        run.decide(commit ? new Decision(true, receipts, counters) : Decision.ABORT)
+                                ? Phase.COMMITTED
+                                : Phase.ABORTED);
+            } catch (IOException | RuntimeException e) {
+                String problem = "The job's decision cannot be written: " + RunOutputs.reason(e) + ".";
+                if (!warnedOfBlockedLog) {
+                    warnedOfBlockedLog = true;
+                    Warnings.give(problem + " Trying again.");
+                }
+                throw new RondoException(ErrorKind.RETRYABLE, "io-failed", problem, e);
+            }
+        }
+        if (commit && phase == Phase.ABORTED) {
+            throw run.takenOver();
+        }
+        return phase != Phase.ABORTED;
     }
 
     /** A recovery that has ended the run may have left no evidence, and the master would repeat the step for ever. */
-    private synchronized Report unlessRecovered(Report report, Report done) throws IOException {
-        if (report instanceof Report.OutputDone || !run.log().isRemoved()) {
-            return report;
-        }
-        takenOver = true;
-        return done;
+    private synchronized Report unlessRecovered(Report report) throws IOException {
+        return report instanceof Report.OutputDone || !run.log().isRemoved() ? report : takenOver(report);
+    }
+
+    private Report takenOver(Report failed) {
+        return new Report.Failed(
+                failed.attempt(),
+                ErrorKind.RESOURCE,
+                ErrorCode.RUN_TAKEN_OVER.text(),
+                run.takenOver().getMessage(),
+                "",
+                "");
     }
 
     private Report clean(RunOutput step, Steps steps) throws IOException {
-        Optional<String> published = beginCleaning() ? step.committed() : Optional.empty();
-        Report report = steps.take(new RunOutput(step.attempt(), step.output(), step.action(), published));
+        Report report = beginCleaning() || !outputs.get(step.output()).isSink()
+                ? steps.take(step)
+                : new Report.OutputDone(step.attempt(), "");
         synchronized (this) {
             // A sink refuses calls that are older than a recovery's, and the master would repeat them for ever.
             if (!(report instanceof Report.OutputDone) && !run.isTakenOver()) {
@@ -132,21 +164,19 @@ final class MasteredRun {
         return new Report.OutputDone(step.attempt(), "");
     }
 
-    /** Returns whether the outputs are published: the master cleans none before all are, or it has aborted the job. */
+    /**
+     * The master cleans no output before all are published, or the job is aborted. Returns false if a recovery may have
+     * published the sinks of an aborted job, whose cleaning would then delete their rows.
+     */
     private synchronized boolean beginCleaning() throws IOException {
         if (phase == Phase.COMMITTED) {
             run.log().markPublished(run.record());
             enter(Phase.PUBLISHED);
         } else if (phase != Phase.PUBLISHED) {
-            takenOver |= !ended && run.isTakenOver();
+
             enter(Phase.ABORTED);
         }
-        return phase == Phase.PUBLISHED;
-    }
-
-    /** Why the job has failed, whatever its master thinks; empty unless it was taken for dead. */
-    synchronized Optional<RondoException> overruling() {
-        return takenOver ? Optional.of(run.takenOver()) : Optional.empty();
+        return phase == Phase.PUBLISHED || !run.mayHaveCommitted();
     }
 
     /**

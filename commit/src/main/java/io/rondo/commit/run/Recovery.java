@@ -13,6 +13,7 @@ import io.rondo.engine.executed.connector.OutputLost;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,11 +44,14 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * A run that aborts by itself writes no decision, and one that writes a single directory outside a bucket does not note
- * that it is published. The log stays while something cannot be cleaned.
+ * that it is published. The log stays while something cannot be cleaned. A run with an id needs no report, since its targets
+ * remember it.
  */
 public final class Recovery {
     private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
     private static final Logger NOTICES = LoggerFactory.getLogger(ProcessLog.NOTICES);
+
+    private static final long LOOK_MILLIS = 500;
 
     private final RunSites sites;
     private final LeftReservations reservations;
@@ -59,10 +63,11 @@ public final class Recovery {
     private final List<RunRecord> published = new ArrayList<>();
     private final List<RunRecord> publishedEarlier = new ArrayList<>();
     private boolean patient = true;
+    private boolean searchedTables = true;
 
     /** Gives the sinks of a run, or throws why it cannot. They are closed after use. */
     public interface Programs {
-        /** @param own whether the place in which the record was found belongs to this user */
+        /** @param own whether the place in which the record was found is local and belongs to this user */
         Sinks of(RunRecord run, boolean own);
     }
 
@@ -83,7 +88,13 @@ public final class Recovery {
         search.refuseForeign();
         recoverAll(search, (run, own) -> sinks);
         publishedEarlier.addAll(search.cleaned());
+        searchedTables = search.ledgers().failure().isEmpty();
         return List.copyOf(unreported.values());
+    }
+
+    /** Whether {@link #before} could ask all of the job's tables. */
+    boolean searchedTables() {
+        return searchedTables;
     }
 
     /** The runs of {@link #before}, and the unreported ones of jobs that share only some tables. */
@@ -98,13 +109,75 @@ public final class Recovery {
 
     /** Recovers the runs of an output and those that have their places in it, or the run whose place this is. */
     public List<Recovered> at(String uri, Programs programs) throws IOException {
+        List<Recovered> all = new ArrayList<>();
+        String path = uri.replaceFirst("/$", "");
+        List<RunRecord> inTables = new ArrayList<>(LocalRecords.in(uri));
+        if (inTables.isEmpty()) {
+            LocalRecords.in(sites.runDirectory()).stream()
+                    .filter(run -> run.rejects().stream()
+                            .anyMatch(bad -> bad.equals(path)
+                                    || bad.substring(0, bad.lastIndexOf('/')).equals(path)))
+                    .forEach(inTables::add);
+        }
+        Optional<RondoException> failure = Optional.empty();
+        for (RunRecord run : inTables) {
+            try {
+                all.addAll(ofLocalRecord(run, programs));
+            } catch (IOException | RondoException | IllegalPlan e) { // the other runs may well be within reach
+                failure = Optional.of(
+                        e instanceof RondoException known && known.code().equals("recovery-failed")
+                                ? known
+                                : failed(
+                                        run.place(),
+                                        e,
+                                        " If another machine has recovered it, remove "
+                                                + ShellWords.path(LocalRecords.file(sites.runDirectory(), run.place())
+                                                        .toString())
+                                                + "."));
+            }
+        }
         RunSearch search = RunSearch.at(sites, uri);
-        List<Recovered> all = recoverAndForget(search, programs);
+        search.found()
+                .removeIf(place -> inTables.stream().anyMatch(run -> run.place().equals(place.uri())));
+        all.addAll(recoverAndForget(search, programs));
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
         search.refuseForeign();
         for (var reserved : search.holders().entrySet()) {
             reservations.requireKnown(reserved.getKey(), reserved.getValue(), all);
         }
         return all;
+    }
+
+    private List<Recovered> ofLocalRecord(RunRecord run, Programs programs) throws IOException {
+        if (LocalWitness.seesAlive(RunPlace.idIn(run.place()))) {
+            Recovered running = new Recovered(run, Recovered.Outcome.RUNNING, Map.of(), List.of());
+            listener.accept(running);
+            return List.of(running);
+        }
+        List<Recovered> all;
+        if (run.place().startsWith("file:")) {
+            all = sites.at(run.place()).orElseThrow().exists()
+                    ? recoverAndForget(RunSearch.at(sites, run.place()), programs)
+                    : List.of();
+        } else {
+            try (Sinks sinks = programs.of(run, true)) {
+                if (!sinks.overlap(run)) {
+                    throw new IOException("the program writes to none of its tables");
+                }
+                all = inTables(sinks, run.place()::equals);
+            }
+        }
+        if (all.isEmpty()) { // a run on another machine has recovered it
+            LocalRecords.remove(sites.runDirectory(), run.place());
+        }
+        return all;
+    }
+
+    /** Recovers those of this user's runs that the tables of a program lead to, and whose places are wanted. */
+    public List<Recovered> inTables(Sinks sinks, Predicate<String> places) throws IOException {
+        return recoverAndForget(RunSearch.inTables(sites, sinks, places), (run, own) -> sinks.borrowed());
     }
 
     /** Recovers some of this user's runs that write only to sinks, and does not wait for a blocked publication. */
@@ -137,23 +210,71 @@ public final class Recovery {
                                     + RunOutputs.reason(e) + "."));
                     continue;
                 }
-                throw new RondoException(
-                        ErrorKind.RESOURCE,
-                        "recovery-failed",
-                        "The dead run " + readable(place.uri()) + " cannot be recovered: " + RunOutputs.reason(e)
-                                + ". Mend that and try again. To give the run up, remove that directory and the hidden"
-                                + " ones beside its outputs." + reservations.warnings(place),
-                        e);
+                throw failed(
+                        place.uri(),
+                        e,
+                        place instanceof LedgerPlace
+                                ? " To give the run up, delete the rows of rondo_commits whose job contains "
+                                        + place.id() + "."
+                                : " To give the run up, remove that directory and the hidden ones beside its outputs."
+                                        + reservations.warnings(place));
             }
         }
-        search.holders().forEach(reservations::requireRecord);
+        search.holders().forEach((uri, holder) -> reservations.requireRecord(uri, holder, search.ledgers()));
         return all;
+    }
+
+    static RondoException failed(String place, Exception cause, String advice) {
+        return new RondoException(
+                ErrorKind.RESOURCE,
+                "recovery-failed",
+                "The dead run " + readable(place) + " cannot be recovered: " + RunOutputs.reason(cause)
+                        + ". Mend that and try again." + advice,
+                cause);
+    }
+
+    /**
+     * A heartbeat outlasts its holder, and a retry would add a dead run's rows again, or wait for its locks. So this waits
+     * until the beat changes or grows old, and returns whether it has the hold then.
+     */
+    private static boolean awaitDeath(RunPlace place, RunLog log) throws IOException {
+        try {
+            Optional<String> beat = place.remoteBeat();
+            if (beat.isEmpty()) {
+                return false;
+            }
+            Warnings.notice(
+                    "Waiting up to two minutes to learn whether the run " + readable(place.uri()) + " is alive.");
+            for (long waited = 0;
+                    waited <= Heartbeat.DEAD_AFTER.toMillis() && beat.equals(place.remoteBeat());
+                    waited += LOOK_MILLIS) {
+                Thread.sleep(LOOK_MILLIS);
+                if (place.takeOver()) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the wait for its end was interrupted");
+        } catch (IOException e) {
+            if (log.isRemoved()) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private void remove(RunPlace place) throws IOException {
+        FaultPoint.RUN_ENDING.reached();
+        new RunLog(place).remove();
+        LocalRecords.remove(sites.runDirectory(), place.uri());
     }
 
     /** Empty if the run has left nothing but its place, or is left to its own program. */
     private Optional<Recovered> recover(RunPlace place, RunSearch search, Programs programs) throws IOException {
         RunLog log = new RunLog(place);
-        if (!place.takeOver()) {
+        if (!place.takeOver() && !(search.isUnguarded(place) && awaitDeath(place, log))) {
             return log.recordIfReadable()
                     .map(run -> new Recovered(run, Recovered.Outcome.RUNNING, Map.of(), List.of()));
         }
@@ -178,7 +299,7 @@ public final class Recovery {
             log.remove();
             return Optional.empty();
         }
-        boolean own = place.isPrivate();
+        boolean own = place.uri().startsWith("file:") && place.isPrivate();
         BlockedPublication blocked =
                 patient && !search.canBeDeferred(place) ? BlockedPublication.LOGGED : (note, millis) -> false;
         Optional<Recovered> concluded = conclude(
@@ -187,7 +308,7 @@ public final class Recovery {
             return concluded;
         }
         Recovered recovered = concluded.get();
-        if (recovered.outcome() == Recovered.Outcome.FINISHED && !log.isReported()) {
+        if (recovered.outcome() == Recovered.Outcome.FINISHED && run.runId().isEmpty() && !log.isReported()) {
             published.add(run);
             if (recovered.leftovers().isEmpty()) {
                 log.markCleaned(); // without the log, its own job would add the rows again
@@ -196,8 +317,7 @@ public final class Recovery {
                 unreported.put(place, recovered);
             }
         } else if (recovered.leftovers().isEmpty()) {
-            FaultPoint.RUN_ENDING.reached();
-            log.remove();
+            remove(place);
         }
         return Optional.of(recovered);
     }
@@ -222,9 +342,11 @@ public final class Recovery {
         }
         Optional<Sinks> sinks = Optional.empty();
         String lack =
-                "the program does not write to it, and any transaction that is prepared there blocks other writers: with the"
-                        + " run's own jar, use bin/rondo recover --program JAR "
-                        + ShellWords.path(readable(run.place())) + " ARGS";
+                "the program does not write to it, and any transaction that is prepared there blocks other writers: "
+                        + (LedgerPlace.isInDatabase(run.place())
+                                ? "repeat the run's own command"
+                                : "with the run's own jar, use bin/rondo recover --program JAR "
+                                        + ShellWords.path(readable(run.place())) + " ARGS");
         try {
             sinks = run.sinks().isEmpty() ? sinks : Optional.of(programs.apply(run));
         } catch (RondoException | IllegalPlan e) {
@@ -253,6 +375,9 @@ public final class Recovery {
             }
             leftovers.addAll(outputs.cleanSinks(decision));
             leftovers.addAll(outputs.cleanDirectories());
+            if (leftovers.isEmpty()) {
+                outputs.unlink();
+            }
             return Optional.of(new Recovered(run, outcome, decision.counters(), leftovers));
         } finally {
             sinks.ifPresent(Sinks::close);
@@ -279,8 +404,7 @@ public final class Recovery {
             try (place) {
                 RunLog log = new RunLog(place);
                 if (recovered.leftovers().isEmpty() && place.takeOver()) {
-                    FaultPoint.RUN_ENDING.reached();
-                    log.remove();
+                    remove(place);
                 } else if (!log.isRemoved()) {
                     log.markReported();
                 }
@@ -303,6 +427,10 @@ public final class Recovery {
     }
 
     static String commandAt(String uri) {
+        if (LedgerPlace.isInDatabase(uri)) {
+            return "bin/rondo recover with the URL of "
+                    + (RunPlace.isUri(uri) ? uri.substring(0, uri.lastIndexOf('/')) : uri);
+        }
         return "bin/rondo recover " + ShellWords.path(readable(uri));
     }
 

@@ -1,9 +1,11 @@
 package io.rondo.commit.run;
 
+import io.rondo.base.config.SettingKey;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -32,6 +34,13 @@ final class Run {
     private final Map<Integer, RunRecord.SinkGroup> sinks;
     private final List<String> appended;
     private final Executor lastStep;
+    private final boolean writesTables;
+    private final boolean searchedTables;
+
+    /** The job's own sinks, once they are needed. The class loader of those that were planned is closed by then. */
+    private Optional<Sinks> program = Optional.empty();
+
+    private Ledgers ledgers;
     private RunPlace place;
     private RunLog log;
     /** Null until it is written. */
@@ -39,14 +48,21 @@ final class Run {
     /** Whether its COMMIT may stand, or may have stood until a recovery removed the log. */
     private boolean mayHaveCommitted;
 
-    /** @param recordSites the outputs beside which its place may lie */
+    /**
+     * @param recordSites the outputs beside which its place may lie; the others are rejects
+     * @param searchedTables whether all its tables were asked for dead runs
+     */
     Run(
             RunSites sites,
             JobSubmission submission,
             List<OutputTarget> recordSites,
             String work,
             Sinks sinks,
+            boolean searchedTables,
             Executor lastStep) {
+        this.writesTables = sinks.haveTables();
+        this.searchedTables = searchedTables;
+        this.ledgers = new Ledgers(sites.clock());
         this.sites = sites;
         this.submission = submission;
         this.work = work;
@@ -62,14 +78,18 @@ final class Run {
      */
     void reserve(String job) throws IOException {
         if (place == null) {
-            place = sites.make(recordSites);
+            place = makePlace();
             log = new RunLog(place);
             FaultPoint.RUN_PLACED.reached();
         }
         if (record == null) {
-            RunRecord described = describe(job);
+            RunRecord described = describe(job, place instanceof DirectoryPlace);
             log.begin(described);
             record = described;
+            if (ledgers.at(place.uri()).isPresent()) {
+                LocalRecords.write(sites.runDirectory(), describe(job, true));
+            }
+            ledgers.link(place.uri());
             FaultPoint.RUN_RECORDED.reached();
         }
         for (OutputTarget target : submission.outputs().stream()
@@ -80,12 +100,38 @@ final class Run {
         }
     }
 
-    private RunRecord describe(String job) {
+    private RunPlace makePlace() throws IOException {
+        if (writesTables) {
+            ledgers = program().ledgers(sites, true);
+        }
+        if (!searchedTables && !ledgers.runs().isEmpty()) {
+            throw RondoException.user(
+                    "recovery-failed",
+                    "A table could not be asked for dead runs when the job was planned, and it names another run now."
+                            + " This run has written nothing. Run it again.");
+        }
+        Optional<RunPlace> inTable =
+                sites.namesRunDirectory() || recordSites.stream().anyMatch(RunRecord::isDirectory)
+                        ? Optional.empty()
+                        : ledgers.makePlace();
+        return inTable.isPresent() ? inTable.get() : sites.make(recordSites);
+    }
+
+    /** Loads the job's sinks, which stay open until the run has ended. */
+    Sinks program() {
+        if (program.isEmpty()) {
+            program = Optional.of(Sinks.load(submission));
+        }
+        return program.get();
+    }
+
+    /** @param isPrivate false for a bucket or a database, in which other users could read the arguments */
+    private RunRecord describe(String job, boolean isPrivate) {
         ProgramCode code = submission.code();
         // The argument of a lambda is what it has captured, in which no password could be recognised.
-        // In a bucket, all who may read the output could read the arguments.
+
         boolean withheld = !sinks.isEmpty()
-                && (place instanceof BucketPlace
+                && (!isPrivate
                         || submission.settings().containsKey(JobSubmission.SHARED_CLASSES)
                         || !code.shownArguments().equals(code.arguments()));
         return new RunRecord(
@@ -101,7 +147,12 @@ final class Run {
                         : new ProgramCode(code.programClass(), withheld ? List.of() : code.arguments(), code.jars()),
                 withheld,
                 appended,
-                sinks.isEmpty() ? Map.of() : foundAtSubmission());
+                sinks.isEmpty() ? Map.of() : foundAtSubmission(),
+                submission.settings().getOrDefault(SettingKey.RUN_ID.key(), ""),
+                submission.outputs().stream()
+                        .filter(output -> !recordSites.contains(output))
+                        .map(OutputTarget::uri)
+                        .toList());
     }
 
     private Map<String, String> foundAtSubmission() {
@@ -127,8 +178,14 @@ final class Run {
         return log;
     }
 
-    /** Returns false if the run was taken over and must publish nothing. After an exception, either may be so. */
-    boolean commit(Decision decision) throws IOException {
+    /**
+     * Returns whether COMMIT stands. If not, the run must publish nothing. After an exception either may be so, and a further
+     * call with any proposal finds out.
+     */
+    boolean decide(Decision decision) throws IOException {
+        if (!decision.commit() && !mayHaveCommitted) {
+            return false;
+        }
         FaultPoint.RUN_DECIDING.reached();
         if (log.isRemoved()) {
             return false;
@@ -138,6 +195,10 @@ final class Run {
         mayHaveCommitted = standing.map(Decision::commit).orElse(true);
         FaultPoint.RUN_DECIDED.reached();
         return standing.filter(Decision::commit).isPresent();
+    }
+
+    boolean mayHaveCommitted() {
+        return mayHaveCommitted;
     }
 
     /** False also if that cannot be found out. */
@@ -159,7 +220,7 @@ final class Run {
         }
         return new RondoException(
                 ErrorKind.RESOURCE,
-                "run-taken-over",
+                ErrorCode.RUN_TAKEN_OVER,
                 "The run has lost its record " + place.uri() + ", so it cannot commit. Either that was removed, or"
                         + " another run has taken this one for dead. Run the job again.");
     }
@@ -170,10 +231,23 @@ final class Run {
      */
     void end(boolean cleaned, boolean succeeded) {
         if (succeeded) {
-            lastStep.execute(() -> leave(cleaned, true));
-        } else if (place != null) {
-            leave(cleaned, false);
+            ledgers.failure()
+                    .ifPresent(why -> Warnings.notice(
+                            "A table could not note this run, so a retry on another machine might not have found it: "
+                                    + why + "."));
         }
+        if (cleaned && hasBegun()) {
+            ledgers.unlink(place.uri());
+        }
+        (succeeded ? lastStep : (Executor) Runnable::run).execute(() -> {
+            try {
+                if (place != null) {
+                    leave(cleaned, succeeded);
+                }
+            } finally {
+                program.ifPresent(Sinks::close);
+            }
+        });
     }
 
     private void leave(boolean cleaned, boolean succeeded) {
@@ -182,6 +256,9 @@ final class Run {
             if (!hasBegun() || log.isRemoved() || (cleaned && !log.isTakenOver())) {
                 FaultPoint.RUN_ENDING.reached();
                 log.remove();
+                if (writesTables) {
+                    LocalRecords.remove(sites.runDirectory(), held.uri());
+                }
             } else {
                 LOG.debug("{} stays for a recovery", held.uri());
                 if (succeeded) {

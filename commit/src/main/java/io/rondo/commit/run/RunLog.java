@@ -44,6 +44,9 @@ final class RunLog {
     /** That of a record with an output that is one file, which an earlier release would publish as a directory. */
     private static final byte VERSION_OF_SINGLE_FILES = 2;
 
+    /** That of a record with a run id, whose claims an earlier release would not settle. */
+    private static final byte VERSION_OF_IDS = 3;
+
     private static final int HEADER_BYTES = Integer.BYTES + 1;
 
     private final RunPlace place;
@@ -54,7 +57,11 @@ final class RunLog {
 
     void begin(RunRecord record) throws IOException {
         byte version = record.outputs().stream().anyMatch(OutputTarget::singleFile) ? VERSION_OF_SINGLE_FILES : VERSION;
-        place.writeOnce(RECORD, framed(version, Wire.of(RunRecord.class).encode(record)));
+        place.writeOnce(
+                RECORD,
+                framed(
+                        record.runId().isEmpty() ? version : VERSION_OF_IDS,
+                        Wire.of(RunRecord.class).encode(record)));
     }
 
     /** Empty if the run has reserved nothing yet, or has cleaned everything. */
@@ -86,6 +93,13 @@ final class RunLog {
                 ? Optional.of(proposal)
                 : message(DECISION).map(wire::decode);
         return isRemoved() ? Optional.empty() : decision;
+    }
+
+    boolean hasCommitted() throws IOException {
+        return message(DECISION)
+                .map(Wire.of(Decision.class)::decode)
+                .filter(Decision::commit)
+                .isPresent();
     }
 
     boolean isPublished() throws IOException {
@@ -158,7 +172,7 @@ final class RunLog {
             throw new IOException("its " + name + " is damaged");
         }
         byte version = bytes.get();
-        if (version != VERSION && version != VERSION_OF_SINGLE_FILES) {
+        if (version < VERSION || version > VERSION_OF_IDS) {
             throw new IOException("its " + name + " was written by a later release of Rondo, which must recover it");
         }
         return Optional.of(Arrays.copyOfRange(bytes.array(), HEADER_BYTES, end));

@@ -3,6 +3,8 @@ package io.rondo.commit.run;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.base.log.Warnings;
+import io.rondo.base.text.Quantities;
 import io.rondo.base.time.Backoff;
 import io.rondo.commit.output.DirectoryOutput;
 import io.rondo.commit.output.ForeignOutput;
@@ -10,6 +12,7 @@ import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.executed.connector.OutputLost;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.Participant;
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import java.io.IOException;
@@ -163,11 +166,29 @@ final class RunOutputs {
             run(number ->
                     sinks.get(output).publish(number, decision.committed(output).orElseThrow()));
             FaultPoint.SINK_PUBLISHED.reached();
+        } else if (isOutOfReach(run.outputs().get(output))) {
+            long rows = decision.counters().getOrDefault(CounterNames.REJECTED_ROWS, 0L);
+            if (rows > 0) {
+                Warnings.notice(
+                        "The dead run has rejected " + Quantities.count(rows, "bad row") + ", and its directory "
+                                + Recovery.readable(run.outputs().get(output).uri()) + " is not here to be published.");
+            }
         } else if (RunRecord.isDirectory(run.outputs().get(output))) {
             publish(
                     directory(run.outputs().get(output)),
                     decision.committed(output).orElseThrow());
         }
+    }
+
+    /**
+     * Rejects may have gone with the dead run's container, and must not keep its other outputs from being published. Their
+     * reservation also proves that they are the run's, whoever has written its record.
+     */
+    private boolean isOutOfReach(OutputTarget output) throws IOException {
+        return recovering
+                && RunRecord.isDirectory(output)
+                && run.rejects().contains(output.uri())
+                && !directory(output).holder().equals(Optional.of(run.owner()));
     }
 
     private void publish(DirectoryOutput output, String receipt) throws IOException {
@@ -191,12 +212,18 @@ final class RunOutputs {
                 run(number -> sink.clean(number, decision.committed(output)));
                 FaultPoint.SINK_CLEANED.reached();
             } catch (ConnectorFailure e) {
-                if (!unreserved.contains(output)) { // such a sink may never be reached, and holds no rows
+                // An unreserved sink may never be reached, and holds no rows, but it may hold a claim to an id.
+                if (!unreserved.contains(output) || !run.runId().isEmpty()) {
                     failures.add(e.getMessage());
                 }
             }
         });
         return failures;
+    }
+
+    /** Removes the links to the run from the tables that it has. */
+    void unlink() {
+        program.ifPresent(own -> new Ledgers(own, sinks.values(), sites, false).unlink(run.place()));
     }
 
     /** Cleans all directories, which releases their reservations, and returns the failures. */
@@ -213,7 +240,9 @@ final class RunOutputs {
     private Optional<String> clean(OutputTarget target) {
         for (int tries = 1; ; tries++) {
             try {
-                directory(target).clean();
+                if (!isOutOfReach(target)) {
+                    directory(target).clean();
+                }
                 return Optional.empty();
             } catch (IOException | RondoException e) {
                 if (tries == CLEANING_TRIES) {

@@ -19,11 +19,19 @@ interface RunPlace extends AutoCloseable {
         return NAME.matcher(name).matches();
     }
 
+    static boolean isUri(String uri) {
+        return isName(uri.substring(uri.lastIndexOf('/') + 1));
+    }
+
     String uri();
 
     /** The same for all URIs that lead here. */
     default String id() {
-        return uri().substring(uri().length() - ID_LENGTH);
+        return idIn(uri());
+    }
+
+    static String idIn(String uri) {
+        return uri.substring(uri.length() - ID_LENGTH);
     }
 
     /** Whether this is named after the output, given that it lies in the same directory. */
@@ -49,6 +57,9 @@ interface RunPlace extends AutoCloseable {
      * write of the decision counts.
      */
     boolean takeOver() throws IOException;
+
+    /** The holder's last heartbeat. Empty if the hold has none, or this machine knows that the holder is alive. */
+    Optional<String> remoteBeat() throws IOException;
 
     /** Whether the URI leads here, and not to a copy or to nothing. */
     boolean isAt(String uri) throws IOException;

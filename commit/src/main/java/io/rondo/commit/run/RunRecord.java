@@ -5,6 +5,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * What others must know to finish or undo a run. It is written before anything is reserved.
@@ -17,6 +18,8 @@ import java.util.Map;
  * @param argumentsWithheld whether the program's arguments are left out, since they may hold a secret
  * @param appended the tables to which it only appends
  * @param fixed the settings with which the program is defined again without a look at its sources
+ * @param runId empty unless the submitter has given one
+ * @param rejects the URIs of the directories of bad rows, if the record does not lie beside them
  */
 public record RunRecord(
         String place,
@@ -29,7 +32,13 @@ public record RunRecord(
         ProgramCode program,
         boolean argumentsWithheld,
         List<String> appended,
-        Map<String, String> fixed) {
+        Map<String, String> fixed,
+        String runId,
+        List<String> rejects) {
+    public RunRecord {
+        runId = Objects.requireNonNullElse(runId, "");
+    }
+
     public RunRecord(
             String place,
             String job,
@@ -40,7 +49,20 @@ public record RunRecord(
             Map<Integer, SinkGroup> sinks,
             ProgramCode program,
             boolean argumentsWithheld) {
-        this(place, job, submission, name, work, outputs, sinks, program, argumentsWithheld, List.of(), Map.of());
+        this(
+                place,
+                job,
+                submission,
+                name,
+                work,
+                outputs,
+                sinks,
+                program,
+                argumentsWithheld,
+                List.of(),
+                Map.of(),
+                "",
+                List.of());
     }
 
     /** @param identity a digest of {@link io.rondo.engine.planned.io.Participant#identity} */

@@ -3,6 +3,7 @@ package io.rondo.commit.run;
 import static io.rondo.commit.run.Recovery.readable;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
 import io.rondo.commit.output.DirectoryOutput;
 import io.rondo.commit.output.ForeignOutput;
@@ -17,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +60,16 @@ final class RunSearch {
     /** The runs that write one of the job's tables, and have left nothing to recover. */
     private final List<RunRecord> cleaned = new ArrayList<>();
 
+    private final Ledgers ledgers;
+
+    private boolean writesTables;
+
     private RunSearch(RunSites sites, List<String> named) {
+        this(sites, named, new Ledgers(sites.clock()));
+    }
+
+    private RunSearch(RunSites sites, List<String> named, Ledgers ledgers) {
+        this.ledgers = ledgers;
         this.sites = sites;
         this.named = named;
     }
@@ -68,7 +80,7 @@ final class RunSearch {
      */
     static RunSearch forJob(RunSites sites, List<String> directories, Sinks own) {
         Optional<Sinks> sinks = own.groups().isEmpty() ? Optional.empty() : Optional.of(own);
-        RunSearch search = new RunSearch(sites, directories);
+        RunSearch search = new RunSearch(sites, directories, own.ledgers(sites, false));
         for (String uri : directories) {
             try {
                 if (!StoreUri.isInStore(uri)) {
@@ -85,7 +97,104 @@ final class RunSearch {
         } catch (IOException e) {
             LOG.debug("the directory of runs cannot be searched: {}", e.toString());
         }
+        search.writesTables = own.haveTables();
+        for (RunPlace place : search.inTables(uri -> search.passOver(uri, own))) {
+            try {
+                requireReadable(place);
+                search.addIfShared(place, own);
+            } catch (IOException e) {
+                throw Recovery.failed(place.uri(), e, "");
+            }
+        }
         return search;
+    }
+
+    /** Some of this user's runs that the tables of a program lead to. */
+    static RunSearch inTables(RunSites sites, Sinks sinks, Predicate<String> places) throws IOException {
+        RunSearch search = new RunSearch(sites, List.of(), sinks.ledgers(sites, false));
+        search.inTables(RunSearch::noteOutOfReach).stream()
+                .filter(place -> places.test(place.uri()))
+                .forEach(search::addNearby);
+        Optional<String> failure = search.ledgers.failure();
+        if (failure.isPresent()) {
+            throw new IOException(failure.get());
+        }
+        return search;
+    }
+
+    /** A run that is passed over may have committed the job's rows. */
+    private static void requireReadable(RunPlace place) throws IOException {
+        RunLog log = new RunLog(place);
+        try {
+            log.record()
+                    .filter(run -> place instanceof LedgerPlace && !run.place().equals(place.uri()))
+                    .ifPresent(run -> noteOutOfReach(run.place()));
+        } catch (IOException e) {
+            if (!log.isRemoved()) {
+                throw e;
+            }
+        }
+    }
+
+    /** Throws if this machine knows that the run has died, and that its later publication could undo the job's changes. */
+    private void passOver(String uri, Sinks sinks) {
+        if (LocalWitness.sawDeathOf(RunPlace.idIn(uri))
+                && LocalRecords.of(sites.runDirectory(), uri)
+                        .filter(run -> !sinks.commuteWith(run))
+                        .isPresent()) {
+            throw RondoException.user(
+                    "output-reserved",
+                    "A dead run has written to one of the job's tables, and its decision is in a database that this job does not use."
+                            + " Repeat that run, or run " + Recovery.commandAt(sites.runDirectory()) + ".");
+        }
+        noteOutOfReach(uri);
+    }
+
+    private static void noteOutOfReach(String uri) {
+        Warnings.notice("Another run has begun to write to the same database or table, and its record " + readable(uri)
+                + " is out of this run's reach. If it has died, repeat it where that record is, as the same user.");
+    }
+
+    private List<RunPlace> inTables(Consumer<String> outOfReach) {
+        List<RunPlace> places = new ArrayList<>();
+        for (String uri : ledgers.runs()) {
+            Optional<RunPlace> place = follow(uri);
+            place.ifPresent(places::add);
+            if (place.isEmpty() && ledgers.at(uri).isEmpty()) {
+                outOfReach.accept(uri);
+            }
+        }
+        return places;
+    }
+
+    /** Others may have written a link, so it leads to no server or bucket that neither the job nor this user has used. */
+    private Optional<RunPlace> follow(String uri) {
+        String root = uri.substring(0, uri.indexOf('/', uri.indexOf("//") + 2) + 1);
+        try {
+            boolean known = uri.startsWith("file:")
+                    || LocalRecords.of(sites.runDirectory(), uri).isPresent()
+                    || (!root.isEmpty()
+                            && Stream.concat(named.stream(), ledgers.sites()).anyMatch(own -> own.startsWith(root)));
+            Optional<RunPlace> place = ledgers.at(uri).or(() -> known ? sites.at(uri) : Optional.empty());
+            return place.isPresent()
+                            && place.get().isOwn()
+                            && (ledgers.at(uri).isPresent() || place.get().exists())
+                    ? place
+                    : Optional.empty();
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("{} cannot be reached: {}", uri, e.toString());
+            return Optional.empty();
+        }
+    }
+
+    Ledgers ledgers() {
+        return ledgers;
+    }
+
+    /** Whether no reservation would stop the job from writing its tables if this run is wrongly taken for alive. */
+    boolean isUnguarded(RunPlace place) {
+        return writesTables
+                && holders.values().stream().noneMatch(holder -> holder.run().endsWith(place.id()));
     }
 
     /** The run whose place this is, or else the runs of this output and those that have their places in it. */
@@ -129,7 +238,8 @@ final class RunSearch {
         DirectoryOutput output = sites.output(uri);
         Optional<ForeignOutput.Owner> holder = output.holder();
         holder.ifPresent(owner -> holders.put(uri, owner));
-        Optional<RunPlace> reserving = holder.flatMap(sites::namedBy);
+        Optional<RunPlace> reserving =
+                holder.flatMap(owner -> ledgers.at(owner.run()).or(() -> sites.at(owner.run())));
         if (reserving.isPresent()) {
             addInTheWay(reserving.get());
         }
@@ -237,6 +347,7 @@ final class RunSearch {
         return run.outputs().stream()
                 .filter(RunRecord::isDirectory)
                 .map(OutputTarget::uri)
+                .filter(uri -> !run.rejects().contains(uri))
                 .filter(uri -> !named.contains(uri) && !named.contains(place.uri()) && !place.vouchesFor(uri))
                 .findFirst()
                 .map(uri -> "The run " + readable(place.uri()) + " also writes " + readable(uri) + ", outside its "

@@ -28,7 +28,8 @@ import java.util.function.Function;
 
 /**
  * Makes and finds the places of runs: beside a run's first output in a bucket, which other machines reach too; else
- * beside its first directory; and if it writes only to sinks, in {@code rondo.run-directory}.
+ * beside its first directory; else in one of its {@link Ledgers}. The place of a run that has none of these, or that writes
+ * only to sinks and names {@code rondo.run-directory}, is in the directory of runs.
  */
 public final class RunSites {
     private static final ForeignOutput.Owner NOBODY = new ForeignOutput.Owner("", "");
@@ -72,14 +73,19 @@ public final class RunSites {
                 .sorted(Comparator.comparing(uri -> !isInBucket(uri)))
                 .findFirst()
                 .orElseGet(() -> runDirectory() + "/sinks");
-        if (storages.apply(beside) instanceof BucketStorage bucket) {
+        return makeBeside(storages.apply(beside), beside, clock);
+    }
+
+    static RunPlace makeBeside(Storage files, String beside, Clock clock) throws IOException {
+        if (files instanceof BucketStorage bucket) {
             try {
-                return BucketPlace.makeBeside(output(new OutputTarget("", beside, false), NOBODY), bucket, clock);
+                return BucketPlace.makeBeside(
+                        DirectoryOutput.of(bucket, new OutputTarget("", beside, false), NOBODY), bucket, clock);
             } catch (RondoException e) {
                 throw BucketPlace.explained(e, beside);
             }
         }
-        OutputStorage storage = storage(beside);
+        OutputStorage storage = writable(files, beside);
         return DirectoryPlace.makeBeside(
                 new ForeignOutput(storage, new OutputTarget("", beside, false), NOBODY), storage, clock);
     }
@@ -99,25 +105,29 @@ public final class RunSites {
 
     /** The places in a directory, whether their runs are dead or alive. */
     List<RunPlace> in(String directory) throws IOException {
-        return storages.apply(directory) instanceof BucketStorage bucket
+        return in(storages.apply(directory), directory, clock);
+    }
+
+    static List<RunPlace> in(Storage storage, String directory, Clock clock) throws IOException {
+        return storage instanceof BucketStorage bucket
                 ? BucketPlace.in(bucket, directory, clock)
-                : DirectoryPlace.in(storage(directory), directory, clock);
+                : DirectoryPlace.in(writable(storage, directory), directory, clock);
     }
 
-    /** The place that a reservation names; empty for that of a cluster's job or of an earlier release. */
-    Optional<RunPlace> namedBy(ForeignOutput.Owner holder) {
-        return at(holder.run());
-    }
-
-    /** Empty unless the URI ends in the name of a place. */
+    /**
+     * Empty for a place in a database, and for what is no place: the reservation of a cluster's job or of an earlier release
+     * names none.
+     */
     Optional<RunPlace> at(String uri) {
-        if (!RunPlace.isName(uri.substring(uri.lastIndexOf('/') + 1))) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                storages.apply(uri) instanceof BucketStorage bucket
-                        ? new BucketPlace(bucket, uri, clock)
-                        : new DirectoryPlace(storage(uri), uri, clock));
+        return RunPlace.isUri(uri) && !LedgerPlace.isInDatabase(uri)
+                ? Optional.of(at(storages.apply(uri), uri, clock))
+                : Optional.empty();
+    }
+
+    static RunPlace at(Storage storage, String uri, Clock clock) {
+        return storage instanceof BucketStorage bucket
+                ? new BucketPlace(bucket, uri, clock)
+                : new DirectoryPlace(writable(storage, uri), uri, clock);
     }
 
     /** Whether all directories among the outputs are known to be there. */
@@ -160,8 +170,8 @@ public final class RunSites {
         return DirectoryOutput.of(storages.apply(target.uri()), target, owner);
     }
 
-    private OutputStorage storage(String uri) {
-        if (storages.apply(uri) instanceof OutputStorage output) {
+    private static OutputStorage writable(Storage storage, String uri) {
+        if (storage instanceof OutputStorage output) {
             return output;
         }
         throw RondoException.user("unknown-scheme", "Nothing can be written to " + uri + ".");

@@ -107,7 +107,7 @@ public final class RunStart implements PlanningListener {
         if (done.isPresent()) {
             lastStep.execute(recovery::forgetFinished);
         } else {
-            if (!incremental) {
+            if (!incremental && plan.runId().isEmpty()) {
                 checkRepeatedAppend(submission);
             }
             recovery.forgetFinished();
@@ -116,8 +116,8 @@ public final class RunStart implements PlanningListener {
     }
 
     private Optional<JobStatus> repeated(JobSubmission submission) {
-        if (incremental) {
-            return Optional.empty(); // it was planned from the position that the recovery has published
+        if (incremental || !plan.runId().isEmpty()) {
+            return Optional.empty(); // its position or its id has told the planner what is new
         }
         if (finished.isEmpty()
                 || mirrors
@@ -209,19 +209,28 @@ public final class RunStart implements PlanningListener {
     }
 
     Run run(JobSubmission submission) {
-        return new Run(sites, submission, recordSites(submission), WorkDigest.of(submission, splits), sinks, lastStep);
+        return new Run(
+                sites,
+                submission,
+                recordSites(submission),
+                WorkDigest.of(submission, splits),
+                sinks,
+                recovery.searchedTables(),
+                lastStep);
     }
 
     /**
      * The outputs beside which the record may lie. The next run must find it, and its rejects may go elsewhere. But a
-     * container that loads files of rows may have no other lasting place, unless it names a run directory.
+     * container that loads files of rows into a custom sink may have no other lasting place, unless it names a run directory.
      */
     private List<OutputTarget> recordSites(JobSubmission submission) {
         boolean loadsFiles = plan.inputs().stream()
                 .flatMap(input -> input.files().stream())
                 .anyMatch(files -> files.format() instanceof RejectingFormat);
-        return sinks.groups().isEmpty() || (loadsFiles && !sites.namesRunDirectory())
+        List<OutputTarget> results = results(submission);
+        boolean lasting = sinks.haveTables() || results.stream().anyMatch(RunRecord::isDirectory);
+        return !lasting && (sinks.groups().isEmpty() || (loadsFiles && !sites.namesRunDirectory()))
                 ? submission.outputs()
-                : results(submission);
+                : results;
     }
 }

@@ -124,7 +124,7 @@ public final class Sinks implements AutoCloseable {
                         .or(() -> standIn(run, group).map(participant -> participant.preferring(plan)))
                         .ifPresent(participant -> {
                             free.remove(participant);
-                            found.put(output, participant);
+                            found.put(output, participant.withRunId(run.runId()));
                         }));
         return found;
     }
@@ -134,6 +134,20 @@ public final class Sinks implements AutoCloseable {
                 .filter(participant ->
                         WorkDigest.of(participant.identity(group.name())).equals(group.identity()))
                 .findFirst();
+    }
+
+    boolean haveTables() {
+        return tables().findAny().isPresent();
+    }
+
+    /** @param create as in {@link TrackedSink#ledger} */
+    Ledgers ledgers(RunSites sites, boolean create) {
+        return new Ledgers(this, Participant.of(plan, ""), sites, create);
+    }
+
+    /** The same sinks for somebody whose closing leaves them open. */
+    Sinks borrowed() {
+        return new Sinks(plan, loader, Optional.empty());
     }
 
     /** Whether the run has sinks, and all are among these. */

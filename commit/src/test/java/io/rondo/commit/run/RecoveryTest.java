@@ -13,7 +13,6 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Clock;
 import io.rondo.commit.output.ForeignOutput;
-import io.rondo.commit.output.StepSupervisor;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.jobmaster.client.protocol.AttemptId;
@@ -707,27 +706,17 @@ class RecoveryTest {
                 new Report.Failed(STEP, ErrorKind.RETRYABLE, "io-failed", "a later call has taken over", "", "");
         take(run, OutputAction.RESERVE, DONE);
         take(run, OutputAction.PREPARE, DONE);
+        assertTrue(run.decide(true, Map.of()));
+        assertTrue(run.decide(false, Map.of()), "a kill comes too late");
         assertEquals(failed, take(run, OutputAction.PUBLISH, failed));
-        assertEquals(Optional.empty(), run.overruling());
 
         begun.log().remove(); // the last step of a recovery
-        assertEquals(DONE, take(run, OutputAction.PUBLISH, failed));
-        assertEquals("outcome-unknown", run.overruling().orElseThrow().code());
+        assertEquals("run-taken-over", ((Report.Failed) take(run, OutputAction.PUBLISH, failed)).code());
         run.end();
     }
 
     /** Orders a step of the first output, which has this outcome if it is taken. */
     private static Report take(MasteredRun run, OutputAction action, Report outcome) throws IOException {
-        return run.take(new RunOutput(STEP, 0, action, Optional.empty()), new StepSupervisor.Steps() {
-            @Override
-            public Report take(RunOutput step) {
-                return outcome;
-            }
-
-            @Override
-            public Map<String, Long> counters() {
-                return Map.of();
-            }
-        });
+        return run.take(new RunOutput(STEP, 0, action, Optional.empty()), step -> outcome);
     }
 }

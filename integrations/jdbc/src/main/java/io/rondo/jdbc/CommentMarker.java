@@ -9,6 +9,7 @@ import java.util.Locale;
  * as rows, but logical replication does not send them. A row of a table that a subscriber lacks would stop it.
  */
 final class CommentMarker extends Marker {
+    private static final String OF_JOB = "marker of the job ";
     private static final long WEEK_SECONDS = 7 * 24 * 3600;
     private static final String NOW = "extract(epoch FROM now())::bigint";
 
@@ -31,7 +32,7 @@ final class CommentMarker extends Marker {
             server.run("CREATE OR REPLACE VIEW " + view
                     + " AS SELECT 0 AS state, 0 AS latest_call, 0 AS receipts, 0 AS ended WHERE false");
             server.revokeGrants(view, "true");
-            server.run("COMMENT ON VIEW " + view + " IS " + PostgresServer.literal("marker of the job " + job));
+            server.run("COMMENT ON VIEW " + view + " IS " + PostgresServer.literal(OF_JOB + job));
             setState(OPEN);
         }
     }
@@ -87,5 +88,23 @@ final class CommentMarker extends Marker {
     @Override
     String statementFor(String state) {
         return statement(Field.STATE, state);
+    }
+
+    /** Only its owner can drop a view. */
+    @Override
+    void remove() throws SQLException {
+        if (server.holds("EXISTS (SELECT FROM pg_class WHERE oid = to_regclass('" + view
+                + "') AND pg_has_role(relowner, 'USAGE'))")) {
+            server.run("DROP VIEW IF EXISTS " + view);
+        }
+    }
+
+    /** As {@link TableMarker#jobs}. */
+    static List<String> jobs(PostgresServer server, String prefix) throws SQLException {
+        return server.session.texts(
+                "SELECT substr(description, ?) FROM pg_description WHERE classoid = 'pg_class'::regclass"
+                        + " AND objsubid = 0 AND description LIKE ? AND pg_table_is_visible(objoid)",
+                OF_JOB.length() + 1,
+                OF_JOB + prefix + "%");
     }
 }

@@ -66,13 +66,17 @@ record Database(JdbcUrl url, Callable<String> password, Optional<String> snapsho
 
     /** @param more properties for the driver; those of the URL win */
     Session connectOnce(Map<String, String> more) throws Exception {
+        return connectOnce(driver(), more);
+    }
+
+    Session connectOnce(Driver driver, Map<String, String> more) throws Exception {
         Properties properties = new Properties();
         properties.putAll(more);
         passwords().forEach(properties::setProperty);
         if (url.isPostgres()) {
             properties.put("prepareThreshold", "0"); // a named statement would stay on a pooled connection
         }
-        Driver driver = driver();
+
         try {
             Session session =
                     new Session(Connectors.waiting(() -> driver.connect(url.forDriver(), properties)), dialect());
@@ -88,7 +92,7 @@ record Database(JdbcUrl url, Callable<String> password, Optional<String> snapsho
         return all;
     }
 
-    private Driver driver() throws SQLException {
+    Driver driver() throws SQLException {
         for (Driver driver : ServiceLoader.load(Driver.class)) {
             if (driver.acceptsURL(url.forDriver())) {
                 return driver;

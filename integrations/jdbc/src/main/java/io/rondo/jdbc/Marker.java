@@ -18,6 +18,9 @@ import java.util.List;
  * checked, repeat  published  publishing has copied the rows
  * any              published  a person does without the rows
  * </pre>
+ *
+ * The entries of a {@link DatabaseLedger} and the lists of {@link Replacements} are stored as markers too, so that they
+ * need no further rights. Their state is {@code note}, and their text takes the place of the receipts.
  */
 abstract class Marker {
     /** The rows are not in the target. */
@@ -30,6 +33,8 @@ abstract class Marker {
 
     /** Set by a person, to have the rows copied anew after their transaction was rolled back by hand. */
     static final String REPEAT = "repeat";
+
+    static final String NOTE = "note";
 
     /** Their names in lower case are those of columns. */
     enum Field {
@@ -70,6 +75,15 @@ abstract class Marker {
 
     /** Removes the markers of jobs that ended long ago. Called outside a transaction. */
     abstract void removeOld() throws SQLException;
+
+    abstract void remove() throws SQLException;
+
+    /** Locks the marker of a note, and returns its latest text, whatever the transaction's snapshot is. Null if it is new. */
+    String lockNote() throws SQLException {
+        lock();
+        setState(NOTE);
+        return get(Field.RECEIPTS);
+    }
 
     /** The statement by which a person sets the state. */
     abstract String statementFor(String state);

@@ -316,9 +316,9 @@ final class PostgresServer extends Server {
 
     /** A job keeps the marker that it has, even if publications change. */
     @Override
-    Marker marker(String id, List<String> targets) throws SQLException {
-        Marker comments = new CommentMarker(this, id, job);
-        Marker row = super.marker(id, targets);
+    Marker marker(String id, String owner, List<String> targets) throws SQLException {
+        Marker comments = new CommentMarker(this, id, owner);
+        Marker row = super.marker(id, owner, targets);
         boolean inCatalog = comments.get(Marker.Field.STATE) != null
                 || (publishesNewTables() && row.get(Marker.Field.STATE) == null);
         return inCatalog ? comments : row;

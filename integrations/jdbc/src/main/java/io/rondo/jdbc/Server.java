@@ -1,6 +1,7 @@
 package io.rondo.jdbc;
 
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.formats.row.ColumnType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -230,7 +231,16 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
 
     /** @param targets the job's tables */
     Marker marker(String id, List<String> targets) throws SQLException {
-        return new TableMarker(this, id, job, targets);
+        return marker(id, job, targets);
+    }
+
+    Marker marker(String id, String owner, List<String> targets) throws SQLException {
+        return new TableMarker(this, id, owner, targets);
+    }
+
+    /** The marker that holds the note with this key. */
+    Marker note(String key, List<String> targets) throws SQLException {
+        return marker("rondo_" + RunLedger.digest(key), key, targets);
     }
 
     abstract void createMarkerTable(List<String> targets) throws SQLException;

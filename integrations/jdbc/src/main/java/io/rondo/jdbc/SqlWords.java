@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Cuts SQL into names, literals and signs, without comments. It knows no grammar. */
 final class SqlWords {
@@ -74,5 +75,10 @@ final class SqlWords {
         }
         items.add(bare.substring(start).strip());
         return items;
+    }
+
+    /** A name in one spelling, with or without quotes. */
+    static String unquoted(String name) {
+        return of(name).stream().map(SqlWords::name).collect(Collectors.joining());
     }
 }

@@ -1,12 +1,13 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.api.io.Committer;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.ReplacingCommitter;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * copying the rows again would overrule the operator. A job must reach a database by one URL and user, because every
  * step must group the tables alike, even while the database is down.
  */
-final class TableCommitter implements Committer {
+final class TableCommitter implements ReplacingCommitter {
     /**
      * What {@code prepare} returns. That of a prepared transaction which only appends is the bare number of its call.
      *
@@ -118,10 +119,14 @@ final class TableCommitter implements Committer {
      * prepared, or the marker is read back as checked.
      */
     @Override
-    public String prepare(List<String> written) throws Exception {
+    public String prepare(List<String> written, Optional<Instant> began) throws Exception {
         retrying((server, marker) -> {
             server.takeOver(marker, call);
-            List<Load> loads = check(server, marker, written);
+            List<String> stored = new ArrayList<>(written);
+            if (began.isPresent()) {
+                stored.add(Replacements.line(server, began.get()));
+            }
+            List<Load> loads = check(server, marker, stored);
             String digest = digest(loads.stream().map(Load::change).toList());
             boolean prepared;
             try {
@@ -181,6 +186,8 @@ final class TableCommitter implements Committer {
 
     /** Returns true if the transaction is prepared, and false if it has been rehearsed. */
     private boolean tryOut(Server server, Marker marker, List<Load> loads) throws SQLException {
+        Replacements replacements = new Replacements(server, marker.receipts());
+        replacements.renew(loads);
         // A prepared ALTER would lock out all readers until a dead run is recovered.
         if (!server.canPrepare()
                 || (server instanceof PostgresServer
@@ -188,6 +195,7 @@ final class TableCommitter implements Committer {
                                 .anyMatch(load -> !load.change().alterations().isEmpty()))) {
             server.rehearse(() -> {
                 marker.hold(call);
+                replacements.enterOrRefuse(loads);
                 enter(server, loads);
                 if (!server.provesAccepted(loads)) {
                     copy(marker, loads);
@@ -195,6 +203,7 @@ final class TableCommitter implements Committer {
             });
         } else if (server.prepare(new Branch(marker.id, call), () -> {
             marker.hold(call);
+            replacements.enterOrRefuse(loads);
             enter(server, loads);
             copy(marker, loads);
         })) {
@@ -270,7 +279,8 @@ final class TableCommitter implements Committer {
             server.transaction(() -> {
                 marker.hold(call);
                 if (marker.is(expectedState)) {
-                    List<Load> loads = storedLoads(server, marker.receipts(), given);
+                    List<String> stored = marker.receipts();
+                    List<Load> loads = new Replacements(server, stored).enter(storedLoads(server, stored, given));
                     enter(server, loads);
                     copy(marker, loads);
                 } else if (!marker.is(Marker.PUBLISHED)) {
@@ -345,9 +355,12 @@ final class TableCommitter implements Committer {
             }
             if (published.isPresent()) {
                 List<Change> changes = changesIn(marker.receipts());
+                Replacements replacements = new Replacements(server, marker.receipts());
                 if (digest(changes).equals(Vote.parse(published.get()).digest())) {
                     for (int i = 0; i < changes.size(); i++) {
-                        tables.get(i).dropColumns(server, changes.get(i).dropped());
+                        if (!replacements.isOvertaken(tables.get(i).table(), changes.get(i))) {
+                            tables.get(i).dropColumns(server, changes.get(i).dropped());
+                        }
                     }
                 }
             }

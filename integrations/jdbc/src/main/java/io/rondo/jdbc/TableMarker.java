@@ -39,7 +39,9 @@ final class TableMarker extends Marker {
         if (get(Field.STATE) == null) {
             session.execute(
                     "INSERT INTO rondo_commits (id, job, state, latest_call) VALUES (?, ?, ?, -1)"
-                            + (postgres ? " ON CONFLICT DO NOTHING" : ""),
+                            + (session.dialect() == Dialect.MARIADB
+                                    ? " ON DUPLICATE KEY UPDATE id = id"
+                                    : postgres ? " ON CONFLICT DO NOTHING" : ""),
                     id,
                     job,
                     OPEN);
@@ -59,6 +61,29 @@ final class TableMarker extends Marker {
                 : field.name().toLowerCase(Locale.ROOT);
         List<String> values = session.texts("SELECT " + column + " FROM rondo_commits WHERE id = ?", id);
         return values.isEmpty() ? null : values.get(0);
+    }
+
+    @Override
+    String lockNote() throws SQLException {
+        String seen = super.lockNote();
+        return session.dialect() == Dialect.MARIADB
+                ? session.texts("SELECT receipts FROM rondo_commits WHERE id = ? FOR UPDATE", id)
+                        .get(0)
+                : seen;
+    }
+
+    @Override
+    void remove() throws SQLException {
+        if (tableExists()) {
+            session.execute("DELETE FROM rondo_commits WHERE id = ?", id);
+        }
+    }
+
+    /** The jobs of all markers in the table that begin with a text without wildcards. */
+    static List<String> jobs(Server server, String prefix) throws SQLException {
+        return server.exists(TABLE)
+                ? server.session.texts("SELECT job FROM rondo_commits WHERE job LIKE ?", prefix + "%")
+                : List.of();
     }
 
     private void set(String assignment, Object value) throws SQLException {
@@ -92,7 +117,7 @@ final class TableMarker extends Marker {
                 ? "datetime('now', '-7 days')"
                 : "CURRENT_TIMESTAMP - INTERVAL '7' DAY";
         for (String old : session.texts("SELECT id FROM rondo_commits WHERE ended < " + weekAgo + " LIMIT 100")) {
-            session.execute("DELETE FROM rondo_commits WHERE id = ?", old);
+            session.execute("DELETE FROM rondo_commits WHERE id = ? AND ended < " + weekAgo, old);
         }
     }
 

@@ -8,6 +8,7 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.Participant;
+import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.recorded.reject.RefusingSink;
@@ -94,6 +95,19 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
     @Override
     public String target() {
         return name();
+    }
+
+    @Override
+    public String nameInLedger() {
+        return SqlWords.unquoted(table);
+    }
+
+    @Override
+    public Optional<RunLedger> ledger(List<TrackedSink> group, boolean create) throws Exception {
+        return DatabaseLedger.open(
+                database,
+                group.stream().map(sink -> ((TableSink<?>) sink).table).toList(),
+                create);
     }
 
     @Override

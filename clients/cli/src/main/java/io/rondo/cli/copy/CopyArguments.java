@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
+import java.util.stream.Stream;
 
 /** The source, the target and the options of a copy, which the command passes on to its program. */
 public final class CopyArguments extends OptionValues {
@@ -28,6 +29,13 @@ public final class CopyArguments extends OptionValues {
     /** For tasks in other processes, which have other working directories. */
     public CopyArguments withAbsoluteFiles() {
         return new CopyArguments(absolute(from), absolute(to), options());
+    }
+
+    public CopyArguments overwriting() {
+        return new CopyArguments(
+                from,
+                to,
+                Stream.concat(options().stream(), Stream.of("--overwrite=")).toList());
     }
 
     private static String absolute(String place) {

@@ -42,7 +42,7 @@ public final class IdleRuns extends ForwardingEngine {
             if (!idle.moves().isEmpty()) {
                 PositionJobs.commit(this, idle.moves(), request.settings());
             }
-            if (FailOn.NOTHING_NEW.isIn(request.settings())) {
+            if (!idle.hasCommitted() && FailOn.NOTHING_NEW.isIn(request.settings())) {
                 throw RondoException.user(
                         "input-nothing-new", "The run fails, as --fail-on-nothing-new asks. " + idle.getMessage());
             }

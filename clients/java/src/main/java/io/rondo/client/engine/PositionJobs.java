@@ -33,6 +33,7 @@ public final class PositionJobs {
                             program, List.of(), List.of(), queue, engine.settings(), SaveMode.ERROR_IF_EXISTS)
                     .without(SettingKey.INCREMENTAL)
                     .without(SettingKey.FAIL_ON)
+                    .without(SettingKey.RUN_ID)
                     .without(SettingKey.MIN_AGE);
             JobStatus end = engine.await(engine.prepare(request).start().get());
             if (end.state() != JobState.SUCCEEDED) {

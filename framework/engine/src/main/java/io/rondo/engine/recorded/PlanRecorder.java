@@ -14,6 +14,7 @@ import io.rondo.api.io.Destination;
 import io.rondo.api.io.Origin;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
+import io.rondo.base.config.SettingKey;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Call;
@@ -42,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Records the steps of a program and makes a {@link JobPlan} of them. */
 final class PlanRecorder implements Plan {
@@ -389,6 +391,9 @@ final class PlanRecorder implements Plan {
             addOutput(JobPlan.OF_SHOW, true, none, StepTypes.unknown("No records are written."), Optional.empty());
         }
         rejects.finish();
+        Stream.of(SettingKey.RUN_ID.key(), JobPlan.BEGAN)
+                .filter(settings::containsKey)
+                .forEach(key -> fixed.put(key, settings.get(key)));
         finished = true;
         return new JobPlan(
                 name.orElse(otherwise), inputs, steps, outputs, speculation.orElse(true), Map.copyOf(fixed), binding);

@@ -115,6 +115,11 @@ public final class StorageIo implements SupportsBulkOperations, SupportsStorageC
         return storage;
     }
 
+    /** The URI by which its {@link #storage} knows a location. */
+    public static String uri(String location) {
+        return Locations.uri(location);
+    }
+
     public Optional<Storage.Entry> stat(String location) throws IOException {
         return storage(location).stat(Locations.uri(location));
     }

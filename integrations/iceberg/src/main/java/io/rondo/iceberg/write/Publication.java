@@ -82,6 +82,15 @@ record Publication(Mode mode, List<DataFile> files, List<DataFile> marked) {
         return spec;
     }
 
+    /** What is left of an overwrite that later ones have overtaken. If nothing is, that is an append without files. */
+    Publication after(LaterOverwrites later) {
+        if (!later.exist() || (mode == Mode.OVERWRITE && !later.coverTable())) {
+            return this;
+        }
+        List<DataFile> surviving = later.surviving(files);
+        return new Publication(surviving.isEmpty() ? Mode.APPEND : mode, surviving, marked);
+    }
+
     /** The files as they will be in the table. */
     Stream<LiveFile> live(Table table) {
         return files.stream().map(file -> new LiveFile(file, table.specs().get(file.specId()), List.of()));

@@ -1,9 +1,10 @@
 package io.rondo.iceberg.write;
 
 import io.rondo.api.IllegalPlan;
-import io.rondo.api.io.Committer;
 import io.rondo.base.time.Backoff;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.ReplacingCommitter;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.iceberg.catalog.ManifestThreads;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.read.LiveFile;
@@ -13,6 +14,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +53,7 @@ import org.apache.iceberg.exceptions.NotAuthorizedException;
  * <p>No step deletes a file that an earlier snapshot names. Each file that is written, the library's too, is looked up
  * with its length before anything names it.
  */
-public final class TableCommitter implements Committer {
+public final class TableCommitter implements ReplacingCommitter {
     /** The key of the job's id in its snapshot's summary, and the start of its properties. */
     static final String JOB = "rondo.job";
 
@@ -76,7 +78,7 @@ public final class TableCommitter implements Committer {
     private OldRows oldRows;
 
     /** The receipt of prepare. It has mode and branch, since a changed program may finish the job. */
-    private record Prepared(long call, Mode mode, UUID table, TargetBranch branch) {
+    private record Prepared(long call, Mode mode, UUID table, TargetBranch branch, Optional<Instant> began) {
         static Prepared parse(String receipt) {
             String[] words = receipt.split(" ", -1);
             return new Prepared(
@@ -85,12 +87,14 @@ public final class TableCommitter implements Committer {
                     UUID.fromString(words[2]),
                     words.length > 3
                             ? new TargetBranch(URLDecoder.decode(words[3], StandardCharsets.UTF_8))
-                            : TargetBranch.MAIN);
+                            : TargetBranch.MAIN,
+                    Stream.of(words).skip(4).findFirst().map(Instant::parse));
         }
 
         String receipt() {
             return call + " " + mode.name() + " " + table + " "
-                    + URLEncoder.encode(branch.name(), StandardCharsets.UTF_8);
+                    + URLEncoder.encode(branch.name(), StandardCharsets.UTF_8)
+                    + began.map(time -> " " + time).orElse("");
         }
 
         String list() {
@@ -194,7 +198,7 @@ public final class TableCommitter implements Committer {
 
     /** Evidence: a listing has each chosen file, and the table has the job's property when it is loaded again. */
     @Override
-    public String prepare(List<String> written) throws Exception {
+    public String prepare(List<String> written, Optional<Instant> began) throws Exception {
         List<String> receipts =
                 written.stream().filter(receipt -> !receipt.isEmpty()).toList();
         boolean idle = receipts.isEmpty() && first.mode() != Mode.OVERWRITE;
@@ -207,12 +211,14 @@ public final class TableCommitter implements Committer {
                     sinks.stream().flatMap(sink -> sink.dropped(table).stream()).toList();
             return idle && dropped.isEmpty()
                     ? NOTHING
-                    : prepare(table, idle ? Mode.APPEND : first.mode(), receipts, dropped)
+                    : prepare(table, idle ? Mode.APPEND : first.mode(), receipts, dropped, began)
                             .receipt();
         });
     }
 
-    private Prepared prepare(Table table, Mode mode, List<String> receipts, List<Integer> dropped) throws Exception {
+    private Prepared prepare(
+            Table table, Mode mode, List<String> receipts, List<Integer> dropped, Optional<Instant> began)
+            throws Exception {
         JobFiles files = JobFiles.data(table, job);
         requireReservation(files, first);
         List<TaskSearches.Part> parts = new ArrayList<>();
@@ -230,8 +236,15 @@ public final class TableCommitter implements Committer {
         Publication publication = Publication.of(mode, chosen, table, parent, files);
         if (mode.overwrites()) {
             Overwrites.requireUnchanged(table, parent, startOf(table, files), mode, publication.files());
+            LaterOverwrites later = new LaterOverwrites(table, parent, began);
+            if (later.exist()
+                    && (mode == Mode.OVERWRITE
+                            || later.surviving(publication.files()).size() < chosen.size())) {
+                throw new ConnectorRefusal(OVERTAKEN);
+            }
         }
-        Prepared prepared = new Prepared(call, mode, table.uuid(), first.branch());
+        Prepared prepared =
+                new Prepared(call, mode, table.uuid(), first.branch(), began.filter(any -> mode.overwrites()));
         if (!dropped.isEmpty()) {
             files.write(
                     prepared.droppedColumns(),
@@ -321,8 +334,10 @@ public final class TableCommitter implements Committer {
         }
         JobFiles files = JobFiles.data(table, job);
         Snapshot parent = prepared.branch.head(table);
-        Publication publication =
-                Publication.of(prepared.mode, WrittenFile.readAll(files.open(prepared.list())), table, parent, files);
+        LaterOverwrites later = new LaterOverwrites(table, parent, prepared.began);
+        Publication publication = Publication.of(
+                        prepared.mode, WrittenFile.readAll(files.open(prepared.list())), table, parent, files)
+                .after(later);
         JobManifests manifests = new JobManifests(table, job);
         String tag = manifests.newTag();
         Transaction change = OneTry.on(table, manifests, tag);
@@ -337,7 +352,7 @@ public final class TableCommitter implements Committer {
                 deletes.write(
                         Stream.concat(live.stream(), publication.live(table)).toList(), oldRows, threads);
             }
-            if (files.has(prepared.droppedColumns())) {
+            if (files.has(prepared.droppedColumns()) && !later.exist()) {
                 Evolution.drop(
                         change,
                         Stream.of(files.read(prepared.droppedColumns()).split(" "))
@@ -347,6 +362,9 @@ public final class TableCommitter implements Committer {
             SnapshotUpdate<?> update = publication.addTo(change, deletes, parent);
             update.toBranch(prepared.branch.name());
             update.set(JOB, job);
+            prepared.began
+                    .filter(any -> publication.mode().overwrites())
+                    .ifPresent(time -> update.set(JobPlan.BEGAN, time.toString()));
             update.validateWith(ancestors ->
                     change.table().properties().containsKey(property(prepared.call)) && !isPublished(change.table()));
             update.scanManifestsWith(threads.pool());

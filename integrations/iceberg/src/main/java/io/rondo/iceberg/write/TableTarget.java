@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.SinkWriter;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.formats.row.RowType;
 import io.rondo.iceberg.catalog.OpenCatalog;
@@ -163,6 +164,29 @@ public record TableTarget(
     @Override
     public String target() {
         return address + (branch.equals(TargetBranch.MAIN) ? "" : " on " + branch.name());
+    }
+
+    @Override
+    public String nameInLedger() {
+        return branch.name();
+    }
+
+    @Override
+    public Optional<RunLedger> ledger(List<TrackedSink> group, boolean create) throws Exception {
+        Optional<TableTarget> creator = group.stream()
+                .map(TableTarget.class::cast)
+                .filter(sink -> sink.creation.isPresent())
+                .findFirst();
+        try (OpenCatalog catalog = creator.orElse(this).connect()) {
+            try {
+                return (create && creator.isPresent()
+                                ? Optional.of(creator.get().findOrCreate(catalog))
+                                : find(catalog))
+                        .map(TableLedger::of);
+            } catch (RuntimeException e) {
+                throw catalog.worded(e);
+            }
+        }
     }
 
     @Override

@@ -64,7 +64,8 @@ final class Submission {
             SettingKey.MIN_AGE,
             SettingKey.OUTPUT_COMPRESSION,
             SettingKey.REDUCERS,
-            SettingKey.REJECTS);
+            SettingKey.REJECTS,
+            SettingKey.RUN_ID);
 
     private final Session session;
     private final Configuration conf;

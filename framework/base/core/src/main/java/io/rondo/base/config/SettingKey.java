@@ -254,7 +254,13 @@ public enum SettingKey {
             "",
             SettingRule.TEXT,
             "Where a job without a cluster keeps its commit decision if it writes only to sinks; if"
-                    + " empty, in ~/.rondo/runs."),
+                    + " empty, in its first table, or without one in ~/.rondo/runs."),
+    RUN_ID(
+            "rondo.run-id",
+            "",
+            SettingRule.TEXT,
+            "The id that a scheduler gives all tries of one load, as --run-id does; once a run with it has committed, later"
+                    + " ones change nothing."),
     LOG_LEVEL(
             "rondo.log-level",
             "info",

@@ -8,7 +8,10 @@ import io.rondo.api.io.Sink;
 import io.rondo.engine.recorded.graph.InputPlan;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.OutputPlan;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,14 +34,24 @@ public final class Participant {
     public static final String AND = " and ";
 
     private final String job;
+    private final Optional<Instant> began;
     private final List<Integer> outputs = new ArrayList<>();
     private final List<Sink<?, ?>> sinks = new ArrayList<>();
+
+    /** Empty unless the job has a run id. */
+    private String runId;
 
     private interface Action {
         void run(Committer committer) throws Exception;
     }
 
-    private Participant(String job) {
+    private interface ClaimStep {
+        void run(IdClaims claims) throws IOException;
+    }
+
+    private Participant(JobPlan plan, String job) {
+        this.runId = plan.runId();
+        this.began = Optional.ofNullable(plan.fixed().get(JobPlan.BEGAN)).map(Instant::parse);
         this.job = job;
     }
 
@@ -49,7 +62,7 @@ public final class Participant {
             if (plan.outputs().get(output).destination() instanceof Sink<?, ?> sink) {
                 Object group =
                         sink instanceof JointSink<?, ?> joint ? List.of(joint.getClass(), joint.group()) : output;
-                Participant participant = groups.computeIfAbsent(group, absent -> new Participant(job));
+                Participant participant = groups.computeIfAbsent(group, absent -> new Participant(plan, job));
                 participant.outputs.add(output);
                 participant.sinks.add(sink);
             }
@@ -64,7 +77,7 @@ public final class Participant {
                         plan.inputs().stream().map(InputPlan::origin))
                 .filter(SinkFinder.class::isInstance)
                 .map(finder -> {
-                    Participant participant = new Participant(job);
+                    Participant participant = new Participant(plan, job);
                     participant.sinks.addAll(((SinkFinder) finder).sinksOf(name));
                     return participant;
                 })
@@ -79,6 +92,12 @@ public final class Participant {
                 own.containsKey(sink.name()) && groupOf(own.get(sink.name())).equals(groupOf(sink))
                         ? own.get(sink.name())
                         : sink);
+        return this;
+    }
+
+    /** Acts for a job with another run id than the plan's, or with an empty one. */
+    public Participant withRunId(String id) {
+        runId = id;
         return this;
     }
 
@@ -131,8 +150,37 @@ public final class Participant {
                                 .stream());
     }
 
+    /** As {@link TrackedSink#ledger}. */
+    public Optional<RunLedger> ledger(boolean create) {
+        List<TrackedSink> tables = tables().map(Map.Entry::getValue).toList();
+        return tables.isEmpty()
+                ? Optional.empty()
+                : ConnectorFailure.calling(name(), () -> tables.get(0).ledger(tables, create));
+    }
+
+    /** As {@link IdClaims#loaded}, for the job's run id. */
+    public List<TrackedSink> loadedTables() {
+        List<TrackedSink> loaded = new ArrayList<>();
+        withClaims(false, claims -> loaded.addAll(claims.loaded()));
+        return loaded;
+    }
+
+    private void withClaims(boolean create, ClaimStep step) {
+        Optional<RunLedger> ledger = runId.isEmpty() ? Optional.empty() : ledger(create);
+        try {
+            if (ledger.isPresent()) {
+                step.run(new IdClaims(
+                        ledger.get(), runId, tables().map(Map.Entry::getValue).toList()));
+            }
+        } catch (IOException | UncheckedIOException | IllegalPlan e) {
+            throw new ConnectorFailure(name(), e);
+        }
+    }
+
     public void reserve(long call) {
         run(call, Committer::reserve);
+        // Last, since the cleaning of a sink whose reservation has failed may be given up.
+        withClaims(true, claims -> claims.claim(job));
     }
 
     /** @param receipts of each task's chosen attempt, as {@code TaskOutputs.prepare} returns them */
@@ -142,7 +190,12 @@ public final class Participant {
                 .filter(Objects::nonNull)
                 .toList();
         StringBuilder prepared = new StringBuilder();
-        run(call, committer -> prepared.append(checked(committer.prepare(written))));
+        run(
+                call,
+                committer -> prepared.append(checked(
+                        committer instanceof ReplacingCommitter replacing
+                                ? replacing.prepare(written, began)
+                                : committer.prepare(written))));
         return prepared.toString();
     }
 
@@ -151,7 +204,11 @@ public final class Participant {
     }
 
     public void clean(long call, Optional<String> published) {
-        run(call, committer -> committer.clean(published));
+        try {
+            run(call, committer -> committer.clean(published));
+        } finally {
+            withClaims(false, claims -> claims.settle(job, published.isPresent(), Instant.now()));
+        }
     }
 
     private void run(long call, Action step) {

@@ -65,4 +65,19 @@ public interface TrackedSink {
      * @param earlier the text from before the last committed run, if that has noted one
      */
     State inspect(Optional<String> earlier) throws Exception;
+
+    /** Tells the table from the others of its ledger, however the server is addressed. */
+    default String nameInLedger() {
+        return target();
+    }
+
+    /**
+     * The ledger of this table and of those that share its committer. Empty if the database or the table is missing.
+     *
+     * @param group all those tables
+     * @param create whether to create what the job's reservation would create
+     */
+    default Optional<RunLedger> ledger(List<TrackedSink> group, boolean create) throws Exception {
+        return Optional.empty();
+    }
 }

@@ -5,6 +5,7 @@ import io.rondo.api.Output;
 import io.rondo.api.Program;
 import io.rondo.api.SaveMode;
 import io.rondo.api.codec.NoCodecException;
+import io.rondo.api.io.IncrementalSource;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
@@ -18,6 +19,8 @@ import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.planned.io.PathConnector;
+import io.rondo.engine.planned.io.SinkFinder;
+import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.job.Increments.Purpose;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
@@ -43,6 +46,7 @@ import io.rondo.plan.compress.Compressions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -146,10 +150,18 @@ public final class JobPlanner {
     private PlannedJob plan(
             JobRequest request, Consumer<PlannedOutput> writable, PlanningListener listener, Runnable checkWarnings) {
         checkCompression(request.settings());
+        Instant began = Instant.now();
         JobPlan plan = define(request);
         InputSplitter splitter = splitter(request);
         Increments increments = increments(plan, request);
-        boolean recovered = defined(plan, request, increments.uris(), listener);
+        RunIds ids = new RunIds(plan, storages, paths);
+        boolean recovered = defined(plan, request, increments.uris(), ids.uris(), listener);
+        if (!readsAll) {
+            ids.requireNew();
+        }
+        if (request.settings().containsKey(JobPlan.TAKEN)) {
+            throw RondoException.user("output-exists", request.settings().get(JobPlan.TAKEN));
+        }
         List<String> inputs =
                 plan.inputs().stream().flatMap(input -> uris(input).stream()).toList();
         List<ReplacedInput> replaced = replacedInputs(plan, request.mode(), inputs); // before any listing
@@ -176,10 +188,25 @@ public final class JobPlanner {
                         .filter(output -> checksOutputs && !output.isSink() && !output.mayExist())
                         .toList(),
                 inputs);
-        PlannedJob job = planned(stateful, splits, outputs, increments.next(), replaced, request);
+        List<PositionPiece> positions = new ArrayList<>(increments.next());
+        ids.addTo(outputs, positions);
+        PlannedJob job = planned(stateful, splits, outputs, positions, replaced, withBeginning(request, plan, began));
         checkWarnings.run();
         listener.planned(job);
         return job;
+    }
+
+    /** A source may take its snapshot while the job is planned, so the reservation would be too late a beginning. */
+    private static JobRequest withBeginning(JobRequest request, JobPlan plan, Instant began) {
+        Map<String, String> settings = new TreeMap<>(request.settings());
+        for (OutputPlan<?, ?> output : plan.outputs()) {
+            if (TrackedSink.of(output.destination())
+                    .filter(table -> table.effect() == TrackedSink.Effect.REPLACES)
+                    .isPresent()) {
+                settings.put(JobPlan.BEGAN, began.toString());
+            }
+        }
+        return request.withSettings(settings);
     }
 
     /** The splits of stateless steps follow the slots, unless the submitter has chosen their size. */
@@ -201,12 +228,21 @@ public final class JobPlanner {
                 .toList();
     }
 
+    /**
+     * A job that reads a snapshot of a table also watches its first replaced output, which a newer run may fill meanwhile. The
+     * client of a cluster may not see the outputs outside the store.
+     */
     private List<ReplacedInput> replacedInputs(JobPlan plan, SaveMode given, List<String> inputs) {
-        return plan.outputs().stream()
+        boolean readsTable = plan.inputs().stream()
+                .anyMatch(input -> input.origin() instanceof IncrementalSource || input.origin() instanceof SinkFinder);
+        List<String> replaced = plan.outputs().stream()
                 .flatMap(output -> output.files().stream())
                 .filter(files -> checksOutputs && replaces(modeOf(files, given)))
                 .map(files -> paths.uri(files.path()))
-                .filter(uri -> OutputLocations.holdsAny(uri, inputs))
+                .toList();
+        return replaced.stream()
+                .filter(uri -> OutputLocations.holdsAny(uri, inputs)
+                        || (readsTable && uri.equals(replaced.get(0)) && (paths.local() || uri.startsWith("rondo:"))))
                 .map(this::replacedInput)
                 .toList();
     }
@@ -467,7 +503,8 @@ public final class JobPlanner {
     }
 
     /** Checks where the outputs are, and returns what the listener says of them. */
-    private boolean defined(JobPlan plan, JobRequest request, List<String> positions, PlanningListener listener) {
+    private boolean defined(
+            JobPlan plan, JobRequest request, List<String> positions, List<String> idLists, PlanningListener listener) {
         List<String> directories = Stream.concat(plan.outputPaths().stream().map(paths::outputUri), positions.stream())
                 .toList();
         OutputLocations.requireSeparate(directories);
@@ -484,7 +521,10 @@ public final class JobPlanner {
         Stream<String> unused = Stream.ofNullable(request.settings().get(JobPlan.UNUSED_POSITION))
                 .map(paths::outputUri);
         return listener.defined(
-                plan, Stream.concat(directories.stream(), unused).toList());
+                plan,
+                Stream.of(directories.stream(), idLists.stream(), unused)
+                        .flatMap(uris -> uris)
+                        .toList());
     }
 
     private List<PlannedOutput> outputs(

@@ -3,7 +3,7 @@ package io.rondo.engine.planned.job;
 import io.rondo.engine.planned.position.Move;
 import java.util.List;
 
-/** Ends the planning of a job whose incremental inputs have nothing new. Such a run has succeeded, without a job. */
+/** Ends the planning of a job whose incremental inputs have nothing new, or whose id has committed. Such a run has succeeded. */
 public final class NothingNew extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -11,10 +11,26 @@ public final class NothingNew extends RuntimeException {
 
     private final transient List<Move> moves;
 
+    private final boolean committed;
+
     NothingNew(String jobName, String message, List<Move> moves) {
+        this(jobName, message, moves, false);
+    }
+
+    private NothingNew(String jobName, String message, List<Move> moves, boolean committed) {
         super(message, null, false, false);
+        this.committed = committed;
         this.jobName = jobName;
         this.moves = moves;
+    }
+
+    static NothingNew committed(String jobName, String message) {
+        return new NothingNew(jobName, message, List.of(), true);
+    }
+
+    /** Whether an earlier run with the same id has done the work. */
+    public boolean hasCommitted() {
+        return committed;
     }
 
     /** Of the positions that have passed something without rows. The caller commits them. */

@@ -39,7 +39,10 @@ public final class PositionDirectory {
     public PositionDirectory(Storage storage, String uri) {
         this.storage = storage;
         this.uri = uri;
-        if (!(storage instanceof BucketStorage) && !List.of("file", "rondo").contains(storage.scheme())) {
+        boolean listsIds = storage instanceof OutputStorage && uri.endsWith(".rondo-" + HiddenNames.IDS);
+        if (!listsIds
+                && !(storage instanceof BucketStorage)
+                && !List.of("file", "rondo").contains(storage.scheme())) {
             throw RondoException.user(
                     "position-unusable",
                     "The position " + uri + " is replaced by each run, which " + storage.scheme()

@@ -39,6 +39,9 @@ final class Fingerprint {
             output.files()
                     .ifPresent(files -> text.append(' ').append(files.format().name()));
         }
+        if (!plan.runId().isEmpty()) { // so that a worker which would ignore the id refuses the job
+            text.append("\nrun ").append(plan.runId());
+        }
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256")
                     .digest(text.toString()

@@ -1,6 +1,7 @@
 package io.rondo.engine.recorded.graph;
 
 import io.rondo.api.Output;
+import io.rondo.base.config.SettingKey;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,12 @@ public record JobPlan(
     /** The setting of a job that is refused if it could append the rows of a recovered run again. */
     public static final String APPENDS_ONCE = "rondo.appends-once";
 
+    /** The setting with the time at which the planning of a job began, if the job replaces rows of a table. */
+    public static final String BEGAN = "rondo.began";
+
+    /** The setting with the refusal of a job whose target is taken, unless a run with its id has written that. */
+    public static final String TAKEN = "rondo.taken";
+
     /** The setting of a test's run in which reducers get their values as the mappers have emitted them. */
     public static final String WITHOUT_COMBINERS = "rondo.without-combiners";
 
@@ -51,6 +58,11 @@ public record JobPlan(
     /** @param index a position in {@link Step#inputs} */
     public Step input(Step step, int index) {
         return steps.get(step.inputs().get(index));
+    }
+
+    /** Empty unless the submitter has given the run an id. */
+    public String runId() {
+        return fixed.getOrDefault(SettingKey.RUN_ID.key(), "");
     }
 
     /** A digest of all parts of the plan that must be equal on the client and in tasks. */

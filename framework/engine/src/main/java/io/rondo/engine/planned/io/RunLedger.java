@@ -1,0 +1,45 @@
+package io.rondo.engine.planned.io;
+
+import io.rondo.engine.data.storage.Storage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * What a database or an Iceberg table remembers of the runs that write to it: durable texts by their keys. A key consists
+ * of lower-case letters, digits, dots and hyphens. Thread-safe.
+ */
+public interface RunLedger {
+    /** How long a target remembers a run's id. */
+    Duration RETENTION = Duration.ofDays(30);
+
+    /** The most ids that a target remembers. The oldest are forgotten first. */
+    int MAX_IDS = 10_000;
+
+    /** A path within the target, beside which runs keep their records as they do beside an output. */
+    record Site(Storage storage, String uri) {}
+
+    /** A digest that can be a part of a key. */
+    static String digest(String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
+                .toString()
+                .replace("-", "");
+    }
+
+    List<String> keys(String prefix) throws IOException;
+
+    /** A value may be incomplete until its {@link #put} has returned. */
+    Optional<String> get(String key) throws IOException;
+
+    /** All writers of a key give it the same value. */
+    void put(String key, String value) throws IOException;
+
+    void remove(Collection<String> keys) throws IOException;
+
+    /** Empty if the target has no files that Rondo could write beside. */
+    Optional<Site> site();
+}

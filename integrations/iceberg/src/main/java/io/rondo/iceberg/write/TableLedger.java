@@ -1,0 +1,75 @@
+package io.rondo.iceberg.write;
+
+import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.data.storage.OutputStorage;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.RunLedger;
+import io.rondo.iceberg.catalog.StorageIo;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.util.LocationUtil;
+
+/**
+ * A ledger with a file for each entry. Properties of the table could not hold a decision, since a REST catalog sets them
+ * without a condition. The directory is hidden, which makes Spark's removal of orphan files pass over it.
+ */
+record TableLedger(JobFiles files) implements RunLedger {
+    /** A table that takes the place of a dropped one gets another ledger. */
+    static RunLedger of(Table table) {
+        return new TableLedger(new JobFiles(
+                StorageIo.of(table),
+                LocationUtil.stripTrailingSlash(table.location()) + "/_rondo-" + JobFiles.stamp(table)));
+    }
+
+    @Override
+    public List<String> keys(String prefix) throws IOException {
+        Storage storage = files.storage().storage(files.directory());
+        Optional<Storage.Entry> directory = files.storage().stat(files.directory());
+        return directory.isEmpty()
+                ? List.of()
+                : storage.list(directory.get().uri()).stream()
+                        .map(storage::name)
+                        .filter(name -> name.startsWith(prefix))
+                        .toList();
+    }
+
+    @Override
+    public Optional<String> get(String key) throws IOException {
+        try {
+            return Optional.of(files.read(key));
+        } catch (IOException | RuntimeException e) {
+            if (files.has(key)) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void put(String key, String value) throws IOException {
+        if (files.has(key)) {
+            if (files.read(key).equals(value)) {
+                return;
+            }
+            remove(List.of(key)); // its writer has died
+        }
+        files.write(key, value);
+    }
+
+    @Override
+    public void remove(Collection<String> keys) throws IOException {
+        files.delete(keys);
+    }
+
+    /** Empty in Rondo's store, which ends with a run that has no cluster. */
+    @Override
+    public Optional<Site> site() {
+        Storage storage = files.storage().storage(files.directory());
+        return storage instanceof BucketStorage || storage instanceof OutputStorage
+                ? Optional.of(new Site(storage, StorageIo.uri(files.location("table"))))
+                : Optional.empty();
+    }
+}
