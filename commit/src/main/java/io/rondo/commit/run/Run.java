@@ -105,7 +105,8 @@ final class Run {
             ledgers = program().ledgers(sites, true);
         }
         if (!searchedTables && !ledgers.runs().isEmpty()) {
-            throw RondoException.user(
+            throw new RondoException(
+                    ErrorKind.RESOURCE,
                     "recovery-failed",
                     "A table could not be asked for dead runs when the job was planned, and it names another run now."
                             + " This run has written nothing. Run it again.");

@@ -93,10 +93,10 @@ class RunIdsTest {
     @Test
     void anIdThatCannotWorkIsRefused(MiniCluster cluster) {
         Rondo rondo = cluster.client();
-        assertThrows(IllegalArgumentException.class, () -> rondo.runId("x".repeat(251)));
+        assertThrows(IllegalArgumentException.class, () -> rondo.runId(" "));
         assertEquals(
                 "bad-setting",
-                assertThrows(JobFailed.class, () -> rondo.runId("").run(Load.class, "t@" + url()))
+                assertThrows(JobFailed.class, () -> rondo.runId("x".repeat(251)).run(Load.class, "t@" + url()))
                         .code());
         assertEquals(
                 "plan-illegal",

@@ -1,11 +1,10 @@
 package io.rondo.tests.processes;
 
-import io.rondo.client.Jobs;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.client.Jobs;
 import io.rondo.client.Rondo;
 import io.rondo.testing.fault.Faults;
 import io.rondo.testing.s3.ObjectServer;
@@ -108,18 +107,27 @@ class KilledLakeRunsTest extends KilledRuns {
     }
 
     @Test
-void aBucketRemembersRunIds() throws Exception {
-withBucket(ObjectServer.Kind.MINIO, (objects, bucket) -> {
-String tables = table("table_bucket_lake_ids");
-Jobs monday = rondo.runId("monday");
-assertFalse(monday.run(DoomedRuns.Job.class, directory.toString(), url, tables).nothingNew());
-assertTrue(monday.run(DoomedRuns.Job.class, directory.toString(), url, tables).nothingNew());
-assertRowsOnce(tables);
-assertEquals(List.of((long) DoomedRuns.ROWS, (long) DoomedRuns.ROWS), DoomedRuns.lake("", url, tables).rows(false));
-assertEquals(1, objects.keys(bucket).stream().filter(key -> key.startsWith(tables + "/c/part-")).count());
-}); }
+    void aBucketRemembersRunIds() throws Exception {
+        withBucket(ObjectServer.Kind.MINIO, (objects, bucket) -> {
+            String tables = table("table_bucket_lake_ids");
+            Jobs monday = rondo.runId("monday");
+            assertFalse(monday.run(DoomedRuns.Job.class, directory.toString(), url, tables)
+                    .nothingNew());
+            assertTrue(monday.run(DoomedRuns.Job.class, directory.toString(), url, tables)
+                    .nothingNew());
+            assertRowsOnce(tables);
+            assertEquals(
+                    List.of((long) DoomedRuns.ROWS, (long) DoomedRuns.ROWS),
+                    DoomedRuns.lake("", url, tables).rows(false));
+            assertEquals(
+                    1,
+                    objects.keys(bucket).stream()
+                            .filter(key -> key.startsWith(tables + "/c/part-"))
+                            .count());
+        });
+    }
 
-/** Returns the number of runs that had not decided. */
+    /** Returns the number of runs that had not decided. */
     private int killAtRandom(ObjectServer objects, String bucket, String prefix, int maxDelayNanos) throws Exception {
         AtomicInteger points = new AtomicInteger();
         try (Rondo counted = Faults.under(

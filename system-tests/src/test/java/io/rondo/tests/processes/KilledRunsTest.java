@@ -1,7 +1,6 @@
 package io.rondo.tests.processes;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -245,24 +244,39 @@ class KilledRunsTest extends KilledRuns {
     }
 
     @Test
-void aRunThatLosesItsRecordWhileItPublishesEndsWithAnUnknownOutcome() throws Exception {
-String name = table("robbed");
-try (Rondo paused = Faults.under(point -> { if (point == FaultPoint.RUN_DECIDED) {
-assertDoesNotThrow(() -> { for (Path entry : hidden(directory)) { Disk.deleteTree(entry); } }); } }, () -> DoomedRuns.engine(directory.toString()))) {
-assertEquals("outcome-unknown", end(paused, name)); }
-assertRowsOnce(name); }
+    void aRunThatLosesItsRecordWhileItPublishesEndsWithAnUnknownOutcome() throws Exception {
+        String name = table("robbed");
+        try (Rondo paused = Faults.under(
+                point -> {
+                    if (point == FaultPoint.RUN_DECIDED) {
+                        assertDoesNotThrow(() -> {
+                            for (Path entry : hidden(directory)) {
+                                Disk.deleteTree(entry);
+                            }
+                        });
+                    }
+                },
+                () -> DoomedRuns.engine(directory.toString()))) {
+            assertEquals("outcome-unknown", end(paused, name));
+        }
+        assertRowsOnce(name);
+    }
 
-@Test
-void sigtermEndsACommandWhosePublicationNeverReturns() throws Exception {
-String name = table("table_stuck");
-String arguments = submission(directory.toString(), name);
-assertEquals(DoomedRuns.REACHED, start(DoomedRuns.Submit.class, List.of(("SINK_PUBLISHING " + arguments).split(" "))).readLine());
-doomed.destroy();
-assertEquals(130, doomed.waitFor());
-Commands.run(0, "submit " + arguments);
-assertOnce(name); }
+    @Test
+    void sigtermEndsACommandWhosePublicationNeverReturns() throws Exception {
+        String name = table("table_stuck");
+        String arguments = submission(directory.toString(), name);
+        assertEquals(
+                DoomedRuns.REACHED,
+                start(DoomedRuns.Submit.class, List.of(("SINK_PUBLISHING " + arguments).split(" ")))
+                        .readLine());
+        doomed.destroy();
+        assertEquals(130, doomed.waitFor());
+        Commands.run(0, "submit " + arguments);
+        assertOnce(name);
+    }
 
-private String takeOver(String name) {
+    private String takeOver(String name) {
         try {
             for (Path entry : hidden(directory)) {
                 Disk.deleteTree(entry.resolve("lock"));

@@ -134,7 +134,10 @@ final class JobLifecycle {
 
     private CommandResult<JobRecord, JobEffect> aborting(Job job, long now) {
         if (job.undecided()) {
-            return proposes ? only(new JobEffect.ProposeAbort(job.id())) : decideCell(job, false);
+            if (proposes) {
+                return only(new JobEffect.ProposeAbort(job.id()));
+            }
+            return decideCell(job, false);
         }
         if (job.committed()) {
             return move(job, JobState.COMMITTING, now); // the job was already committed
