@@ -49,7 +49,7 @@ final class AppendProof {
         Set<Long> tables = new HashSet<>();
         for (Load load : loads) {
             long table = server.number("SELECT " + PostgresServer.literal(load.table()) + "::regclass::oid");
-            if (!load.appends()
+            if (!(load.appends() || server.hasCreated(load))
                     || !tables.add(table)
                     || !server.holds(IS_PLAIN.formatted(table))
                     || !holdsFor(load, table)) {
@@ -57,6 +57,9 @@ final class AppendProof {
             }
         }
         for (Load load : loads) {
+            if (!load.change().writesAllRows()) { // the proof's counts were not compared with the receipts
+                load.requireAllRows();
+            }
             server.run(load.insert(load.source()) + " LIMIT 1");
         }
         return true;

@@ -98,6 +98,11 @@ final class Load {
         return newest() + (change.deletesMarked() ? " AND " + UNMARKED : "");
     }
 
+    /** The condition under which a staged row is not written, if rows have no versions. */
+    String isLeftOut() {
+        return "NOT (" + chosen + (change.deletesMarked() ? " AND " + UNMARKED : "") + ")";
+    }
+
     private String marked() throws SQLException {
         return "(" + newest() + " AND " + StagingTable.MARKED + " IS TRUE) AS rondo_new";
     }
@@ -247,6 +252,9 @@ final class Load {
 
     /** Evidence: the staging table has as many rows as the receipts say, and the database has {@link Written} each. */
     void writeNewRows() throws SQLException {
+        if (server.renameStaging(this)) {
+            return;
+        }
         Written written;
         if (change.key().isEmpty()) {
             long before = server.rowsChanged();

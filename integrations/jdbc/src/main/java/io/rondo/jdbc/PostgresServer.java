@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +27,7 @@ import java.util.regex.Pattern;
  * so rows that must wait for the decision are first copied to a materialized view, which is logged but never published.
  */
 final class PostgresServer extends Server {
-    private static final String LOCK_TIMEOUT_STATE = "55P03";
+    static final String LOCK_TIMEOUT_STATE = "55P03";
     private static final int TAKEOVER_TRIES = 10;
     private static final int ALTER_WAIT_SECONDS = 5;
 
@@ -72,7 +73,19 @@ final class PostgresServer extends Server {
               WHERE c.oid = '%s'::regclass AND grantee <> relowner AND pg_has_role(relowner, 'USAGE')) AS grants
             WHERE %s""";
 
+    /** How a transaction is to end. */
+    private enum Ending {
+        COMMIT,
+        ROLLBACK,
+        PREPARE
+    }
+
     private final String name;
+
+    /** The targets that the current transaction has created. */
+    private final Set<String> created = new HashSet<>();
+
+    private Ending ending = Ending.COMMIT;
 
     PostgresServer(Session session, JdbcUrl url, String job, String name) {
         super(session, url, job);
@@ -110,11 +123,21 @@ final class PostgresServer extends Server {
      */
     @Override
     void begin() throws SQLException {
+        created.clear();
+        ending = Ending.COMMIT;
         run("BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL TimeZone = 'UTC'; SET LOCAL application_name = "
                 + literal(name) + "; SELECT set_config('synchronous_commit', 'on', true)"
                 + " WHERE current_setting('synchronous_commit') = 'off'; SET LOCAL statement_timeout = 0;"
                 + " SELECT set_config('transaction_timeout', '0', true)" // since version 17
                 + " WHERE current_setting('transaction_timeout', true) <> '0'");
+    }
+
+    @Override
+    void rehearse(Work work) throws SQLException {
+        super.rehearse(() -> {
+            ending = Ending.ROLLBACK;
+            work.run();
+        });
     }
 
     @Override
@@ -155,7 +178,7 @@ final class PostgresServer extends Server {
         }
     }
 
-    private boolean isPublished(String table) throws SQLException {
+    boolean isPublished(String table) throws SQLException {
         return holds("EXISTS (SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace"
                 + " JOIN pg_publication_tables ON schemaname = nspname AND tablename = relname WHERE c.oid = to_regclass("
                 + literal(table) + ")"
@@ -250,8 +273,8 @@ final class PostgresServer extends Server {
 
     @Override
     void createStaging(String staging, String declarations) throws SQLException {
-        run(createStagingTable(staging) + " (rondo_attempt bigint, " + declarations
-                + ") WITH (autovacuum_enabled = false)");
+        run(createStagingTable(staging) + " (" + declarations
+                + ", rondo_attempt bigint) WITH (autovacuum_enabled = false)");
         revokeGrants(staging, "true");
     }
 
@@ -416,12 +439,42 @@ final class PostgresServer extends Server {
     void enter(Load load) throws SQLException {
         if (!load.change().definition().isEmpty() && !exists(load.table())) {
             create(load.table(), load.change().definition());
+            // Another job may have created the table while this one waited.
+            if (holds("(SELECT xmin::text::bigint = txid_current() % 4294967296 FROM pg_class WHERE oid = "
+                    + literal(load.table()) + "::regclass)")) {
+                created.add(load.table());
+            }
         }
         if (!load.appends()) {
             run("SELECT pg_advisory_xact_lock(" + Branch.FORMAT + ", " + literal(load.table())
                     + "::regclass::oid::int)");
         }
         alter(load.table(), load.change().alterations());
+    }
+
+    boolean hasCreated(Load load) {
+        return created.contains(load.table());
+    }
+
+    /** A prepared transaction would keep the staging table locked, and so hold up backups until a dead run is recovered. */
+    @Override
+    boolean renameStaging(Load load) throws SQLException {
+        return hasCreated(load) && ending != Ending.PREPARE && new NewTable(this, load).replaceByStagingTable();
+    }
+
+    /**
+     * A prepared ALTER would lock out all readers until a dead run is recovered. If all tables are new, no other writer can
+     * make their rows fail, and {@link #renameStaging} is quicker.
+     */
+    @Override
+    boolean shouldPrepare(List<Load> loads) throws SQLException {
+        boolean anyExists = false;
+        for (Load load : loads) {
+            anyExists = anyExists || exists(load.table());
+        }
+        return anyExists
+                && canPrepare()
+                && loads.stream().allMatch(load -> load.change().alterations().isEmpty());
     }
 
     @Override
@@ -470,6 +523,7 @@ final class PostgresServer extends Server {
     @Override
     boolean prepare(Branch branch, Work work) throws SQLException {
         begin();
+        ending = Ending.PREPARE;
         orRollBack(() -> {
             work.run();
             checkDeferred();

@@ -278,6 +278,11 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     /** Begins the loading transaction's work on a table: creates it if asked, and excludes other jobs if need be. */
     abstract void enter(Load load) throws SQLException;
 
+    /** Makes a new table of the load's staging table if it can, and returns whether it has. */
+    boolean renameStaging(Load load) throws SQLException {
+        return false;
+    }
+
     /** Whether all rows are sure to be accepted, which is known without writing them. */
     boolean provesAccepted(List<Load> loads) throws SQLException {
         return false;
@@ -335,6 +340,10 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
 
     boolean canPrepare() throws SQLException {
         return false;
+    }
+
+    boolean shouldPrepare(List<Load> loads) throws SQLException {
+        return canPrepare();
     }
 
     /** Returns false if this work cannot be prepared; it has then been {@linkplain #rehearse rehearsed}. */
