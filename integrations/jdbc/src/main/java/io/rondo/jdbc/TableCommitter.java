@@ -188,11 +188,7 @@ final class TableCommitter implements ReplacingCommitter {
     private boolean tryOut(Server server, Marker marker, List<Load> loads) throws SQLException {
         Replacements replacements = new Replacements(server, marker.receipts());
         replacements.renew(loads);
-        // A prepared ALTER would lock out all readers until a dead run is recovered.
-        if (!server.canPrepare()
-                || (server instanceof PostgresServer
-                        && loads.stream()
-                                .anyMatch(load -> !load.change().alterations().isEmpty()))) {
+        if (!server.shouldPrepare(loads)) {
             server.rehearse(() -> {
                 marker.hold(call);
                 replacements.enterOrRefuse(loads);
