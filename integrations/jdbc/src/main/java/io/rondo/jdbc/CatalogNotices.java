@@ -31,13 +31,14 @@ final class CatalogNotices {
                     "SELECT relname, attname FROM pg_attribute JOIN pg_class c ON c.oid = attrelid"
                             + " JOIN pg_type t ON t.oid = atttypid" + IN_POSTGRES_SCHEMA
                             + "attnum > 0 AND NOT attisdropped AND CAST('oid' AS regtype) IN (t.oid, typbasetype)",
-                    "The copy has only the numbers of large objects, and not their contents: %s. To get the contents, copy a view that calls lo_get."),
+                    "The copy has only the numbers of large objects, and not their contents: %s. That does not apply to a column for which --type 'COLUMN=byte[]' fetches the contents."),
             new Check(
                     Role.SOURCE,
                     Dialect.MARIADB,
                     "SELECT table_name, column_name FROM information_schema.columns"
-                            + " WHERE table_schema = coalesce(?, database()) AND extra LIKE '%INVISIBLE%'",
-                    "Invisible columns are not copied: %s. To get them, copy a view that names them."),
+                            + " WHERE table_schema = coalesce(?, database()) AND column_name = 'my_row_id'"
+                            + " AND extra LIKE '%auto_increment%INVISIBLE%'",
+                    "A primary key that the server has added is not copied, so a mirror replaces its table in each run: %s. To copy it, make the column visible."),
             new Check(
                     Role.MIRRORED_SOURCE,
                     Dialect.POSTGRES,

@@ -28,7 +28,13 @@ final class ColumnShapes {
             return SqliteShapes.of(table);
         }
         List<Shape.Member> members = new ArrayList<>();
-        try (ResultSet none = table.select(Clause.of("*"), Clause.of("1 = 0")).open(table.session(), 0)) {
+        List<MariaDbColumn> listed = MariaDbColumn.of(table).stream().filter(column -> !column.isServersKey()).toList();
+        List<String> names = new ArrayList<>();
+        for (MariaDbColumn column : listed) {
+            names.add(table.quoted(column.name()));
+        }
+        Clause all = Clause.of(names.isEmpty() ? "*" : String.join(", ", names));
+        try (ResultSet none = table.select(all, Clause.of("1 = 0")).open(table.session(), 0)) {
             ResultSetMetaData columns = none.getMetaData();
             for (int i = 1; i <= columns.getColumnCount(); i++) {
                 Shape shape =
@@ -38,6 +44,14 @@ final class ColumnShapes {
                             default -> standard(columns, i);
                         };
                 members.add(new Shape.Member(columns.getColumnLabel(i), shape));
+            }
+        }
+        // MySQL's driver calls a TINYINT(1) a BIT. Released copies have made booleans of those that hold only 0 and 1.
+        for (int i = 0; i < listed.size(); i++) {
+            if (listed.get(i).type().kind().equals("tinyint")
+                    && members.get(i).shape().equals(new Shape.Scalar(Boolean.class))
+                    && table.has(Clause.of(names.get(i) + " NOT IN (0, 1)"))) {
+                members.set(i, new Shape.Member(members.get(i).name(), new Shape.Scalar(Short.class)));
             }
         }
         return Shapes.schemaOf(members);

@@ -27,7 +27,6 @@ record CopiedRows(String sql, List<SourceColumn> columns) implements RowStream.Q
 
     @Override
     public RowStream.Cursor open(Session session) throws SQLException {
-        session.execute("SET LOCAL statement_timeout = 0"); // as pg_dump does: the statement lasts as long as the task
         return new Copying(session.connection(), "COPY (" + sql + ") TO STDOUT (FORMAT binary)");
     }
 

@@ -117,8 +117,9 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
             for (String name : names) {
                 Relation table = new Relation(session, sql(name));
                 try {
-                    tables.add(new Table(
-                            name, ColumnShapes.of(table), hasHeirs(table) ? List.of() : table.primaryKeyNames()));
+                    var columns = ColumnShapes.of(table);
+                    List<String> key = hasHeirs(table) ? List.of() : table.primaryKeyNames();
+                    tables.add(new Table(name, columns, columns.names().containsAll(key) ? key : List.of()));
                 } catch (SQLException e) {
                     List<String> all = Outage.passes(e) ? names : names(session);
                     if (all.contains(name)) {

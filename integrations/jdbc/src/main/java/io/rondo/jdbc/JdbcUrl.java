@@ -17,11 +17,11 @@ record JdbcUrl(String text) {
     /** Drivers differ in what stands before their first parameter. */
     private static final Pattern PARAMETERS = Pattern.compile("(?s)[?;,(:&/][\\w.]+=.*");
 
-    private static final Pattern BEFORE_HOST = Pattern.compile("(?s)^(jdbc:\\w+:(?://)?).*@");
+    private static final Pattern BEFORE_HOST = Pattern.compile("(?s)^(jdbc:[\\w-]+:(?://)?).*@");
     private static final Pattern PASSWORD = Pattern.compile("(?<=[?&])((?:ssl)?password)=([^&]*)&?");
 
     JdbcUrl {
-        if (!text.matches("(?s)jdbc:\\w+:.*")) {
+        if (!text.matches("(?s)jdbc:[\\w-]+:.*")) {
             throw new IllegalPlan(
                     "The database's URL is no JDBC URL. Write it like jdbc:postgresql://host/name?user=ann.");
         }

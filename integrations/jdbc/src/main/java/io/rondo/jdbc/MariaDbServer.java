@@ -57,10 +57,7 @@ final class MariaDbServer extends Server {
                 session.connection().getMetaData().getDatabaseProductVersion().contains("MariaDB");
         run("SET @rondo_sql_mode = @@sql_mode, sql_mode = CONCAT(REPLACE(@@sql_mode, 'EMPTY_STRING_IS_NULL', ''),"
                 + " ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION')");
-        if (isMariaDb) { // MySQL limits only the time of queries
-            run("SET @rondo_time_limit = @@max_statement_time, max_statement_time = 0");
         }
-    }
 
     @Override
     boolean isRefusal(SQLException e) {
@@ -395,9 +392,6 @@ final class MariaDbServer extends Server {
         }
         if (hadSnapshotIsolation) {
             quietly("SET innodb_snapshot_isolation = ON");
-        }
-        if (isMariaDb) {
-            quietly("SET max_statement_time = @rondo_time_limit, @rondo_time_limit = NULL");
         }
         quietly("SET sql_mode = @rondo_sql_mode, @rondo_sql_mode = NULL");
     }

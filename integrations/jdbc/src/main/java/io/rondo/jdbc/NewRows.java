@@ -111,7 +111,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
 
     /** PostgreSQL's number of a column tells it from an earlier one with the same name and type. */
     private List<TrackedSource.Column> columns(Relation relation) throws SQLException {
-        List<SourceColumn> present = relation.columns();
+        List<SourceColumn> present = relation.columnsFor(all.type());
         List<String> numbers = relation.session().dialect() == Dialect.POSTGRES && relation.isTable()
                 ? relation.session()
                         .texts(

@@ -6,6 +6,7 @@ import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -72,9 +73,9 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader {
         List<SourceColumn> all = relation.columns();
         List<SourceColumn> ordering = new ArrayList<>(ofKey);
         for (int position : TableReader.positions(type, all)) {
-            SourceColumn source = position < 0 ? ABSENT : all.get(position);
-            columns.add(
-                    new CopiedColumn(source, type.fields().get(columns.size()).type()));
+            ColumnType wanted = type.fields().get(columns.size()).type();
+            SourceColumn source = position < 0 ? ABSENT : all.get(position).readAs(wanted);
+            columns.add(new CopiedColumn(source, wanted));
             ordering.add(source);
         }
         ofKey.forEach(source -> key.add(columnOfKey(source)));

@@ -34,6 +34,11 @@ final class PostgresServer extends Server {
     /** The transaction has used NOTIFY or a temporary table, or too many are prepared. */
     private static final Set<String> UNPREPARABLE_STATES = Set.of("0A000", "53200");
 
+    /** Lifts the limits for one transaction, as pg_dump does. Only versions from 17 have the last. */
+    static final String WITHOUT_TIME_LIMITS = "SET LOCAL statement_timeout = 0;"
+            + " SELECT set_config('transaction_timeout', '0', true)"
+            + " WHERE current_setting('transaction_timeout', true) <> '0'";
+
     private static final Pattern MOVING_LITERAL = Pattern.compile("'\\s*(now|today|tomorrow|yesterday)\\b[^']*'");
 
     /** Follows domains and arrays down to the type that reads the values. */
@@ -127,9 +132,7 @@ final class PostgresServer extends Server {
         ending = Ending.COMMIT;
         run("BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL TimeZone = 'UTC'; SET LOCAL application_name = "
                 + literal(name) + "; SELECT set_config('synchronous_commit', 'on', true)"
-                + " WHERE current_setting('synchronous_commit') = 'off'; SET LOCAL statement_timeout = 0;"
-                + " SELECT set_config('transaction_timeout', '0', true)" // since version 17
-                + " WHERE current_setting('transaction_timeout', true) <> '0'");
+                + " WHERE current_setting('synchronous_commit') = 'off'; " + WITHOUT_TIME_LIMITS);
     }
 
     @Override

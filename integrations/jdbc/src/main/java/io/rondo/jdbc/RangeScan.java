@@ -47,24 +47,28 @@ record RangeScan(Database database, String table, RowRange range) {
     }
 
     /** @param ordering the columns of the key, and then those of the record */
-    Clause select(Relation relation, List<Clause> selected, List<SourceColumn> ordering) {
+    Clause select(Relation relation, List<Clause> selected, List<SourceColumn> ordering) throws SQLException {
         // Without aliases, ORDER BY would take a name for the selected column, which may be cast.
         List<Clause> named = IntStream.range(0, selected.size())
                 .mapToObj(i -> selected.get(i).plus(" AS rondo_" + i))
                 .toList();
         return relation.select(named.isEmpty() ? Clause.of("1") : Clause.list(named), range.where())
-                .plus(order(ordering));
+                .plus(order(relation, ordering));
     }
 
     /** Rows with equal keys are ordered by their values, so that each attempt gets them in the same order. */
-    private String order(List<SourceColumn> fetched) {
+    private String order(Relation relation, List<SourceColumn> fetched) throws SQLException {
         int keyColumns = range.order().key().size();
         if (keyColumns == 0) {
             return "";
         }
         List<String> terms = new ArrayList<>();
         fetched.subList(0, keyColumns).forEach(column -> terms.add(column.sql()));
-        for (SourceColumn column : range.order().unique() ? List.<SourceColumn>of() : fetched) {
+        // An index of InnoDB ends with the primary key, so this order needs no sort, for which a row may be too large.
+        List<String> primary =
+                database.dialect() == Dialect.MARIADB && !range.order().unique() ? relation.primaryKey() : List.of();
+        terms.addAll(primary);
+        for (SourceColumn column : range.order().unique() || !primary.isEmpty() ? List.<SourceColumn>of() : fetched) {
             switch (database.dialect()) {
                 case POSTGRES -> terms.add(column.sql() + "::text COLLATE \"C\"");
                 case MARIADB -> terms.add("SHA2(" + column.sql() + ", 256)"); // MySQL 9.6 has no MD5

@@ -1,10 +1,12 @@
 package io.rondo.jdbc;
 
+import io.rondo.formats.row.RowType;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Asks about a table, a view or a query in parentheses.
@@ -47,6 +49,20 @@ record Relation(Session session, String sql) {
         return describe("*", List.of());
     }
 
+    /** Also has the invisible columns that the record names, which {@code SELECT *} leaves out. */
+    List<SourceColumn> columnsFor(RowType<?> type) throws SQLException {
+        List<SourceColumn> columns = columns();
+        List<Integer> found = columns.stream().map(column -> type.fieldOf(column.name())).toList();
+        if (!IntStream.range(0, type.fields().size()).allMatch(found::contains)) {
+            for (String name : MariaDbColumn.names(this, MariaDbColumn::isInvisible)) {
+                if (type.fieldOf(name) >= 0 && !found.contains(type.fieldOf(name))) {
+                    columns.addAll(describe(quoted(name), List.of()));
+                }
+            }
+        }
+        return columns;
+    }
+
     List<SourceColumn> columns(List<String> expressions) throws SQLException {
         return expressions.isEmpty() ? List.of() : describe(String.join(", ", expressions), expressions);
     }
@@ -69,7 +85,7 @@ record Relation(Session session, String sql) {
         }
     }
 
-    private String quoted(String name) throws SQLException {
+    String quoted(String name) throws SQLException {
         String quote =
                 session.connection().getMetaData().getIdentifierQuoteString().strip();
         return quote + name.replace(quote, quote + quote) + quote;

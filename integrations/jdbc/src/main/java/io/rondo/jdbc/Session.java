@@ -85,12 +85,15 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
     }
 
     /**
-     * Sets MariaDB's session to UTC, and lets a task take an hour over the rows that it has fetched. MariaDB has no
-     * settings for one transaction, so {@link #close} puts them back.
+     * Sets MariaDB's session to UTC, lifts its limit on a statement's time, and lets a task take an hour over the rows that
+     * it has fetched. MariaDB has no settings for one transaction, so {@link #close} puts them back.
      */
     Session begin() throws SQLException {
         if (dialect == Dialect.MARIADB) {
-            execute("SET time_zone = '+00:00', net_write_timeout = 3600");
+            // Only MariaDB runs the first comment, and only MySQL the second.
+            execute("SET time_zone = '+00:00', net_write_timeout = 3600"
+                    + " /*M! , @rondo_time_limit = @@max_statement_time, max_statement_time = 0 */"
+                    + " /*!50708 , @rondo_time_limit = @@max_execution_time, max_execution_time = 0 */");
         }
         return this;
     }
@@ -132,7 +135,9 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
         try (connection) {
             rollBack(); // a pooler would drop its own connection otherwise
             if (dialect == Dialect.MARIADB) {
-                execute("SET time_zone = DEFAULT, net_write_timeout = DEFAULT");
+                execute("SET time_zone = DEFAULT, net_write_timeout = DEFAULT"
+                        + " /*M! , max_statement_time = @rondo_time_limit, @rondo_time_limit = NULL */"
+                        + " /*!50708 , max_execution_time = @rondo_time_limit, @rondo_time_limit = NULL */");
             }
         } catch (SQLException broken) {
             // The server ends what a broken connection has left.

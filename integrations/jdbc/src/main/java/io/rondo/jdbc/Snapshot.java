@@ -101,7 +101,7 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
                     + (id.isEmpty() ? "" : " SET TRANSACTION SNAPSHOT '" + id + "';")
                     + " SET LOCAL TimeZone = 'UTC'; SET LOCAL IntervalStyle = postgres;"
                     + " SET LOCAL extra_float_digits = 3; SET LOCAL bytea_output = hex;"
-                    + " SET LOCAL synchronize_seqscans = off;"
+                    + " SET LOCAL synchronize_seqscans = off; " + PostgresServer.WITHOUT_TIME_LIMITS + ";"
                     + " SELECT pg_advisory_xact_lock_shared(" + READING_LOCK + ", 0)");
             return !id.isEmpty();
         } catch (SQLException e) {

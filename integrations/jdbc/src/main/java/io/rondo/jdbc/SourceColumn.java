@@ -1,5 +1,6 @@
 package io.rondo.jdbc;
 
+import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ScalarType;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -41,6 +42,14 @@ record SourceColumn(Dialect dialect, String name, String sql, String typeName, i
     String selectedValue() {
         boolean money = dialect == Dialect.POSTGRES && (typeName.equals("money") || typeName.equals("_money"));
         return money ? sql + (typeName.equals("money") ? "::numeric" : "::numeric[]") : selected();
+    }
+
+    /** The column as a component reads it. One of bytes gets the contents of PostgreSQL's large object, and not its number. */
+    SourceColumn readAs(ColumnType wanted) {
+        boolean bytes = wanted instanceof ScalarType scalar && scalar.kind() == ScalarType.Kind.BYTES;
+        return bytes && dialect == Dialect.POSTGRES && typeName.equals("oid")
+                ? new SourceColumn(dialect, name, "lo_get(" + sql + ")", "bytea", Types.BINARY, 0)
+                : this;
     }
 
     /** MariaDB's drivers report TINYINT(1) so too. */

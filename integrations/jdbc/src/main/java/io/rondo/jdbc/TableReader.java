@@ -65,11 +65,11 @@ final class TableReader<R> implements RecordReader<Long, R> {
         fetched.addAll(relation.columns(range.order().key()));
         List<Clause> selected = new ArrayList<>();
         fetched.forEach(column -> selected.add(Clause.of(column.selected())));
-        List<SourceColumn> all = relation.columns();
+        List<SourceColumn> all = relation.columnsFor(type);
         int[] positions = positions(type, all);
         for (int field = 0; field < positions.length; field++) {
             if (positions[field] >= 0) {
-                SourceColumn column = all.get(positions[field]);
+                SourceColumn column = all.get(positions[field]).readAs(type.fields().get(field).type());
                 fetched.add(column);
                 fields.add(field);
                 readers.add(new ValueReader(column, type.fields().get(field).type()));

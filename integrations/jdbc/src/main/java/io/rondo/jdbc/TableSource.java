@@ -94,7 +94,7 @@ record TableSource<R>(Database database, String table, RowType<R> type, Optional
     Relation begin(Session session, String snapshot) throws SQLException {
         Snapshot.begin(session, database, snapshot);
         Relation relation = new Relation(session, table);
-        TableReader.positions(type, relation.columns());
+        TableReader.positions(type, relation.columnsFor(type));
         relation.lock(Clause.ALWAYS);
         return relation;
     }

@@ -22,7 +22,7 @@ record Ties(Relation relation, List<String> identity) {
     /** The primary key and the columns that are read, except those that a query computes anew, such as {@code now()}. */
     static Ties ofRecord(Relation relation, RowType<?> type) throws SQLException {
         Set<String> identity = new LinkedHashSet<>(relation.primaryKey());
-        List<SourceColumn> all = relation.columns();
+        List<SourceColumn> all = relation.columnsFor(type);
         KeyOrigin origin = KeyOrigin.of(relation);
         for (int position : TableReader.positions(type, all)) {
             if (position >= 0 && origin.kindOf(all.get(position).sql()) == KeyOrigin.Kind.STABLE) {
@@ -55,6 +55,9 @@ record Ties(Relation relation, List<String> identity) {
     boolean canHash() throws SQLException {
         List<String> present = new ArrayList<>(ofAllColumns(relation).identity);
         present.addAll(relation.primaryKey());
+        for (String name : MariaDbColumn.names(relation, MariaDbColumn::isInvisible)) {
+            present.add(relation.quoted(name));
+        }
         return present.containsAll(identity);
     }
 
