@@ -1,7 +1,9 @@
 package io.rondo.formats.table;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.Internal;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** What is known of a table when a job is submitted. Immutable. */
@@ -10,12 +12,18 @@ public final class Table {
     private final Schema schema;
     private final List<String> key;
     private final List<String> layout;
+    private final Map<String, String> declaredTypes;
 
     public Table(String name, Schema schema, List<String> key) {
         this(name, schema, key, List.of());
     }
 
     Table(String name, Schema schema, List<String> key, List<String> layout) {
+        this(name, schema, key, layout, Map.of());
+    }
+
+    private Table(String name, Schema schema, List<String> key, List<String> layout, Map<String, String> declaredTypes) {
+        this.declaredTypes = Map.copyOf(declaredTypes);
         this.name = name;
         this.schema = schema;
         this.key = List.copyOf(key);
@@ -25,14 +33,14 @@ public final class Table {
     /** Packs tables into one word without commas, so that a client can pass them to its program as an argument. */
     public static String encode(List<Table> tables) {
         var out = new TableText.Writer();
-        return out.list(tables, out::add).text();
+        return out.list(tables, out::add).declaredTypes(tables).text();
     }
 
     /** The tables that {@link #encode} has packed. */
     public static List<Table> decode(String text) {
         try {
             var in = new TableText.Reader(text);
-            return in.list(in::table);
+            return in.withDeclaredTypes(in.list(in::table));
         } catch (RuntimeException e) {
             throw new IllegalPlan("The text is not from Table.encode, or is cut short.", e);
         }
@@ -58,11 +66,22 @@ public final class Table {
     }
 
     public Table withName(String other) {
-        return new Table(other, schema, key, layout);
+        return new Table(other, schema, key, layout, declaredTypes);
     }
 
     public Table withSchema(Schema other) {
-        return new Table(name, other, key, layout);
+        return new Table(name, other, key, layout, declaredTypes);
+    }
+
+    /** The {@linkplain Tables#declaredTypes types} that its columns keep in a database of their source's kind. */
+    @Internal
+    public Map<String, String> declaredTypes() {
+        return declaredTypes;
+    }
+
+    @Internal
+    public Table withDeclaredTypes(Map<String, String> types) {
+        return new Table(name, schema, key, layout, types);
     }
 
     @Override
@@ -71,7 +90,8 @@ public final class Table {
                 && name.equals(that.name)
                 && schema.equals(that.schema)
                 && key.equals(that.key)
-                && layout.equals(that.layout);
+                && layout.equals(that.layout)
+                && declaredTypes.equals(that.declaredTypes);
     }
 
     @Override

@@ -12,6 +12,8 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -48,6 +50,14 @@ final class TableText {
                     .add(table.schema())
                     .list(table.key(), this::word)
                     .list(table.layout(), this::word);
+        }
+
+        /** They follow all tables, and only if there are any, so other texts are those of earlier releases. */
+        Writer declaredTypes(List<Table> tables) {
+            if (tables.stream().allMatch(table -> table.declaredTypes().isEmpty())) {
+                return this;
+            }
+            return list(tables, table -> list(new TreeMap<>(table.declaredTypes()).entrySet(), type -> word(type.getKey()).word(type.getValue())));
         }
 
         Writer add(Schema schema) {
@@ -119,6 +129,21 @@ final class TableText {
             String name = word();
             boolean sampled = Boolean.parseBoolean(word());
             return new Table(name, new Schema(list(this::member), sampled), list(this::word), list(this::word));
+        }
+
+        List<Table> withDeclaredTypes(List<Table> tables) {
+            if (word().isEmpty()) { // the text ends here; otherwise this is the number of tables again
+                return tables;
+            }
+            List<Table> typed = new ArrayList<>();
+            for (Table table : tables) {
+                Map<String, String> types = new TreeMap<>();
+                for (int left = number(); left > 0; left--) {
+                    types.put(word(), word());
+                }
+                typed.add(table.withDeclaredTypes(types));
+            }
+            return typed;
         }
 
         private int number() {

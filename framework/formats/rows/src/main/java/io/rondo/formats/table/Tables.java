@@ -5,6 +5,7 @@ import io.rondo.api.Internal;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -45,10 +46,24 @@ public interface Tables {
         return replace(table);
     }
 
+    /** For each table, the types of its columns by their names, in a form that only this integration reads. */
+    @Internal
+    default List<Map<String, String>> declaredTypes(List<String> names) throws Exception {
+        return names.stream().map(name -> Map.<String, String>of()).toList();
+    }
+
+    /** The name under which a table is listed. PostgreSQL cuts a long one. */
+    @Internal
+    default String storedName(String name) throws Exception {
+        return name;
+    }
+
     /** What a table is to a copy. */
     @Internal
     enum Role {
         SOURCE,
+        /** A source whose copy is created in a database. */
+        SOURCE_OF_NEW_TABLE,
         /** A source of which only the rows with a new value in the rising column are read. */
         MIRRORED_SOURCE,
         TARGET
