@@ -12,6 +12,21 @@ final class CatalogNotices {
              JOIN pg_namespace n ON n.oid = c.relnamespace
             WHERE nspname = coalesce(CAST(? AS text), current_schema()) AND\s""";
 
+    private static final String POSTGRES_COLUMNS = "SELECT relname, attname FROM pg_attribute JOIN pg_class c ON c.oid = attrelid"
+            + " LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum" + IN_POSTGRES_SCHEMA + "NOT attisdropped AND ";
+
+    private static final String MARIADB_COLUMNS = "SELECT table_name, column_name FROM information_schema.columns"
+            + " WHERE table_schema = coalesce(?, database()) AND ";
+
+    private static final String SQLITE_GENERATED = "SELECT t.name, c.name FROM pragma_table_list t, pragma_table_xinfo(t.name) c"
+            + " WHERE ? IS NULL AND t.type = 'table' AND hidden > 1";
+
+    private static final String GENERATED = "The target computes its generated columns, and takes no values for them: %s.";
+
+    private static final String ONLY_VALUES =
+            "A new table gets the values of these columns, but not their sequences, expressions or user-defined types: %s."
+                    + " To have those and the source's triggers, indexes and constraints, create the tables first.";
+
     /** @param notice has a {@code %s} for the names */
     private record Check(Role role, Dialect dialect, String query, String notice) {}
 
@@ -35,9 +50,7 @@ final class CatalogNotices {
             new Check(
                     Role.SOURCE,
                     Dialect.MARIADB,
-                    "SELECT table_name, column_name FROM information_schema.columns"
-                            + " WHERE table_schema = coalesce(?, database()) AND column_name = 'my_row_id'"
-                            + " AND extra LIKE '%auto_increment%INVISIBLE%'",
+                    MARIADB_COLUMNS + "column_name = 'my_row_id' AND extra LIKE '%auto_increment%INVISIBLE%'",
                     "A primary key that the server has added is not copied, so a mirror replaces its table in each run: %s. To copy it, make the column visible."),
             new Check(
                     Role.MIRRORED_SOURCE,
@@ -79,11 +92,25 @@ final class CatalogNotices {
             new Check(
                     Role.TARGET,
                     Dialect.POSTGRES,
-                    "SELECT relname, attname FROM pg_attribute JOIN pg_class c ON c.oid = attrelid"
-                            + " LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum" + IN_POSTGRES_SCHEMA
-                            + "NOT attisdropped AND (attidentity <> '' OR pg_get_expr(adbin, adrelid) LIKE 'nextval(%')",
-                    "A copy does not advance sequences, so a later insert may get a value that is taken: %s."
-                            + " If the source has these columns, call setval after the copy."));
+                    POSTGRES_COLUMNS + "(attidentity <> '' OR pg_get_expr(adbin, adrelid) LIKE '%nextval(%')"
+                            + " AND NOT EXISTS (" + Sequence.OF_COLUMN + ")",
+                    "The copy cannot advance some sequences, so a later insert may get a value that is taken: %s."
+                            + " If the source has these columns, call setval after the copy."),
+            new Check(Role.TARGET, Dialect.POSTGRES, POSTGRES_COLUMNS + "attgenerated <> ''", GENERATED),
+            new Check(Role.TARGET, Dialect.MARIADB, MARIADB_COLUMNS + "extra LIKE '% GENERATED%'", GENERATED),
+            new Check(Role.TARGET, Dialect.SQLITE, SQLITE_GENERATED, GENERATED),
+            new Check(
+                    Role.SOURCE_OF_NEW_TABLE,
+                    Dialect.POSTGRES,
+                    POSTGRES_COLUMNS + "(attgenerated <> '' OR attidentity <> '' OR pg_get_expr(adbin, adrelid) LIKE '%nextval(%'"
+                            + " OR (SELECT typtype IN ('c', 'd', 'e') FROM pg_type WHERE oid = atttypid))",
+                    ONLY_VALUES),
+            new Check(
+                    Role.SOURCE_OF_NEW_TABLE,
+                    Dialect.MARIADB,
+                    MARIADB_COLUMNS + "(extra LIKE '% GENERATED%' OR extra = 'auto_increment')",
+                    ONLY_VALUES),
+            new Check(Role.SOURCE_OF_NEW_TABLE, Dialect.SQLITE, SQLITE_GENERATED, ONLY_VALUES));
 
     private CatalogNotices() {}
 

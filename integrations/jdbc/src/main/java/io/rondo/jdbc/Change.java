@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * @param deletesMarked whether the staging table has the column {@link StagingTable#MARKED}
  * @param alterations the statements that give a mirror the staged columns
  * @param dropped the bare names of its other columns, which go after the commit
+ * @param generated the quoted staged columns that are not written, since the target computes them
+ * @param numbered the quoted staged columns whose sequences advance
  */
 record Change(
         String replaced,
@@ -28,8 +30,10 @@ record Change(
         String version,
         boolean deletesMarked,
         List<String> alterations,
-        List<String> dropped) {
-    static final Change APPEND = new Change("", List.of(), List.of(), "", "", false, List.of(), List.of());
+        List<String> dropped,
+        List<String> generated,
+        List<String> numbered) {
+    static final Change APPEND = new Change("", List.of(), List.of(), "", "", false, List.of(), List.of(), List.of(), List.of());
 
     /** Tells stored changes from the receipts beside them. */
     static final String PREFIX = "change ";
@@ -45,17 +49,18 @@ record Change(
                 more ? decoded(words[4]) : "",
                 more && Boolean.parseBoolean(words[5]),
                 words.length > 6 ? list(words[6]) : List.of(),
-                words.length > 7 ? list(words[7]) : List.of());
+                words.length > 7 ? list(words[7]) : List.of(),
+ words.length > 8 ? list(words[8]) : List.of(),
+ words.length > 9 ? list(words[9]) : List.of());
     }
 
-    /** A stored digest vouches for it, so the last four words are there only if they count. */
+    /** A stored digest vouches for it, so the words after the fourth are there only if they count. */
     String line() {
-        boolean migrates = !alterations.isEmpty() || !dropped.isEmpty();
+        String lists = (" " + String.join(" ", word(alterations), word(dropped), word(generated), word(numbered))).stripTrailing();
         return PREFIX
                 + String.join(" ", encoded(replaced), word(key), word(added), encoded(definition))
-                + (writesAllRows() && !migrates ? "" : " " + encoded(version) + " " + deletesMarked)
-                + (migrates ? " " + word(alterations) : "")
-                + (dropped.isEmpty() ? "" : " " + word(dropped));
+                + (writesAllRows() && lists.isEmpty() ? "" : " " + encoded(version) + " " + deletesMarked)
+                + lists;
     }
 
     boolean writesAllRows() {

@@ -13,6 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -146,6 +147,27 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
     }
 
     @Override
+    public List<Map<String, String>> declaredTypes(List<String> names) throws Exception {
+        try (Session session = TableSource.connectToExisting(database)) {
+            List<Map<String, String>> types = new ArrayList<>();
+            for (String name : names) {
+                types.add(DeclaredTypes.of(new Relation(session, sql(name))).types());
+            }
+            return types;
+        }
+    }
+
+    @Override
+    public String storedName(String name) throws Exception {
+        if (database.dialect() != Dialect.POSTGRES || !PostgresServer.mayBeCut(name)) {
+            return name;
+        }
+        try (Session session = database.connect()) {
+            return PostgresServer.storedName(session, name);
+        }
+    }
+
+    @Override
     public List<Reference> references() throws Exception {
         Session.RowReader<Reference> reader =
                 row -> new Reference(row.getString(1), row.getString(2), row.getBoolean(3));
@@ -225,7 +247,7 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
     }
 
     private Sink<Object, Row> sink(Table table, WriteMode mode) {
-        return jdbc.table(sql(table.name()), table.schema().rowClass(), mode);
+        return jdbc.table(sql(table.name()), table.schema().rowClass(), mode.copying(new DeclaredTypes(table.declaredTypes())));
     }
 
     @Override

@@ -232,7 +232,7 @@ final class Load {
     /** Evidence: as many rows are deleted as met the condition, unless nothing can keep a row from it. */
     private void runDelete() throws SQLException {
         if (staging.mode().allowsSkippedRows() || !server.mayDivert(table())) {
-            server.run(delete());
+            server.runDelete(this, delete());
             return;
         }
         String count = "SELECT count(*) FROM "
@@ -258,7 +258,7 @@ final class Load {
         Written written;
         if (change.key().isEmpty()) {
             long before = server.rowsChanged();
-            written = new Written(server.run(insert(source())), 0, before);
+            written = new Written(server.runInsert(this, insert(source())), 0, before);
             if (written.changed() != staged) {
                 requireAllRows();
             }
@@ -270,6 +270,7 @@ final class Load {
         if (missing > 0) {
             throw skipped("skipped " + missing + " of the job's " + rows() + " rows");
         }
+        server.advanceSequences(this);
     }
 
     private ConnectorRefusal skipped(String what) {
@@ -309,9 +310,14 @@ final class Load {
 
     /** An identity column takes the job's values, as it does with COPY. */
     String insert(String source) {
-        return "INSERT INTO " + table() + " (" + columnList() + ")"
-                + (server instanceof PostgresServer ? " OVERRIDING SYSTEM VALUE" : "") + " SELECT " + columnList()
+        String written = String.join(", ", writtenColumns());
+        return "INSERT INTO " + table() + " (" + written + ")"
+                + (server instanceof PostgresServer ? " OVERRIDING SYSTEM VALUE" : "") + " SELECT " + written
                 + " FROM " + source;
+    }
+
+    private List<String> writtenColumns() {
+        return columns.stream().filter(column -> !change.generated().contains(column)).toList();
     }
 
     /** The second half of an upsert. */
@@ -335,7 +341,7 @@ final class Load {
     }
 
     List<String> updatedColumns() {
-        return columns.stream().filter(column -> !change.key().contains(column)).toList();
+        return writtenColumns().stream().filter(column -> !change.key().contains(column)).toList();
     }
 
     private String newValue(String column, boolean sums) {

@@ -46,6 +46,8 @@ final class MariaDbServer extends Server {
             WHERE privilege_type = 'TRIGGER' AND REPLACE(grantee, '''', '') = CURRENT_USER()
               AND t.table_schema LIKE pattern AND t.table_schema = ? AND t.table_name = ?""";
 
+    private static final String BEFORE_ROW = "action_timing = 'BEFORE'";
+
     private final boolean isMariaDb;
     private String lock;
     private boolean hadSnapshotIsolation;
@@ -96,17 +98,19 @@ final class MariaDbServer extends Server {
 
     /** @param rows a table of the catalog, with a condition that takes a schema and a name */
     private boolean isListed(String rows, String table) throws SQLException {
+        return !session.texts("SELECT 1 FROM information_schema." + rows, schemaAndName(table)).isEmpty();
+    }
+
+    /** The parameters by which the catalog finds a table. */
+    Object[] schemaAndName(String table) throws SQLException {
         Matcher name = NAME.matcher(table);
         if (!name.matches()) {
             throw new IllegalPlan(table + " is not the name of a table. Pass it through Jdbc.quoted.");
         }
-        return !session.texts(
-                        "SELECT 1 FROM information_schema." + rows,
-                        name.group(1) == null
+        return new Object[] {name.group(1) == null
                                 ? session.texts("SELECT DATABASE()").get(0)
                                 : SqlWords.name(name.group(1)),
-                        SqlWords.name(name.group(2)))
-                .isEmpty();
+                        SqlWords.name(name.group(2))};
     }
 
     @Override
@@ -120,7 +124,22 @@ final class MariaDbServer extends Server {
 
     @Override
     String declare(ColumnType type, int keyColumns) {
-        return MariaDbValues.declare(type, keyColumns, isMariaDb ? "utf8mb4_nopad_bin" : "utf8mb4_0900_bin");
+        return MariaDbValues.declare(type, keyColumns, exactCollation("utf8mb4"));
+    }
+
+    /** The collation by which only equal texts are equal. Outside utf8mb4, MySQL's ignores spaces at the end. */
+    String exactCollation(String charset) {
+        return charset + (isMariaDb ? "_nopad_bin" : charset.equals("utf8mb4") ? "_0900_bin" : "_bin");
+    }
+
+    /** Whether a plugin gives the server this type. */
+    boolean hasType(String type) throws SQLException {
+        return !session.texts("SELECT 1 FROM information_schema.plugins WHERE plugin_type = 'DATA TYPE' AND plugin_name = ?", type).isEmpty();
+    }
+
+    @Override
+    List<String> generatedColumns(String table) throws SQLException {
+        return MariaDbColumn.names(new Relation(session, table), MariaDbColumn::isGenerated);
     }
 
     @Override
@@ -130,13 +149,16 @@ final class MariaDbServer extends Server {
                 .toList();
     }
 
+    /** @param condition on a row of the catalog's triggers */
+    boolean mayHaveTrigger(String table, String condition) throws SQLException {
+        return !isListed(SHOWS_TRIGGERS, table)
+                || isListed("triggers WHERE " + condition + " AND event_object_schema = ? AND event_object_table = ?", table);
+    }
+
     /** A TIMESTAMP may take a null for the current time. */
     @Override
     List<String> refusingNull(String table) throws SQLException {
-        if (!isListed(SHOWS_TRIGGERS, table)
-                || isListed(
-                        "triggers WHERE action_timing = 'BEFORE' AND event_object_schema = ? AND event_object_table = ?",
-                        table)) {
+        if (mayHaveTrigger(table, BEFORE_ROW)) {
             return List.of();
         }
         return rows("SHOW COLUMNS FROM " + table
@@ -162,6 +184,9 @@ final class MariaDbServer extends Server {
                         + Pattern.quote(present) + "(.*?),?$")
                 .matcher(rows("SHOW CREATE TABLE " + table).get(0).get(1));
         String attributes = line.find() ? line.group(1) : "";
+        if (type.filter(text -> text.contains(" COLLATE ")).isPresent()) {
+            attributes = attributes.replaceFirst("^( CHARACTER SET \\w+)?( COLLATE \\w+)?", "");
+        }
         return "ALTER TABLE " + table + " MODIFY " + quoted(column) + " " + type.orElse(present)
                 + (relaxed ? attributes.replaceFirst(" NOT NULL", " NULL") : attributes);
     }
@@ -285,6 +310,16 @@ final class MariaDbServer extends Server {
 
     @Override
     void enter(Load load) {}
+
+    @Override
+    long runDelete(Load load, String statement) throws SQLException {
+        return new SelfReferences(this, load).delete(statement);
+    }
+
+    @Override
+    long runInsert(Load load, String statement) throws SQLException {
+        return new SelfReferences(this, load).insert(statement);
+    }
 
     /** The staged rows have no index on the key, so they must lead the join. */
     @Override

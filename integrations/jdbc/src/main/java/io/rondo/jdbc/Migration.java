@@ -39,7 +39,7 @@ final class Migration {
      * @param row its components with a default need no column
      * @param key the places of the primary key's components
      */
-    Migration(Server server, String table, RowType<?> row, List<Integer> key) throws SQLException {
+    Migration(Server server, String table, RowType<?> row, List<Integer> key, DeclaredTypes source) throws SQLException {
         this.server = server;
         this.table = table;
         Map<String, SqlType> present = server.columns(table);
@@ -55,11 +55,29 @@ final class Migration {
                             .findFirst();
             if (column.isPresent()) {
                 dropped.remove(column.get());
-                compare(column.get(), present.get(column.get()), declared);
+                if (!follows(source, field.name(), column.get(), present.get(column.get()))) {
+                    compare(column.get(), present.get(column.get()), declared);
+                }
             } else if (!row.hasDefault(i)) {
-                added.put(field.name(), declared);
+                added.put(field.name(), source.declare(server, field, key.contains(i) ? key.size() : 0));
             }
         }
+        if (!dropped.isEmpty()) {
+            dropped.removeAll(MariaDbColumn.names(new Relation(server.session, table), MariaDbColumn::isServersKey));
+        }
+    }
+
+    /** Returns whether the type that the source declares has settled what becomes of the column. */
+    private boolean follows(DeclaredTypes source, String field, String name, SqlType column) throws SQLException {
+        if (source.isKept(server, field, column)) {
+            kept.add(name);
+            return true;
+        }
+        Optional<SqlType> grown = source.grown(server, field, column);
+        if (grown.isPresent()) { // MariaDB would stage the values in its database's character set
+            widened.put(name, grown.get() + (server instanceof MariaDbServer ? server.collation(table, name) : ""));
+        }
+        return grown.isPresent();
     }
 
     private void compare(String name, SqlType column, String declared) {

@@ -155,10 +155,50 @@ final class PostgresServer extends Server {
 
     @Override
     Map<String, SqlType> columns(String table) throws SQLException {
+        return columns(session, table);
+    }
+
+    static Map<String, SqlType> columns(Session session, String table) throws SQLException {
         Map<String, SqlType> columns = new LinkedHashMap<>();
         session.query(
                 row -> columns.put(row.getString(1), SqlType.of(row.getString(2), row.getBoolean(3))), COLUMNS, table);
         return columns;
+    }
+
+    @Override
+    List<String> generatedColumns(String table) throws SQLException {
+        return session.texts("SELECT attname FROM pg_attribute WHERE attrelid = to_regclass(?) AND attgenerated <> ''", table);
+    }
+
+    @Override
+    List<String> sequenceColumns(String table) throws SQLException {
+        return Sequence.of(this, table).stream().map(Sequence::column).toList();
+    }
+
+    /** A rollback does not take a sequence back, so a rehearsal leaves them alone. */
+    @Override
+    void advanceSequences(Load load) throws SQLException {
+        if (ending != Ending.ROLLBACK && !load.change().numbered().isEmpty()) {
+            for (Sequence sequence : Sequence.of(this, load.table())) {
+                if (load.change().numbered().contains(quoted(sequence.column()))) {
+                    sequence.advancePast(this, load.source());
+                }
+            }
+        }
+    }
+
+    /** Whether a name may exceed PostgreSQL's 63 bytes, in any encoding. */
+    static boolean mayBeCut(String name) {
+        return name.chars().map(each -> each < 0x80 ? 1 : 4).sum() > PostgresValues.MAX_NAME_BYTES;
+    }
+
+    static String storedName(Session session, String name) throws SQLException {
+        return session.texts("SELECT CAST(CAST(? AS text) AS name)", name).get(0);
+    }
+
+    @Override
+    boolean cuts(String column) throws SQLException {
+        return mayBeCut(column) && !storedName(session, column).equals(column);
     }
 
     @Override

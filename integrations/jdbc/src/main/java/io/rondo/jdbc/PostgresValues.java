@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
  */
 final class PostgresValues {
     private static final int MAX_PLAIN_YEAR = 9999;
-    private static final int MAX_NAME_BYTES = 63;
+    static final int MAX_NAME_BYTES = 63;
 
     private static final Map<Class<?>, String> DECLARED = Map.of(
             UUID.class, "uuid",

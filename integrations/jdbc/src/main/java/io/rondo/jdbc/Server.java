@@ -135,6 +135,19 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     /** In their order, by their bare names. */
     abstract Map<String, SqlType> columns(String table) throws SQLException;
 
+    /** The bare names of the columns that the database computes from others. */
+    abstract List<String> generatedColumns(String table) throws SQLException;
+
+    /** The bare names of the columns whose counters do not follow written values, unless {@link #advanceSequences} moves them. */
+    List<String> sequenceColumns(String table) throws SQLException {
+        return List.of();
+    }
+
+    /** Whether the database would silently shorten this name. */
+    boolean cuts(String column) throws SQLException {
+        return false;
+    }
+
     /** The type of a created column. {@code keyColumns} counts those of the primary key, or is 0 outside it. */
     abstract String declare(ColumnType type, int keyColumns);
 
@@ -288,6 +301,19 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
         return false;
     }
 
+    /** Runs the statement that deletes a load's old rows, and returns their number. */
+    long runDelete(Load load, String statement) throws SQLException {
+        return run(statement);
+    }
+
+    /** Runs the statement that inserts a load's new rows, and returns their number. */
+    long runInsert(Load load, String statement) throws SQLException {
+        return run(statement);
+    }
+
+    /** Moves the sequences of the {@linkplain Change#numbered numbered} columns past the load's values. */
+    void advanceSequences(Load load) throws SQLException {}
+
     /** The statements of an upsert: an update unless all columns are in the key, and then an insert. */
     abstract List<String> upsert(Load load, String source) throws SQLException;
 
@@ -305,10 +331,9 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
         boolean updates = !load.updatedColumns().isEmpty();
         long unchanged = updates ? 0 : load.countPresent(source, load.sameKey());
         long before = rowsChanged();
-        long changed = 0;
-        for (String statement : upsert(load, source)) {
-            changed += run(statement);
-        }
+        List<String> statements = upsert(load, source);
+        long changed = updates ? run(statements.get(0)) : 0;
+        changed += runInsert(load, statements.get(statements.size() - 1));
         if (updates && changed < load.rows()) {
             long elsewhere = rowsChanged() - before - changed;
             // The rows of a view with triggers are found here, and are also changes elsewhere.

@@ -109,11 +109,20 @@ final class SqliteServer extends Server {
         return columns;
     }
 
+    private static String bareName(String table) {
+        List<String> words = SqlWords.of(table);
+        return SqlWords.name(words.get(words.size() - 1));
+    }
+
+    @Override
+    List<String> generatedColumns(String table) throws SQLException {
+        return session.texts("SELECT name FROM pragma_table_xinfo(?) WHERE hidden > 1", bareName(table));
+    }
+
     /** An INTEGER PRIMARY KEY takes a null for the next number, and a conflict clause may take it for the default. */
     @Override
     List<String> refusingNull(String table) throws SQLException {
-        List<String> words = SqlWords.of(table);
-        String name = SqlWords.name(words.get(words.size() - 1));
+        String name = bareName(table);
         return session.texts(
                 "SELECT name FROM pragma_table_info(?) WHERE [notnull] AND NOT (pk AND type LIKE 'integer') AND NOT EXISTS"
                         + " (SELECT 1 FROM sqlite_master WHERE tbl_name = ? COLLATE NOCASE AND (type = 'trigger' OR sql LIKE '%ON CONFLICT%'))",

@@ -60,6 +60,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
 
     /** Creates the table, and fails early if the job's statements will not be accepted. */
     void create(Server server) throws SQLException {
+        requireWholeNames(server);
         if (mode.createsTable() && !server.exists(table)) {
             server.createStaging(
                     name,
@@ -78,6 +79,19 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
             List<Column> columns = match(server, server.columns(table));
             server.createStaging(name, table, names(columns), mark(server));
             load(server, List.of()).explain();
+        }
+    }
+
+    private void requireWholeNames(Server server) throws SQLException {
+        for (int i = 0; i < type.fields().size(); i++) {
+            int field = i;
+            String column = type.fields().get(i).name();
+            if (server.cuts(column)
+                    && !written().hasDefault(i)
+                    && !(server.exists(table) && server.columns(table).keySet().stream().anyMatch(present -> type.fieldOf(present) == field))) {
+                throw new IllegalPlan("The name of the column " + column + " for " + table + " is longer than PostgreSQL's "
+                        + PostgresValues.MAX_NAME_BYTES + " bytes. Shorten it in the source.");
+            }
         }
     }
 
@@ -108,7 +122,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
 
     /** The target must exist. Throws {@link IllegalPlan} if it is a mirror with another key. */
     Migration migration(Server server) throws SQLException {
-        Migration migration = new Migration(server, table, written(), fields(type, mode.primaryKey()));
+        Migration migration = new Migration(server, table, written(), fields(type, mode.primaryKey()), mode.declared());
         if (mode.mirrors()) {
             migration.requireSameKey(fields(type, mode.key()).stream()
                     .map(field -> type.fields().get(field).name())
@@ -141,7 +155,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
         for (int i = 0; i < positions.length; i++) {
             if (positions[i] < 0 && !written().hasDefault(i)) {
                 RowType.Field field = type.fields().get(i);
-                server.addColumn(table, field.name(), server.declare(field.type(), 0));
+                server.addColumn(table, field.name(), mode.declared().declare(server, field, 0));
             }
         }
     }
@@ -226,6 +240,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
     private Load load(Server server, List<String> receipts, List<String> alterations, List<String> dropped)
             throws SQLException {
         List<Column> columns = columns(server);
+        boolean fills = mode.copies() && server.exists(table);
         Change change = new Change(
                 mode.replaced(),
                 quoted(columns, mode.key()),
@@ -234,8 +249,15 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
                 version(columns),
                 !mode.mark().isEmpty(),
                 alterations,
-                dropped);
+                dropped,
+                fills ? staged(server, columns, server.generatedColumns(table)) : List.of(),
+                fills ? staged(server, columns, server.sequenceColumns(table)) : List.of());
         return new Load(server, this, change, receipts);
+    }
+
+    /** Quotes those of the target's columns that are staged. */
+    private static List<String> staged(Server server, List<Column> columns, List<String> ofTarget) {
+        return ofTarget.stream().map(server::quoted).filter(names(columns)::contains).toList();
     }
 
     private List<String> quoted(List<Column> columns, List<String> components) {
@@ -262,7 +284,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
     }
 
     /** The columns of a table that is made from the record. */
-    private String declarations(Server server, boolean withConstraints) {
+    private String declarations(Server server, boolean withConstraints) throws SQLException {
         List<Integer> key = fields(type, mode.primaryKey());
         List<String> parts = new ArrayList<>();
         for (int i = 0; i < type.fields().size(); i++) {
@@ -272,7 +294,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
             }
             // A mirror leaves constraints to its source, and SQLite could not drop this one later.
             boolean required = key.contains(i) || !(field.type().nullable() || mode.mirrors());
-            parts.add(server.quoted(field.name()) + " " + server.declare(field.type(), key.contains(i) ? key.size() : 0)
+            parts.add(server.quoted(field.name()) + " " + mode.declared().declare(server, field, key.contains(i) ? key.size() : 0)
                     + (withConstraints && required ? " NOT NULL" : ""));
         }
         if (withConstraints && !key.isEmpty()) {

@@ -23,6 +23,7 @@ public final class WriteMode {
         CREATES_TABLE,
         ADDS_COLUMNS,
         MIRRORS,
+        COPIES,
         ALLOWS_SKIPPED_ROWS
     }
 
@@ -47,7 +48,14 @@ public final class WriteMode {
     /** That of a table that is created; empty for an upsert's key, or for none. */
     private final List<String> primaryKey;
 
+    private final DeclaredTypes declared;
+
     private WriteMode(String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey) {
+        this(replaced, upsert, options, primaryKey, DeclaredTypes.NONE);
+    }
+
+    private WriteMode(String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey, DeclaredTypes declared) {
+        this.declared = declared;
         this.replaced = replaced;
         this.upsert = upsert;
         this.options = options;
@@ -186,6 +194,22 @@ public final class WriteMode {
         Set<Option> all = EnumSet.of(option);
         all.addAll(options);
         return new WriteMode(replaced, upsert, all, primaryKey);
+    }
+
+    /**
+     * The same mode for rows that have all columns of another table, whether or not the target computes or numbers them.
+     * This must be the last call, since no other one keeps the types.
+     */
+    WriteMode copying(DeclaredTypes types) {
+        return new WriteMode(replaced, upsert, with(Option.COPIES).options, primaryKey, types);
+    }
+
+    boolean copies() {
+        return options.contains(Option.COPIES);
+    }
+
+    DeclaredTypes declared() {
+        return declared;
     }
 
     boolean allowsSkippedRows() {
