@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -57,7 +58,19 @@ record SourceTables(CopyArguments given) {
                     .orElse(table));
         });
         given.items("rising").forEach(column -> requireColumn(tables, "rising", column));
-        return tables;
+        return source.isPresent() && given.to().startsWith(Location.JDBC) ? withDeclaredTypes(source.get(), tables) : tables;
+    }
+
+    /** A column keeps its database's type unless {@code --type} names it. */
+    private List<Table> withDeclaredTypes(Tables source, List<Table> tables) throws Exception {
+        List<Map<String, String>> all = source.declaredTypes(tables.stream().map(Table::name).toList());
+        List<Table> typed = new ArrayList<>();
+        for (Table table : tables) {
+            Map<String, String> types = new HashMap<>(all.get(typed.size()));
+            types.keySet().removeAll(declared(table));
+            typed.add(table.withDeclaredTypes(types));
+        }
+        return typed;
     }
 
     private Table ofFiles(Map<String, String> settings, Consumer<Note> notes) throws IOException {
