@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /** Looks at a copy's source and target, and decides what to do with each table. It changes nothing. */
 public final class Survey {
@@ -107,6 +108,10 @@ public final class Survey {
         List<Transfer> mirrored =
                 transfers.stream().filter(one -> one.rising().isPresent()).toList();
         List<String> notices = new ArrayList<>(tables.get().notices(Role.SOURCE, namesOf(transfers)));
+        List<Transfer> created = transfers.stream().filter(one -> !present.contains(one.target())).toList();
+        if (!created.isEmpty() && given.to().startsWith(Location.JDBC)) {
+            notices.addAll(tables.get().notices(Role.SOURCE_OF_NEW_TABLE, namesOf(created)));
+        }
         if (!mirrored.isEmpty()) {
             notices.addAll(tables.get().notices(Role.MIRRORED_SOURCE, namesOf(mirrored)));
         }
@@ -161,10 +166,10 @@ public final class Survey {
         List<Transfer> transfers = new ArrayList<>();
         for (Table table : tables) {
             String name = targetOf(table);
-            String other = sources.put(name, table.name());
+            String other = sources.put(storedName(name), table.name());
             if (other != null) {
                 throw new IllegalPlan(
-                        "The names of " + other + " and " + table.name() + " differ only in case, which not all targets"
+                        "The names of " + other + " and " + table.name() + " differ only in case or after 63 bytes, which not all targets"
                                 + " tell apart. Leave one out with --exclude, and copy it with --tables and --as.");
             }
             typed.addAll(source.declared(table));
@@ -245,6 +250,19 @@ public final class Survey {
                 "output-exists",
                 "The table " + name + " of " + target.orElseThrow() + " exists already and nothing was touched. "
                         + advice);
+    }
+
+    /** A table whose name the target cuts counts as present under its whole name too, which positions have stored. */
+    private String storedName(String name) throws Exception {
+        String stored = target.isPresent() ? target.get().storedName(name) : name;
+        if (!stored.equals(name)) {
+            Warnings.notice("The target cuts the name " + name + " to " + stored
+                    + ", so all names that begin so mean one table. Choose a shorter one with --as.");
+            if (present.contains(stored)) {
+                present = Stream.concat(present.stream(), Stream.of(name)).toList();
+            }
+        }
+        return stored;
     }
 
     private String targetOf(Table table) {
