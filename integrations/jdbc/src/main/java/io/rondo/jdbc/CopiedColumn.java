@@ -12,6 +12,7 @@ import static io.rondo.jdbc.BinaryCopy.SHORTS;
 
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
+import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ScalarType;
 import io.rondo.plan.bytes.ByteOutput;
@@ -184,6 +185,21 @@ final class CopiedColumn {
             case BYTES -> reader.read(Arrays.copyOfRange(tuple, start, start + length));
             case TEXT, PRINTED -> reader.read(new String(tuple, start, length, StandardCharsets.UTF_8));
         };
+    }
+
+    /** A value that does not fit its component is given as the server has it. */
+    Object valueOrRaw(byte[] tuple, int itsRow) {
+        try {
+            return value(tuple, itsRow);
+        } catch (BadValue e) {
+            int start = starts[itsRow];
+            byte[] raw = Arrays.copyOfRange(tuple, start, start + length(tuple, start));
+            return switch (form) {
+                case DECIMAL -> SPECIAL_SIGNS.get(new Numeric(tuple, start).sign());
+                case TEXT, PRINTED -> new String(raw, StandardCharsets.UTF_8);
+                default -> raw;
+            };
+        }
     }
 
     private static long bits(byte[] tuple, int start, int length) {

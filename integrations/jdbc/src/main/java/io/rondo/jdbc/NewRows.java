@@ -11,6 +11,7 @@ import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.SinkFinder;
 import io.rondo.engine.planned.io.TrackedSource;
 import io.rondo.engine.planned.position.PositionCommands;
+import io.rondo.engine.recorded.reject.RejectingSource;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -29,7 +30,7 @@ import java.util.stream.IntStream;
  * @param zone that of the column's times, if the program names it
  */
 record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneId> zone)
-        implements IncrementalSource<Long, R, Split>, TrackedSource, SinkFinder {
+        implements IncrementalSource<Long, R, Split>, TrackedSource, SinkFinder, RejectingSource {
     /** A position holds the hashes of at most this many rows. */
     private static final int MAX_TIES = 1_000;
 

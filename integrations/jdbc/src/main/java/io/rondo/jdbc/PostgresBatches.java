@@ -5,6 +5,7 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.batch.BatchReader;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.recorded.reject.RejectingSource;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.RowType;
@@ -17,7 +18,7 @@ import java.util.BitSet;
 import java.util.List;
 
 /** Reads a large range of PostgreSQL into columns. It gives the keys, the values and the failures of a {@link TableReader}. */
-final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader {
+final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, RejectingSource.Reader {
     private static final int MIN_ROWS = 10_000;
     private static final int BATCH_BYTES = 1 << 20;
     private static final SourceColumn ABSENT =
@@ -41,6 +42,10 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader {
     /** The failure in the row after the batch. */
     private RuntimeException pending;
 
+    /** Null if a bad row fails the job, and after the last row. */
+    private RejectingSource.Rejects rejects;
+
+    private long rejected;
     private long rowsBefore;
     private int count;
     private int current;
@@ -97,11 +102,35 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader {
         return added;
     }
 
+    @Override
+    public void setAside(RejectingSource.Rejects badRows) {
+        rejects = badRows;
+    }
+
     /** Returns false at the end. */
     private boolean fill() throws Exception {
+        while (pending == null && fetch()) {
+            int fetched = count;
+            decode();
+            if (pending != null && rejects != null) {
+                pending = null;
+                keepGoodRows(fetched);
+                decode();
+            }
+            if (count > 0) {
+                return true;
+            }
+        }
         if (pending != null) {
             throw pending;
+        } else if (rejects != null) {
+            rejects.end(rowsBefore + rejected);
+            rejects = null;
         }
+        return false;
+    }
+
+    private boolean fetch() throws Exception {
         rowsBefore += count;
         count = 0;
         current = 0;
@@ -111,15 +140,43 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader {
             bytes += tuples[count].length;
         }
         Arrays.fill(tuples, count, tuples.length, null);
+        return count > 0;
+    }
+
+    /** Ends the batch before its first bad row. */
+    private void decode() {
         Arrays.fill(offsets, Short.BYTES);
         columns.forEach(column -> column.scan(tuples, offsets, count));
         for (int i = 0; i < columns.size(); i++) {
             decode(i);
         }
-        if (count == 0 && pending != null) {
-            throw pending;
         }
-        return count > 0;
+
+    private void keepGoodRows(int fetched) {
+        count = 0;
+        for (int row = 0; row < fetched; row++) {
+            try {
+                check(row);
+                tuples[count++] = tuples[row];
+            } catch (BadValue e) {
+                rejected++;
+                rejects.add(textOf(row), e.column(), e.problem());
+            }
+        }
+    }
+
+    private void check(int row) {
+        for (int i = 0; i < type.fields().size(); i++) {
+            if (columns.get(i).value(tuples[row], row) == null && !type.fields().get(i).type().nullable()) {
+                throw type.missing(i);
+            }
+        }
+    }
+
+    private String textOf(int row) {
+        return SourceColumn.shownRow(
+                type.fields().stream().map(RowType.Field::name).toList(),
+                columns.stream().map(column -> column.valueOrRaw(tuples[row], row)).toList());
     }
 
     private void decode(int index) {

@@ -13,7 +13,10 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A column or an expression that is read. Drivers shift times by the JVM's zone, round, and guess types, so values are
@@ -157,6 +160,13 @@ record SourceColumn(Dialect dialect, String name, String sql, String typeName, i
     /** MariaDB's {@code IS NULL} holds for the date 0000-00-00 too. */
     String isNull() {
         return sql + (dialect == Dialect.MARIADB ? " <=> NULL" : " IS NULL");
+    }
+
+    /** The raw values of a row, as the text of a reject. */
+    static String shownRow(List<String> names, List<?> values) {
+        return IntStream.range(0, names.size())
+                .mapToObj(i -> names.get(i) + "=" + shown(values.get(i)))
+                .collect(Collectors.joining(", ", "{", "}"));
     }
 
     /** A raw value for a message. */

@@ -3,6 +3,7 @@ package io.rondo.jdbc;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.RecordReader;
 import io.rondo.engine.planned.io.ConnectorRefusal;
+import io.rondo.engine.recorded.reject.RejectingSource;
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import java.util.Map;
  * Reads a range as records, in the order of its key. A fetched row has the key, then the record's columns, and at the
  * {@link RowRange.Edges} its identity and whether it has the first and the last value.
  */
-final class TableReader<R> implements RecordReader<Long, R> {
+final class TableReader<R> implements RecordReader<Long, R>, RejectingSource.Reader {
     private final RowType<R> type;
     private final RowRange range;
     private final RangeScan scan;
@@ -31,6 +32,10 @@ final class TableReader<R> implements RecordReader<Long, R> {
     private final Object[] values;
     private final Object[] row;
     private final RowStream rows;
+    
+    /** Null if a bad row fails the job, and after the last row. */
+    private RejectingSource.Rejects rejects;
+
     private long read;
     private long key;
     private R value;
@@ -92,12 +97,26 @@ final class TableReader<R> implements RecordReader<Long, R> {
     }
 
     @Override
+    public void setAside(RejectingSource.Rejects badRows) {
+        rejects = badRows;
+    }
+
+    @Override
     public boolean next() throws Exception {
-        do {
-            if (!rows.next(row)) {
-                return false;
+        while (rows.next(row)) {
+            if ((range.edges().isEmpty() || isNew()) && convert()) {
+                return true;
             }
-        } while (range.edges().isPresent() && !isNew());
+        }
+        if (rejects != null) {
+            rejects.end(read);
+            rejects = null;
+        }
+        return false;
+    }
+
+    /** Makes the fetched row the current record, or returns false if it has set the row aside. */
+    private boolean convert() {
         key = range.order().whole() ? whole(row[0]) : scan.position(read);
         read++;
         try {
@@ -106,7 +125,13 @@ final class TableReader<R> implements RecordReader<Long, R> {
             }
             value = type.create(values);
         } catch (BadValue e) {
-            throw new IllegalPlan(rowName() + " cannot be read: " + e.getMessage() + ".", e);
+            if (rejects == null) {
+                throw new IllegalPlan(rowName() + " cannot be read: " + e.getMessage() + ".", e);
+            }
+            int end = keyColumns + readers.size();
+            List<String> names = fetched.subList(keyColumns, end).stream().map(SourceColumn::name).toList();
+            rejects.add(SourceColumn.shownRow(names, Arrays.asList(row).subList(keyColumns, end)), e.column(), e.problem());
+            return false;
         }
         return true;
     }

@@ -7,6 +7,7 @@ import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.SinkFinder;
+import io.rondo.engine.recorded.reject.RejectingSource;
 import io.rondo.formats.row.RowType;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * @param key its expressions; empty for the primary key
  */
 record TableSource<R>(Database database, String table, RowType<R> type, Optional<List<String>> key)
-        implements Source<Long, R, Split>, SinkFinder {
+        implements Source<Long, R, Split>, SinkFinder, RejectingSource {
     private static final long MAX_SPLITS = 100_000;
     private static final Map<String, String> SQLITE_READ_WRITE = Map.of("open_mode", "2");
 

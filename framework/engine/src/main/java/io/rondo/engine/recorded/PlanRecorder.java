@@ -27,6 +27,7 @@ import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.engine.recorded.graph.TaskBinding;
 import io.rondo.engine.recorded.reject.RefusingSink;
+import io.rondo.engine.recorded.reject.RejectingSource;
 import io.rondo.engine.recorded.reject.TappedInput;
 import io.rondo.plan.format.GeneratedRecords;
 import java.time.Instant;
@@ -48,6 +49,7 @@ import java.util.stream.Stream;
 /** Records the steps of a program and makes a {@link JobPlan} of them. */
 final class PlanRecorder implements Plan {
     private static final String SCREENS_SINKS = "rondo.screens-sinks";
+    private static final String TAPS_SOURCES = "rondo.taps-sources";
 
     /** In the order of the program. */
     private final List<Step> steps = new ArrayList<>();
@@ -181,7 +183,8 @@ final class PlanRecorder implements Plan {
 
     private InputPlan<?, ?> input(Origin<?, ?> source) {
         if (source instanceof Source) {
-            return new InputPlan<>(source);
+            boolean tapped = source instanceof RejectingSource && rejects.hasOutput() && isKnownToSubmitter(TAPS_SOURCES);
+            return new InputPlan<>(source, tapped ? Optional.of(new TappedInput()) : Optional.empty());
         }
         if (!(source instanceof Input<?, ?> files)) {
             throw new IllegalPlan(

@@ -47,6 +47,9 @@ final class RejectSteps {
     /** The steps that read rows. */
     private final List<Flow> reads = new ArrayList<>();
 
+    /** The steps that read sources whose bad rows are set aside. */
+    private final List<Flow> sourceReads = new ArrayList<>();
+
     /** The rejects of sinks. */
     private final List<Flow> refused = new ArrayList<>();
 
@@ -62,8 +65,11 @@ final class RejectSteps {
 
     /** Takes each step that reads an input. */
     void noteRead(Flow read) {
-        if (hasRows(inputOf(read.step()))) {
+        InputPlan<?, ?> input = inputOf(read.step());
+        if (hasRows(input)) {
             reads.add(read);
+        } else if (input.source().isPresent() && input.tapped().isPresent()) {
+            sourceReads.add(read);
         }
     }
 
@@ -149,7 +155,7 @@ final class RejectSteps {
         List<Flow> open = reads.stream()
                 .filter(read -> !inputOf(read.step()).tapped().orElseThrow().isReaderTapped())
                 .toList();
-        if (open.isEmpty() && refused.isEmpty()) {
+        if (open.isEmpty() && refused.isEmpty() && sourceReads.isEmpty()) {
             return;
         } else if (path.isEmpty()) {
             if (!programHasRejects) {
@@ -162,6 +168,9 @@ final class RejectSteps {
         List<Flow> taps = new ArrayList<>(refused);
         for (Flow read : open) {
             taps.add(tapReader(read, new RejectTap(taps.size(), limit, open.size() == 1)));
+        }
+        for (Flow read : sourceReads) {
+            taps.add(tapReader(read, new RejectTap(taps.size(), limit, false)));
         }
         Output<?, ?> files = new Output<>(path, new RejectLines());
         // A job from tables into tables is repeated as it is, without --append or --overwrite.

@@ -8,6 +8,8 @@ import io.rondo.engine.data.batch.Ranges;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.io.SourceSplits;
 import io.rondo.engine.recorded.EncodedSplit;
+import io.rondo.engine.recorded.reject.RejectingSource;
+import io.rondo.engine.recorded.reject.TappedInput;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -17,6 +19,7 @@ final class SourceReader implements SplitReader {
     private static final int MAX_NAME = 500;
 
     private final Source<?, ?, Split> source;
+    private final Optional<TappedInput> tapped;
     private final Optional<EncodedSplit> encoded;
     private Ranges ranges = Ranges.ALL;
     private String name;
@@ -26,7 +29,8 @@ final class SourceReader implements SplitReader {
 
     /** @param encoded empty if the source has no splits */
     @SuppressWarnings("unchecked")
-    SourceReader(Source<?, ?, ?> source, Optional<EncodedSplit> encoded) {
+    SourceReader(Source<?, ?, ?> source, Optional<TappedInput> tapped, Optional<EncodedSplit> encoded) {
+        this.tapped = tapped;
         this.source = (Source<?, ?, Split>) source;
         this.encoded = encoded;
         this.name = source.name();
@@ -67,6 +71,8 @@ final class SourceReader implements SplitReader {
                 reader = source.open(split);
                 if (reader instanceof SplitReader files) {
                     files.skipOutside(ranges);
+                } else if (reader instanceof RejectingSource.Reader rows) {
+                    tapped.ifPresent(input -> input.begin(source.name(), rows));
                 }
             } catch (Exception e) {
                 throw new ConnectorFailure(name, e);

@@ -31,7 +31,7 @@ public interface SplitReader extends RecordReader<Object, Object> {
     static SplitReader of(InputPlan<?, ?> input, InputSplit split, Opener files) {
         return input.files().isPresent()
                 ? new SlicesReader(input.files().get().format(), input.tapped(), split, files)
-                : new SourceReader(input.source().orElseThrow(), split.ofSource());
+                : new SourceReader(input.source().orElseThrow(), input.tapped(), split.ofSource());
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.Optional;
  * What a step reads.
  *
  * @param origin an {@link Input} or a {@link Source}
- * @param tapped where its bad rows go; empty unless a step of the plan reads files
+ * @param tapped where its bad rows go; empty unless a step of the plan reads files, or a source that sets rows aside
  */
 public record InputPlan<K, V>(Origin<K, V> origin, Optional<TappedInput> tapped) {
     public InputPlan(Origin<K, V> origin) {

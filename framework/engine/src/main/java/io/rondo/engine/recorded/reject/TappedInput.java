@@ -69,6 +69,24 @@ public final class TappedInput {
         return reader;
     }
 
+    /** Has the reader of a source's split set its bad rows aside, if the input's reader is tapped. */
+    public void begin(String source, RejectingSource.Reader reader) {
+        if (ofReader == null) {
+            return;
+        }
+        reader.setAside(new RejectingSource.Rejects() {
+            @Override
+            public void add(String text, String column, String reason) {
+                ofReader.add(Place.NO_FILE, 0, 0, new Entry(0, 0, text, column.isEmpty() ? null : column, source + ": " + reason));
+            }
+
+            @Override
+            public void end(long all) {
+                ofReader.end(Place.NO_FILE, 0, 0, all);
+            }
+        });
+    }
+
     /** Says that all of the slice has been read. */
     public void end() {
         if (ofReader != null) {
