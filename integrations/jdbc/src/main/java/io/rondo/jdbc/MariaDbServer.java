@@ -168,6 +168,14 @@ final class MariaDbServer extends Server {
                 .toList();
     }
 
+    /** A quote that the server has escaped with a backslash is doubled instead, as {@link SqlWords} expects. */
+    @Override
+    List<String> checks(String table) throws SQLException {
+        String definition = rows("SHOW CREATE TABLE " + table).get(0).get(1);
+        List<String> checks = SqlWords.checks(definition.replaceAll("(?<!\\\\)((?:\\\\\\\\)*+)\\\\'", "$1''"));
+        return checks.isEmpty() || mayHaveTrigger(table, BEFORE_ROW) ? List.of() : checks;
+    }
+
     @Override
     String collation(String table, String column) throws SQLException {
         return rows("SHOW FULL COLUMNS FROM " + table).stream()

@@ -59,9 +59,8 @@ final class PostgresServer extends Server {
              FROM pg_class c WHERE oid = %s::regclass)""";
 
     /** The bits 7 of a trigger's type mean BEFORE INSERT FOR EACH ROW, and 19 the same for UPDATE. */
-    private static final String REFUSING_NULL = """
-            SELECT attname FROM pg_attribute JOIN pg_class c ON c.oid = attrelid
-            WHERE c.oid = to_regclass(?) AND attnum > 0 AND attnotnull AND NOT relhasrules
+    private static final String TAKES_ROWS_UNCHANGED = """
+            c.oid = to_regclass(?) AND NOT relhasrules
               AND NOT EXISTS (SELECT FROM pg_trigger WHERE (tgtype & 7 = 7 OR tgtype & 19 = 19)
                 AND (tgrelid = c.oid OR tgrelid IN (SELECT relid FROM pg_partition_tree(c.oid))))""";
 
@@ -238,7 +237,14 @@ final class PostgresServer extends Server {
 
     @Override
     List<String> refusingNull(String table) throws SQLException {
-        return session.texts(REFUSING_NULL, table);
+        return session.texts("SELECT attname FROM pg_attribute JOIN pg_class c ON c.oid = attrelid"
+                + " WHERE attnum > 0 AND attnotnull AND " + TAKES_ROWS_UNCHANGED, table);
+    }
+
+    @Override
+    List<String> checks(String table) throws SQLException {
+        return session.texts("SELECT '(' || pg_get_expr(conbin, conrelid) || ')' FROM pg_constraint k JOIN pg_class c ON c.oid = conrelid"
+                + " WHERE contype = 'c' AND pg_get_constraintdef(k.oid) !~ 'NOT ENFORCED$' AND " + TAKES_ROWS_UNCHANGED + " ORDER BY conname", table);
     }
 
     @Override

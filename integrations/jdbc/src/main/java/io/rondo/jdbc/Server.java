@@ -178,6 +178,9 @@ abstract sealed class Server implements AutoCloseable permits PostgresServer, Ma
     /** The columns in which a null is certain to be refused, since no trigger or counter puts a value in its place. */
     abstract List<String> refusingNull(String table) throws SQLException;
 
+    /** The conditions of its CHECK constraints, in parentheses; none if a row that violates one might still be accepted. */
+    abstract List<String> checks(String table) throws SQLException;
+
     /** The clause that gives another column this one's collation, with a space before it; empty if it needs none. */
     String collation(String table, String column) throws SQLException {
         return "";

@@ -56,6 +56,27 @@ final class SqlWords {
         return word.equals("(") || word.equals("[") ? 1 : word.equals(")") || word.equals("]") ? -1 : 0;
     }
 
+    /** The conditions of the enforced CHECK constraints in a CREATE TABLE, each in its parentheses. */
+    static List<String> checks(String definition) {
+        List<String> conditions = new ArrayList<>();
+        int start = -1;
+        int depth = 0;
+        for (Matcher word = WORD.matcher(definition); word.find(); ) {
+            if (start < 0) {
+                start = word.group().equalsIgnoreCase("check") ? word.end() : -1;
+                continue;
+            }
+            depth += depthChange(word.group());
+            if (depth == 0 && word.group("comment") == null) {
+                if (word.group().equals(")") && !definition.startsWith(" /*!80016 NOT ENFORCED", word.end())) {
+                    conditions.add(definition.substring(start, word.end()).strip());
+                }
+                start = -1;
+            }
+        }
+        return conditions;
+    }
+
     /** The expressions of a list with commas. The list may stand in parentheses. */
     static List<String> items(String list) {
         String bare = list.strip();

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
 /** Sends an attempt's rows to a staging table. Each batch is committed, so no transaction lasts as long as a task. */
@@ -23,7 +24,7 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
     private record Layout(List<EncodedColumn> columns, Batch batch) {}
 
     private final Link link;
-    private final JdbcUrl url;
+    private final Database database;
     private final String job;
     private final StagingTable staging;
     private final RowType<?> type;
@@ -36,10 +37,10 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
     private long sentRows;
     private boolean inDoubt;
 
-    private StagingWriter(Link link, JdbcUrl url, StagingTable staging, Attempt attempt, Layout layout) {
+    private StagingWriter(Link link, Database database, StagingTable staging, Attempt attempt, Layout layout) {
         this.link = link;
-        this.url = url;
-        this.hasRanges = url.dialect() != Dialect.SQLITE;
+        this.database = database;
+        this.hasRanges = database.dialect() != Dialect.SQLITE;
         this.job = attempt.job();
         this.staging = staging;
         this.type = staging.type();
@@ -57,7 +58,7 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
                     return layout(server, staging);
                 }
             });
-            return new StagingWriter<>(link, database.url(), staging, attempt, layout);
+            return new StagingWriter<>(link, database, staging, attempt, layout);
         }
     }
 
@@ -119,6 +120,23 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
         return Optional.empty();
     }
 
+    @Override
+    public void withdrawRefused(BiConsumer<String, RefusingSink.Refusal> refused) throws Exception {
+        if (rows == 0) {
+            return;
+        } else if (rows > sentRows) {
+            flush();
+        }
+        var violations = new CheckViolations(database, staging, attempt, refused);
+        long removed = link.call(session -> {
+            try (Server server = Server.on(session, database.url(), job, staging.name())) {
+                return violations.remove(server);
+            }
+        });
+        rows -= removed;
+        sentRows = rows;
+    }
+
     /** Also finds what writing leaves to the server, which would refuse the whole batch. */
     private void check(EncodedColumn column, Object row) {
         Object value = type.get(row, column.field());
@@ -139,7 +157,7 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
     /** Evidence: the database's count of the rows that it has added. The committer counts them once more. */
     private void flush() throws Exception {
         link.call(session -> {
-            try (Server server = Server.on(session, url, job, staging.name())) {
+            try (Server server = Server.on(session, database.url(), job, staging.name())) {
                 int arrived = inDoubt ? countArrived(server) : 0;
                 inDoubt = true;
                 long staged = arrived + batch.send(server, arrived);

@@ -536,9 +536,10 @@ class MirrorTest extends ReadDatabases {
                         new Entry(2, null, false),
                         new Entry(3, "c", false)));
         assertEquals(List.of(new Id(3)), rows(shop.rows("twin", Id.class)));
+        assertEquals(1, rejectsOf(WriteMode.append(), new Entry(4, "bad", false)));
         assertSays(
                 "--rejects does not take them",
-                assertThrows(JobFailed.class, () -> rejectsOf(WriteMode.append(), new Entry(4, "bad", false))));
+                assertThrows(JobFailed.class, () -> rejectsOf(WriteMode.append(), new Entry(3, "twice", false))));
         if (kind == Kind.POSTGRES) {
             sql(
                     kind,

@@ -26,9 +26,13 @@ public final class SinkScreen implements Mapper<Object, Object, Object, Object> 
         Optional<RefusingSink.Refusal> refusal = judge == null ? Optional.empty() : judge.refusalOf(value);
         if (refusal.isEmpty()) {
             out.emit(key, value);
-            return;
+            } else {
+            reject(RowText.of(value), refusal.get());
         }
-        String column = refusal.get().column();
+    }
+
+    private void reject(String text, RefusingSink.Refusal refusal) {
+        String column = refusal.column();
         tap.add(
                 Place.NO_FILE,
                 0,
@@ -36,13 +40,16 @@ public final class SinkScreen implements Mapper<Object, Object, Object, Object> 
                 new Entry(
                         0,
                         0,
-                        RowText.of(value),
-                        column.isEmpty() ? null : column,
-                        sink + ": " + refusal.get().reason()));
+                        text, column.isEmpty() ? null : column,
+                        sink + ": " + refusal.reason()));
     }
 
     @Override
-    public void cleanup(Emitter<Object, Object> out) {
+    public void cleanup(Emitter<Object, Object> out) throws Exception {
+        RefusingSink.Judge judge = writer.get();
+        if (judge != null) {
+            judge.withdrawRefused(this::reject);
+        }
         tap.end(Place.NO_FILE, 0, 0, records);
     }
 }
