@@ -150,7 +150,7 @@ final class TableCommitter implements ReplacingCommitter {
                         || (database.dialect() == Dialect.SQLITE && cause.getErrorCode() == SQLITE_CONSTRAINT))) {
             return new ConnectorRefusal(
                     refusal.getMessage() + "\nFilter such rows out, or change the constraint. "
-                            + "Only the server can check it, so --rejects does not take them.",
+                            + "Unless it is a CHECK or NOT NULL on written columns, --rejects does not take them.",
                     cause);
         }
         return refusal;
