@@ -1,5 +1,6 @@
 package io.rondo.jdbc;
 
+import io.rondo.engine.planned.io.ConnectorRefusal;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,11 +40,30 @@ final class NewTable {
         this.staging = load.stagingName();
     }
 
-    /** Returns false if the rows must be copied instead, and has then changed nothing. */
+    /**
+     * Returns false if the rows must be copied instead, and has then changed nothing. A backup or a stopped task may hold the
+     * staging table for long. And since these statements are not always rehearsed, their refusal must not stop a commit.
+     */
     boolean replaceByStagingTable() throws SQLException {
-        if (!isReplaceable() || !lockStagingTable()) {
+        if (!isReplaceable()) {
             return false;
         }
+        server.run("SAVEPOINT renaming");
+        try {
+            replace();
+            server.run("RELEASE renaming");
+            return true;
+        } catch (SQLException | ConnectorRefusal e) {
+            if (e instanceof SQLException && !PostgresServer.LOCK_TIMEOUT_STATE.equals(PostgresServer.stateOf(e))) {
+                throw e;
+            }
+            server.run("ROLLBACK TO renaming; RELEASE renaming");
+            return false;
+        }
+    }
+
+    private void replace() throws SQLException {
+        server.run("LOCK TABLE " + staging + " NOWAIT");
         load.requireAllRows();
         server.run("DELETE FROM " + staging + " WHERE " + load.isLeftOut());
 
@@ -64,7 +84,6 @@ final class NewTable {
         for (String grant : grants) {
             server.run(grant);
         }
-        return true;
     }
 
     /** The staged columns may be those of a table that was dropped since, and the job may name its table in two ways. */
@@ -74,20 +93,5 @@ final class NewTable {
                 && !server.isPublished(table)
                 && List.copyOf(load.types().entrySet()).equals(List.copyOf(server.columns(table).entrySet()))
                 && !server.holds("EXISTS (SELECT FROM " + table + ")");
-    }
-
-    /** A backup or a stopped task may hold the staging table for long. Neither keeps its rows from being copied. */
-    private boolean lockStagingTable() throws SQLException {
-        server.run("SAVEPOINT trial");
-        try {
-            server.run("LOCK TABLE " + staging + " NOWAIT; RELEASE trial");
-            return true;
-        } catch (SQLException e) {
-            if (!PostgresServer.LOCK_TIMEOUT_STATE.equals(e.getSQLState())) {
-                throw e;
-            }
-            server.run("ROLLBACK TO trial; RELEASE trial");
-            return false;
-        }
     }
 }
