@@ -127,6 +127,7 @@
     <kryo.version>5.7.1</kryo.version>
     <lz4.version>1.11.4</lz4.version>
     <mariadb.version>3.5.6</mariadb.version>
+    <mysql.version>9.4.0</mysql.version>
     <metrics.version>4.2.30</metrics.version>
     <netty.version>4.1.142.Final</netty.version>
     <orc.version>2.3.1</orc.version>
@@ -385,6 +386,17 @@
         <groupId>org.mariadb.jdbc</groupId>
         <artifactId>mariadb-java-client</artifactId>
         <version>${mariadb.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.mysql</groupId>
+        <artifactId>mysql-connector-j</artifactId>
+        <version>${mysql.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.protobuf</groupId>
+            <artifactId>protobuf-java</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.xerial</groupId>

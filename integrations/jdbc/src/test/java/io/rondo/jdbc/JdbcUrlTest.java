@@ -20,6 +20,7 @@ class JdbcUrlTest {
             strings = {
                 "jdbc:postgresql://db:5432/shop?user=a@b&password=se@cret&ssl=true",
                 "jdbc:mysql://ann:se?cret@db/shop",
+                "jdbc:aws-wrapper:mysql://ann:secret@db/shop",
                 "jdbc:sqlserver://db;user=ann;password={se;cret}",
                 "jdbc:oracle:thin:ann/secret@db:1521/shop",
                 "jdbc:db2://db:50000/shop:password=secret;",

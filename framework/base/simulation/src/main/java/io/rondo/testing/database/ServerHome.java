@@ -20,11 +20,18 @@ public final class ServerHome implements AutoCloseable {
     private static final Duration START = Duration.ofMinutes(2);
 
     private final Path directory;
+    private final boolean switchesUser;
     private final int port = ReservedPorts.next();
     private final Thread hook = new Thread(this::kill);
     private volatile Process server;
 
     public ServerHome(String name) throws IOException {
+        this(name, false);
+    }
+
+    /** @param switchesUser whether the server itself goes from root to nobody, who may be unable to reach its program */
+    ServerHome(String name, boolean switchesUser) throws IOException {
+        this.switchesUser = switchesUser;
         directory = Files.createTempDirectory("rondo-" + name);
         if (ROOT) {
             finish(spawn(List.of("chown", "nobody", directory.toString())));
@@ -54,9 +61,9 @@ public final class ServerHome implements AutoCloseable {
     }
 
     /** The servers refuse to run as root. */
-    private static List<String> unprivileged(List<String> words) {
+    private List<String> unprivileged(List<String> words) {
         List<String> all = new ArrayList<>(
-                ROOT ? List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups") : List.of());
+                ROOT && !switchesUser ? List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups") : List.of());
         all.addAll(words);
         return all;
     }
