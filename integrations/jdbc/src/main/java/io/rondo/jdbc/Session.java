@@ -21,6 +21,9 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
      */
     private static final Pattern LASTING = Pattern.compile("(0A|22|23|28|3D|3F|42|44|P0)...");
 
+    /** MySQL sorts whole rows, and fails on one that its buffer cannot hold. The buffer grows only as it is needed. */
+    private static final int SORT_BYTES = 32 << 20;
+
     static final String NO_PRIVILEGE = "42501";
 
     /** Reads the current row of a result. */
@@ -90,10 +93,11 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
      */
     Session begin() throws SQLException {
         if (dialect == Dialect.MARIADB) {
-            // Only MariaDB runs the first comment, and only MySQL the second.
+            // Only MariaDB runs the first comment, and only MySQL the others.
             execute("SET time_zone = '+00:00', net_write_timeout = 3600"
                     + " /*M! , @rondo_time_limit = @@max_statement_time, max_statement_time = 0 */"
-                    + " /*!50708 , @rondo_time_limit = @@max_execution_time, max_execution_time = 0 */");
+                    + " /*!50708 , @rondo_time_limit = @@max_execution_time, max_execution_time = 0 */"
+ + " /*!80012 , sort_buffer_size = GREATEST(@@sort_buffer_size, " + SORT_BYTES + ") */");
         }
         return this;
     }
@@ -137,7 +141,8 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
             if (dialect == Dialect.MARIADB) {
                 execute("SET time_zone = DEFAULT, net_write_timeout = DEFAULT"
                         + " /*M! , max_statement_time = @rondo_time_limit, @rondo_time_limit = NULL */"
-                        + " /*!50708 , max_execution_time = @rondo_time_limit, @rondo_time_limit = NULL */");
+                        + " /*!50708 , max_execution_time = @rondo_time_limit, @rondo_time_limit = NULL */"
+ + " /*!80012 , sort_buffer_size = DEFAULT */");
             }
         } catch (SQLException broken) {
             // The server ends what a broken connection has left.
