@@ -168,14 +168,18 @@ class CopyIntoTargetTest extends ReadDatabases {
         sql(Kind.POSTGRES, """
                 CREATE TABLE deeds (id int, wording oid);
                 CREATE TABLE deeds_copy (id serial, wording oid);
+                REVOKE UPDATE ON deeds_copy_id_seq FROM etl;
                 CREATE TRIGGER quiet BEFORE UPDATE ON deeds_copy FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger()""");
         String url = databases.url(Kind.POSTGRES);
         copy(0, url + " " + url + " --tables deeds --as deeds_copy --dry-run --fail-on-warning");
         assertSaid("not their contents: wording of deeds.");
         assertSaid("or other tables: quiet of deeds_copy.");
         assertSaid("that is taken: id of deeds_copy.");
-        sql(Kind.MARIADB, "CREATE TABLE hiding (id int, code int INVISIBLE)");
+        copy(0, url + " " + url + " --tables deeds_copy --as fresh --dry-run --fail-on-warning");
+        assertSaid("or user-defined types: id of deeds_copy.");
+
+        sql(Kind.MARIADB, "CREATE TABLE hiding (id int, my_row_id int INVISIBLE AUTO_INCREMENT PRIMARY KEY)");
         copy(0, databases.url(Kind.MARIADB) + " @out --tables hiding");
-        assertSaid("not copied: code of hiding.");
+        assertSaid("in each run: my_row_id of hiding.");
     }
 }

@@ -142,6 +142,53 @@ class WritingTest {
         assertSales();
     }
 
+    @OnDatabases({"POSTGRES", "POSTGRES_XA"})
+    void theStagingTableBecomesANewTable(Kind kind) throws Exception {
+        use(kind);
+        String other = schema.name() + "_other";
+        String table = other + ".fresh";
+        schema.sql("CREATE SCHEMA %1$s; ALTER DEFAULT PRIVILEGES IN SCHEMA %1$s GRANT SELECT ON TABLES TO PUBLIC".formatted(other));
+        Jdbc jdbc = Jdbc.database(schema.url());
+        String staged;
+        try (Job<Sale> job = new Job<>(jdbc.table(table, Sale.class, WriteMode.replaceAll().creatingTable("id")))) {
+            String receipt = job.stage(List.of(sale(1, "NL", 1), sale(2, "BE", 2)));
+            String staging = receipt.split(" ", 2)[0];
+            staged = schema.sql("SELECT pg_relation_filenode('" + staging + "')").get(0);
+            schema.sql("INSERT INTO " + staging + " (rondo_attempt, id) VALUES (7, 1), (7, 3)"); // an attempt that lost
+            job.prepare(receipt).prepare(receipt);
+            assertEquals(List.of("t"), schema.sql("SELECT to_regclass('" + table + "') IS NULL"));
+            databases.crash(kind);
+            job.sink = jdbc.table(table, Sale.class); // a recovery knows no mode
+            job.publish();
+            job.publish();
+        }
+        assertEquals(List.of("(1,NL,1)", "(2,BE,2)"), schema.sql("SELECT t::text FROM " + table + " t ORDER BY id"));
+        assertEquals(
+                List.of(staged + " t fresh_pkey"),
+                schema.sql("SELECT concat_ws(' ', relfilenode, reloptions, obj_description(c.oid, 'pg_class'),"
+                        + " has_table_privilege('public', c.oid, 'SELECT'), conname) FROM pg_class c"
+                        + " JOIN pg_constraint ON conrelid = c.oid AND contype = 'p' WHERE c.oid = '" + table + "'::regclass"));
+    }
+
+    @OnDatabases("POSTGRES")
+    void theRowsOfANewTableAreCheckedAndCanStillBeCopied(Kind kind) throws Exception {
+        use(kind);
+        schema.sql("DROP TABLE sales");
+        WriteMode creating = APPEND.creatingTable("id");
+        assertRefusedBeforeTheDecision("duplicate key", creating, sale(1, "NL", 1), sale(1, "BE", 2));
+        try (Job<Sale> late = job(creating);
+                Job<Sale> held = job(creating);
+                var backup = DriverManager.getConnection(schema.url())) {
+            late.prepare(List.of(sale(1, "NL", 1)));
+            String receipt = held.stage(List.of(sale(2, "BE", 2)));
+            backup.setAutoCommit(false);
+            Clients.sql(backup, "SELECT count(*) FROM " + receipt.split(" ", 2)[0]);
+            held.prepare(receipt).publish();
+            late.publish();
+        }
+        assertEquals(List.of("1", "2"), schema.sql("SELECT id FROM sales ORDER BY id"));
+    }
+
     record Couponed(
             long id,
             String country,
