@@ -12,16 +12,20 @@ final class CatalogNotices {
              JOIN pg_namespace n ON n.oid = c.relnamespace
             WHERE nspname = coalesce(CAST(? AS text), current_schema()) AND\s""";
 
-    private static final String POSTGRES_COLUMNS = "SELECT relname, attname FROM pg_attribute JOIN pg_class c ON c.oid = attrelid"
-            + " LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum" + IN_POSTGRES_SCHEMA + "NOT attisdropped AND ";
+    private static final String POSTGRES_COLUMNS =
+            "SELECT relname, attname FROM pg_attribute JOIN pg_class c ON c.oid = attrelid"
+                    + " LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum" + IN_POSTGRES_SCHEMA
+                    + "NOT attisdropped AND ";
 
     private static final String MARIADB_COLUMNS = "SELECT table_name, column_name FROM information_schema.columns"
             + " WHERE table_schema = coalesce(?, database()) AND ";
 
-    private static final String SQLITE_GENERATED = "SELECT t.name, c.name FROM pragma_table_list t, pragma_table_xinfo(t.name) c"
-            + " WHERE ? IS NULL AND t.type = 'table' AND hidden > 1";
+    private static final String SQLITE_GENERATED =
+            "SELECT t.name, c.name FROM pragma_table_list t, pragma_table_xinfo(t.name) c"
+                    + " WHERE ? IS NULL AND t.type = 'table' AND hidden > 1";
 
-    private static final String GENERATED = "The target computes its generated columns, and takes no values for them: %s.";
+    private static final String GENERATED =
+            "The target computes its generated columns, and takes no values for them: %s.";
 
     private static final String ONLY_VALUES =
             "A new table gets the values of these columns, but not their sequences, expressions or user-defined types: %s."
@@ -102,7 +106,8 @@ final class CatalogNotices {
             new Check(
                     Role.SOURCE_OF_NEW_TABLE,
                     Dialect.POSTGRES,
-                    POSTGRES_COLUMNS + "(attgenerated <> '' OR attidentity <> '' OR pg_get_expr(adbin, adrelid) LIKE '%nextval(%'"
+                    POSTGRES_COLUMNS
+                            + "(attgenerated <> '' OR attidentity <> '' OR pg_get_expr(adbin, adrelid) LIKE '%nextval(%'"
                             + " OR (SELECT typtype IN ('c', 'd', 'e') FROM pg_type WHERE oid = atttypid))",
                     ONLY_VALUES),
             new Check(

@@ -33,7 +33,8 @@ record Change(
         List<String> dropped,
         List<String> generated,
         List<String> numbered) {
-    static final Change APPEND = new Change("", List.of(), List.of(), "", "", false, List.of(), List.of(), List.of(), List.of());
+    static final Change APPEND =
+            new Change("", List.of(), List.of(), "", "", false, List.of(), List.of(), List.of(), List.of());
 
     /** Tells stored changes from the receipts beside them. */
     static final String PREFIX = "change ";
@@ -50,13 +51,14 @@ record Change(
                 more && Boolean.parseBoolean(words[5]),
                 words.length > 6 ? list(words[6]) : List.of(),
                 words.length > 7 ? list(words[7]) : List.of(),
- words.length > 8 ? list(words[8]) : List.of(),
- words.length > 9 ? list(words[9]) : List.of());
+                words.length > 8 ? list(words[8]) : List.of(),
+                words.length > 9 ? list(words[9]) : List.of());
     }
 
     /** A stored digest vouches for it, so the words after the fourth are there only if they count. */
     String line() {
-        String lists = (" " + String.join(" ", word(alterations), word(dropped), word(generated), word(numbered))).stripTrailing();
+        String lists = (" " + String.join(" ", word(alterations), word(dropped), word(generated), word(numbered)))
+                .stripTrailing();
         return PREFIX
                 + String.join(" ", encoded(replaced), word(key), word(added), encoded(definition))
                 + (writesAllRows() && lists.isEmpty() ? "" : " " + encoded(version) + " " + deletesMarked)

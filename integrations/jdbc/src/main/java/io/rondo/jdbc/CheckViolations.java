@@ -24,7 +24,8 @@ final class CheckViolations {
     private final BiConsumer<String, RefusingSink.Refusal> refused;
     private long reported;
 
-    CheckViolations(Database database, StagingTable staging, long attempt, BiConsumer<String, RefusingSink.Refusal> refused) {
+    CheckViolations(
+            Database database, StagingTable staging, long attempt, BiConsumer<String, RefusingSink.Refusal> refused) {
         this.database = database;
         this.staging = staging;
         this.attempt = attempt;
@@ -73,7 +74,9 @@ final class CheckViolations {
         unknown.addAll(server.generatedColumns(table));
         List<String> conditions = new ArrayList<>();
         for (String condition : declared) {
-            if (SqlWords.of(condition).stream().map(SqlWords::name).noneMatch(word -> unknown.stream().anyMatch(word::equalsIgnoreCase))
+            if (SqlWords.of(condition).stream()
+                            .map(SqlWords::name)
+                            .noneMatch(word -> unknown.stream().anyMatch(word::equalsIgnoreCase))
                     && isValid(server, condition)) {
                 conditions.add(condition);
             }
@@ -97,13 +100,15 @@ final class CheckViolations {
         List<String> names = List.copyOf(server.stagedColumns(staging.name()).keySet());
         List<SourceColumn> columns = new Relation(session, server.staging(staging.name()))
                 .columns(names.stream().map(server::quoted).toList());
-        String order = switch (session.dialect()) { // each attempt must give the same order
-            case POSTGRES -> staging.name() + "::text COLLATE \"C\"";
-            case MARIADB -> "rondo_row";
-            default -> "_rowid_";
-        };
+        String order =
+                switch (session.dialect()) { // each attempt must give the same order
+                    case POSTGRES -> staging.name() + "::text COLLATE \"C\"";
+                    case MARIADB -> "rondo_row";
+                    default -> "_rowid_";
+                };
         Clause query = Clause.of("SELECT " + violated + ", "
-                + columns.stream().map(SourceColumn::selected).collect(Collectors.joining(", ")) + " FROM " + rows + " ORDER BY " + order);
+                + columns.stream().map(SourceColumn::selected).collect(Collectors.joining(", ")) + " FROM " + rows
+                + " ORDER BY " + order);
         Snapshot.begin(session, database, "");
         SessionZone.USER.set(session);
         try (ResultSet found = query.open(session, FETCHED_ROWS)) {
@@ -113,7 +118,8 @@ final class CheckViolations {
                     for (SourceColumn column : columns) {
                         values.add(column.fetch(found, values.size() + 2));
                     }
-                    refused.accept(SourceColumn.shownRow(names, values),
+                    refused.accept(
+                            SourceColumn.shownRow(names, values),
                             new RefusingSink.Refusal("", "it violates CHECK " + conditions.get(found.getInt(1))));
                     reported++;
                 }

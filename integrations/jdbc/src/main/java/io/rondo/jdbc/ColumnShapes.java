@@ -28,7 +28,9 @@ final class ColumnShapes {
             return SqliteShapes.of(table);
         }
         List<Shape.Member> members = new ArrayList<>();
-        List<MariaDbColumn> listed = MariaDbColumn.of(table).stream().filter(column -> !column.isServersKey()).toList();
+        List<MariaDbColumn> listed = MariaDbColumn.of(table).stream()
+                .filter(column -> !column.isServersKey())
+                .toList();
         List<String> names = new ArrayList<>();
         for (MariaDbColumn column : listed) {
             names.add(table.quoted(column.name()));

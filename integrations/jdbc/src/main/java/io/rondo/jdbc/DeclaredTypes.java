@@ -38,7 +38,8 @@ record DeclaredTypes(Map<String, String> types) {
     private static final Set<String> SIZED = Set.of("char", "character", "bit", "bit varying", "binary", "varbinary");
 
     private static final List<List<String>> RISING = List.of(
-            List.of("tinytext", "text", "mediumtext", "longtext"), List.of("tinyblob", "blob", "mediumblob", "longblob"));
+            List.of("tinytext", "text", "mediumtext", "longtext"),
+            List.of("tinyblob", "blob", "mediumblob", "longblob"));
 
     private static final Pattern MEMBER = Pattern.compile("(?:'[^']*+')++");
 
@@ -49,10 +50,13 @@ record DeclaredTypes(Map<String, String> types) {
         Map<String, String> types = new HashMap<>();
         String plain = session.dialect() + " " + NO_CHARSET + " ";
         switch (session.dialect()) {
-            case POSTGRES -> PostgresServer.columns(session, table.sql()).forEach((name, type) -> types.put(name, plain + type));
+            case POSTGRES ->
+                PostgresServer.columns(session, table.sql()).forEach((name, type) -> types.put(name, plain + type));
             case MARIADB -> {
                 for (MariaDbColumn column : MariaDbColumn.of(table)) {
-                    String charset = column.collation() == null ? NO_CHARSET : column.collation().split("_", 2)[0];
+                    String charset = column.collation() == null
+                            ? NO_CHARSET
+                            : column.collation().split("_", 2)[0];
                     types.put(column.name(), Dialect.MARIADB + " " + charset + " " + column.type());
                 }
                 // The copy's key has whole columns, for which these are too long.
@@ -92,7 +96,8 @@ record DeclaredTypes(Map<String, String> types) {
         return fits ? type.toString() : usual;
     }
 
-    private static Optional<String> inMariaDb(MariaDbServer server, Declared declared, boolean inKey) throws SQLException {
+    private static Optional<String> inMariaDb(MariaDbServer server, Declared declared, boolean inKey)
+            throws SQLException {
         SqlType type = declared.type();
         if (!OF_MARIADB.matcher(type.kind()).matches()) {
             return server.hasType(type.text()) ? Optional.of(type.text()) : Optional.empty();
@@ -100,7 +105,10 @@ record DeclaredTypes(Map<String, String> types) {
             return Optional.of(type + (inKey ? " DEFAULT CURRENT_" + type : " NULL"));
         }
         String charset = declared.charset();
-        return Optional.of(type + (charset.equals(NO_CHARSET) ? "" : " CHARACTER SET " + charset + " COLLATE " + server.exactCollation(charset)));
+        return Optional.of(type
+                + (charset.equals(NO_CHARSET)
+                        ? ""
+                        : " CHARACTER SET " + charset + " COLLATE " + server.exactCollation(charset)));
     }
 
     /** SQLite's rule for how a column converts values. One whose values do not fit its type needs another affinity. */
@@ -115,7 +123,9 @@ record DeclaredTypes(Map<String, String> types) {
     boolean isKept(Server server, String name, SqlType column) {
         return find(server, name)
                 .map(Declared::type)
-                .filter(type -> type.name().equals(column.name()) && type.holdsAs(column) && members(column).containsAll(members(type)))
+                .filter(type -> type.name().equals(column.name())
+                        && type.holdsAs(column)
+                        && members(column).containsAll(members(type)))
                 .isPresent();
     }
 
@@ -123,12 +133,15 @@ record DeclaredTypes(Map<String, String> types) {
     Optional<SqlType> grown(Server server, String name, SqlType column) {
         return find(server, name)
                 .map(Declared::type)
-                .filter(type -> !(server instanceof SqliteServer) && type.array() == column.array() && exceeds(type, column));
+                .filter(type ->
+                        !(server instanceof SqliteServer) && type.array() == column.array() && exceeds(type, column));
     }
 
     private static boolean exceeds(SqlType type, SqlType column) {
         if (!type.name().equals(column.name())) {
-            return RISING.stream().anyMatch(names -> names.contains(column.name()) && names.indexOf(type.name()) > names.indexOf(column.name()));
+            return RISING.stream()
+                    .anyMatch(names ->
+                            names.contains(column.name()) && names.indexOf(type.name()) > names.indexOf(column.name()));
         } else if (SIZED.contains(type.name()) || (type.array() && type.name().equals("character varying"))) {
             return column.size() >= 0 && (type.size() < 0 || type.size() > column.size());
         }
@@ -137,6 +150,9 @@ record DeclaredTypes(Map<String, String> types) {
 
     /** Those of an enum or a set. */
     private static List<String> members(SqlType type) {
-        return MEMBER.matcher(type.text()).results().map(member -> member.group()).toList();
+        return MEMBER.matcher(type.text())
+                .results()
+                .map(member -> member.group())
+                .toList();
     }
 }

@@ -247,7 +247,8 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
     }
 
     private Sink<Object, Row> sink(Table table, WriteMode mode) {
-        return jdbc.table(sql(table.name()), table.schema().rowClass(), mode.copying(new DeclaredTypes(table.declaredTypes())));
+        return jdbc.table(
+                sql(table.name()), table.schema().rowClass(), mode.copying(new DeclaredTypes(table.declaredTypes())));
     }
 
     @Override

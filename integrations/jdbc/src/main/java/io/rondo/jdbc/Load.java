@@ -317,7 +317,9 @@ final class Load {
     }
 
     private List<String> writtenColumns() {
-        return columns.stream().filter(column -> !change.generated().contains(column)).toList();
+        return columns.stream()
+                .filter(column -> !change.generated().contains(column))
+                .toList();
     }
 
     /** The second half of an upsert. */
@@ -341,7 +343,9 @@ final class Load {
     }
 
     List<String> updatedColumns() {
-        return writtenColumns().stream().filter(column -> !change.key().contains(column)).toList();
+        return writtenColumns().stream()
+                .filter(column -> !change.key().contains(column))
+                .toList();
     }
 
     private String newValue(String column, boolean sums) {

@@ -18,11 +18,13 @@ record MariaDbColumn(String name, SqlType type, String collation, String extra) 
             return List.of();
         }
         return Clause.of("SHOW FULL COLUMNS FROM " + table.sql())
-                .query(table.session(), row -> new MariaDbColumn(
-                        row.getString("Field"),
-                        SqlType.of(row.getString("Type").replaceAll(" */\\*.*\\*/$", ""), false),
-                        row.getString("Collation"),
-                        String.valueOf(row.getString("Extra")).toLowerCase(Locale.ROOT)));
+                .query(
+                        table.session(),
+                        row -> new MariaDbColumn(
+                                row.getString("Field"),
+                                SqlType.of(row.getString("Type").replaceAll(" */\\*.*\\*/$", ""), false),
+                                row.getString("Collation"),
+                                String.valueOf(row.getString("Extra")).toLowerCase(Locale.ROOT)));
     }
 
     /** The bare names of the columns that pass a test. */

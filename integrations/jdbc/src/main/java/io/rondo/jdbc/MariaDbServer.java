@@ -59,7 +59,7 @@ final class MariaDbServer extends Server {
                 session.connection().getMetaData().getDatabaseProductVersion().contains("MariaDB");
         run("SET @rondo_sql_mode = @@sql_mode, sql_mode = CONCAT(REPLACE(@@sql_mode, 'EMPTY_STRING_IS_NULL', ''),"
                 + " ',STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION')");
-        }
+    }
 
     @Override
     boolean isRefusal(SQLException e) {
@@ -98,7 +98,8 @@ final class MariaDbServer extends Server {
 
     /** @param rows a table of the catalog, with a condition that takes a schema and a name */
     private boolean isListed(String rows, String table) throws SQLException {
-        return !session.texts("SELECT 1 FROM information_schema." + rows, schemaAndName(table)).isEmpty();
+        return !session.texts("SELECT 1 FROM information_schema." + rows, schemaAndName(table))
+                .isEmpty();
     }
 
     /** The parameters by which the catalog finds a table. */
@@ -107,10 +108,10 @@ final class MariaDbServer extends Server {
         if (!name.matches()) {
             throw new IllegalPlan(table + " is not the name of a table. Pass it through Jdbc.quoted.");
         }
-        return new Object[] {name.group(1) == null
-                                ? session.texts("SELECT DATABASE()").get(0)
-                                : SqlWords.name(name.group(1)),
-                        SqlWords.name(name.group(2))};
+        return new Object[] {
+            name.group(1) == null ? session.texts("SELECT DATABASE()").get(0) : SqlWords.name(name.group(1)),
+            SqlWords.name(name.group(2))
+        };
     }
 
     @Override
@@ -134,7 +135,10 @@ final class MariaDbServer extends Server {
 
     /** Whether a plugin gives the server this type. */
     boolean hasType(String type) throws SQLException {
-        return !session.texts("SELECT 1 FROM information_schema.plugins WHERE plugin_type = 'DATA TYPE' AND plugin_name = ?", type).isEmpty();
+        return !session.texts(
+                        "SELECT 1 FROM information_schema.plugins WHERE plugin_type = 'DATA TYPE' AND plugin_name = ?",
+                        type)
+                .isEmpty();
     }
 
     @Override
@@ -152,7 +156,9 @@ final class MariaDbServer extends Server {
     /** @param condition on a row of the catalog's triggers */
     boolean mayHaveTrigger(String table, String condition) throws SQLException {
         return !isListed(SHOWS_TRIGGERS, table)
-                || isListed("triggers WHERE " + condition + " AND event_object_schema = ? AND event_object_table = ?", table);
+                || isListed(
+                        "triggers WHERE " + condition + " AND event_object_schema = ? AND event_object_table = ?",
+                        table);
     }
 
     /** A TIMESTAMP may take a null for the current time. */

@@ -39,7 +39,8 @@ final class Migration {
      * @param row its components with a default need no column
      * @param key the places of the primary key's components
      */
-    Migration(Server server, String table, RowType<?> row, List<Integer> key, DeclaredTypes source) throws SQLException {
+    Migration(Server server, String table, RowType<?> row, List<Integer> key, DeclaredTypes source)
+            throws SQLException {
         this.server = server;
         this.table = table;
         Map<String, SqlType> present = server.columns(table);

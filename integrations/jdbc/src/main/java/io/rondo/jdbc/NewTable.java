@@ -89,9 +89,11 @@ final class NewTable {
     /** The staged columns may be those of a table that was dropped since, and the job may name its table in two ways. */
     private boolean isReplaceable() throws SQLException {
         return load.change().version().isEmpty()
-                && server.holds(IS_REPLACEABLE.formatted(PostgresServer.literal(staging), PostgresServer.literal(table)))
+                && server.holds(
+                        IS_REPLACEABLE.formatted(PostgresServer.literal(staging), PostgresServer.literal(table)))
                 && !server.isPublished(table)
-                && List.copyOf(load.types().entrySet()).equals(List.copyOf(server.columns(table).entrySet()))
+                && List.copyOf(load.types().entrySet())
+                        .equals(List.copyOf(server.columns(table).entrySet()))
                 && !server.holds("EXISTS (SELECT FROM " + table + ")");
     }
 }

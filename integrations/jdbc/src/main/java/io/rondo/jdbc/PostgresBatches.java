@@ -150,7 +150,7 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, Re
         for (int i = 0; i < columns.size(); i++) {
             decode(i);
         }
-        }
+    }
 
     private void keepGoodRows(int fetched) {
         count = 0;
@@ -167,7 +167,8 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, Re
 
     private void check(int row) {
         for (int i = 0; i < type.fields().size(); i++) {
-            if (columns.get(i).value(tuples[row], row) == null && !type.fields().get(i).type().nullable()) {
+            if (columns.get(i).value(tuples[row], row) == null
+                    && !type.fields().get(i).type().nullable()) {
                 throw type.missing(i);
             }
         }
@@ -176,7 +177,9 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, Re
     private String textOf(int row) {
         return SourceColumn.shownRow(
                 type.fields().stream().map(RowType.Field::name).toList(),
-                columns.stream().map(column -> column.valueOrRaw(tuples[row], row)).toList());
+                columns.stream()
+                        .map(column -> column.valueOrRaw(tuples[row], row))
+                        .toList());
     }
 
     private void decode(int index) {

@@ -166,7 +166,8 @@ final class PostgresServer extends Server {
 
     @Override
     List<String> generatedColumns(String table) throws SQLException {
-        return session.texts("SELECT attname FROM pg_attribute WHERE attrelid = to_regclass(?) AND attgenerated <> ''", table);
+        return session.texts(
+                "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass(?) AND attgenerated <> ''", table);
     }
 
     @Override
@@ -237,14 +238,19 @@ final class PostgresServer extends Server {
 
     @Override
     List<String> refusingNull(String table) throws SQLException {
-        return session.texts("SELECT attname FROM pg_attribute JOIN pg_class c ON c.oid = attrelid"
-                + " WHERE attnum > 0 AND attnotnull AND " + TAKES_ROWS_UNCHANGED, table);
+        return session.texts(
+                "SELECT attname FROM pg_attribute JOIN pg_class c ON c.oid = attrelid"
+                        + " WHERE attnum > 0 AND attnotnull AND " + TAKES_ROWS_UNCHANGED,
+                table);
     }
 
     @Override
     List<String> checks(String table) throws SQLException {
-        return session.texts("SELECT '(' || pg_get_expr(conbin, conrelid) || ')' FROM pg_constraint k JOIN pg_class c ON c.oid = conrelid"
-                + " WHERE contype = 'c' AND pg_get_constraintdef(k.oid) !~ 'NOT ENFORCED$' AND " + TAKES_ROWS_UNCHANGED + " ORDER BY conname", table);
+        return session.texts(
+                "SELECT '(' || pg_get_expr(conbin, conrelid) || ')' FROM pg_constraint k JOIN pg_class c ON c.oid = conrelid"
+                        + " WHERE contype = 'c' AND pg_get_constraintdef(k.oid) !~ 'NOT ENFORCED$' AND "
+                        + TAKES_ROWS_UNCHANGED + " ORDER BY conname",
+                table);
     }
 
     @Override

@@ -52,7 +52,8 @@ record Relation(Session session, String sql) {
     /** Also has the invisible columns that the record names, which {@code SELECT *} leaves out. */
     List<SourceColumn> columnsFor(RowType<?> type) throws SQLException {
         List<SourceColumn> columns = columns();
-        List<Integer> found = columns.stream().map(column -> type.fieldOf(column.name())).toList();
+        List<Integer> found =
+                columns.stream().map(column -> type.fieldOf(column.name())).toList();
         if (!IntStream.range(0, type.fields().size()).allMatch(found::contains)) {
             for (String name : MariaDbColumn.names(this, MariaDbColumn::isInvisible)) {
                 if (type.fieldOf(name) >= 0 && !found.contains(type.fieldOf(name))) {

@@ -30,7 +30,8 @@ record SelfReferences(MariaDbServer server, Load load) {
             List<Part> parts = foreignKeysAfter(refusal, HAS_CHILD);
             List<String> cleared = server.rows("SHOW COLUMNS FROM " + load.table() + " WHERE `Null` = 'YES'").stream()
                     .map(row -> server.quoted(row.get(0)))
-                    .filter(column -> parts.stream().anyMatch(part -> part.toItself() && part.column().equals(column)))
+                    .filter(column -> parts.stream()
+                            .anyMatch(part -> part.toItself() && part.column().equals(column)))
                     .toList();
             if (cleared.isEmpty() || !load.change().replaced().equals(WriteMode.ALL_ROWS)) {
                 throw refusal;
@@ -56,7 +57,9 @@ record SelfReferences(MariaDbServer server, Load load) {
             } finally {
                 server.run("SET foreign_key_checks = 1");
             }
-            for (List<Part> key : parts.stream().collect(Collectors.groupingBy(Part::constraint)).values()) {
+            for (List<Part> key : parts.stream()
+                    .collect(Collectors.groupingBy(Part::constraint))
+                    .values()) {
                 requireParents(key, refusal);
             }
             return inserted;
@@ -85,18 +88,20 @@ record SelfReferences(MariaDbServer server, Load load) {
     /** Locks the parent rows, as the server's own check does. */
     private void requireParents(List<Part> key, ConnectorRefusal refusal) throws SQLException {
         Part first = key.get(0);
-        List<String> columns = key.stream().map(part -> "rondo_new." + part.column()).toList();
+        List<String> columns =
+                key.stream().map(part -> "rondo_new." + part.column()).toList();
         String same = key.stream()
                 .map(part -> "rondo_new." + part.column() + " = rondo_old." + part.parentColumn())
                 .collect(Collectors.joining(" AND "));
         List<List<String>> orphans = server.rows("SELECT " + String.join(", ", columns) + " FROM " + load.table()
                 + " AS rondo_new LEFT JOIN " + first.parent() + " AS rondo_old ON " + same + " WHERE rondo_old."
-                + first.parentColumn() + " IS NULL AND " + Load.each(columns, column -> column + " IS NOT NULL", " AND ")
+                + first.parentColumn() + " IS NULL AND "
+                + Load.each(columns, column -> column + " IS NOT NULL", " AND ")
                 + " LIMIT 1" + server.latestRows());
         if (!orphans.isEmpty()) {
             throw new ConnectorRefusal(
-                    "A row of " + load.table() + " violates the foreign key " + first.constraint() + ": " + first.parent()
-                            + " has no row with " + String.join(", ", orphans.get(0)) + ".",
+                    "A row of " + load.table() + " violates the foreign key " + first.constraint() + ": "
+                            + first.parent() + " has no row with " + String.join(", ", orphans.get(0)) + ".",
                     refusal.getCause());
         }
     }

@@ -42,7 +42,8 @@ record Sequence(String column, String sql, long increment, long min, long max) {
                 ? "max(" + value + ") FILTER (WHERE " + value + " < " + max + ")"
                 : "min(" + value + ") FILTER (WHERE " + value + " > " + min + ")";
         // The inner query has found the furthest value before the outer one looks at the sequence.
-        server.run("SELECT (SELECT setval(" + PostgresServer.literal(sql) + ", (taken - mod(taken - last_value, " + increment
+        server.run("SELECT (SELECT setval(" + PostgresServer.literal(sql) + ", (taken - mod(taken - last_value, "
+                + increment
                 + "))::bigint) FROM " + sql + " WHERE sign(" + increment + ") * (taken - last_value) >= is_called::int)"
                 + " FROM (SELECT " + furthest + "::numeric AS taken FROM " + rows + ") AS rondo_furthest");
     }

@@ -97,7 +97,7 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
             execute("SET time_zone = '+00:00', net_write_timeout = 3600"
                     + " /*M! , @rondo_time_limit = @@max_statement_time, max_statement_time = 0 */"
                     + " /*!50708 , @rondo_time_limit = @@max_execution_time, max_execution_time = 0 */"
- + " /*!80012 , sort_buffer_size = GREATEST(@@sort_buffer_size, " + SORT_BYTES + ") */");
+                    + " /*!80012 , sort_buffer_size = GREATEST(@@sort_buffer_size, " + SORT_BYTES + ") */");
         }
         return this;
     }
@@ -142,7 +142,7 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
                 execute("SET time_zone = DEFAULT, net_write_timeout = DEFAULT"
                         + " /*M! , max_statement_time = @rondo_time_limit, @rondo_time_limit = NULL */"
                         + " /*!50708 , max_execution_time = @rondo_time_limit, @rondo_time_limit = NULL */"
- + " /*!80012 , sort_buffer_size = DEFAULT */");
+                        + " /*!80012 , sort_buffer_size = DEFAULT */");
             }
         } catch (SQLException broken) {
             // The server ends what a broken connection has left.

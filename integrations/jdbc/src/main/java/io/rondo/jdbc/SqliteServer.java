@@ -132,10 +132,12 @@ final class SqliteServer extends Server {
     /** A staging table lacks the target's collations, and a trigger may skip a row. */
     @Override
     List<String> checks(String table) throws SQLException {
-        return SqlWords.checks(String.join("", session.texts(
-                "SELECT sql FROM sqlite_master t WHERE type = 'table' AND name = ? COLLATE NOCASE AND sql NOT LIKE '%COLLATE%'"
-                        + " AND NOT EXISTS (SELECT 1 FROM sqlite_master WHERE tbl_name = t.name COLLATE NOCASE AND type = 'trigger')",
-                bareName(table))));
+        return SqlWords.checks(String.join(
+                "",
+                session.texts(
+                        "SELECT sql FROM sqlite_master t WHERE type = 'table' AND name = ? COLLATE NOCASE AND sql NOT LIKE '%COLLATE%'"
+                                + " AND NOT EXISTS (SELECT 1 FROM sqlite_master WHERE tbl_name = t.name COLLATE NOCASE AND type = 'trigger')",
+                        bareName(table))));
     }
 
     @Override

@@ -88,9 +88,12 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
             String column = type.fields().get(i).name();
             if (server.cuts(column)
                     && !written().hasDefault(i)
-                    && !(server.exists(table) && server.columns(table).keySet().stream().anyMatch(present -> type.fieldOf(present) == field))) {
-                throw new IllegalPlan("The name of the column " + column + " for " + table + " is longer than PostgreSQL's "
-                        + PostgresValues.MAX_NAME_BYTES + " bytes. Shorten it in the source.");
+                    && !(server.exists(table)
+                            && server.columns(table).keySet().stream()
+                                    .anyMatch(present -> type.fieldOf(present) == field))) {
+                throw new IllegalPlan(
+                        "The name of the column " + column + " for " + table + " is longer than PostgreSQL's "
+                                + PostgresValues.MAX_NAME_BYTES + " bytes. Shorten it in the source.");
             }
         }
     }
@@ -257,7 +260,10 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
 
     /** Quotes those of the target's columns that are staged. */
     private static List<String> staged(Server server, List<Column> columns, List<String> ofTarget) {
-        return ofTarget.stream().map(server::quoted).filter(names(columns)::contains).toList();
+        return ofTarget.stream()
+                .map(server::quoted)
+                .filter(names(columns)::contains)
+                .toList();
     }
 
     private List<String> quoted(List<Column> columns, List<String> components) {
@@ -294,7 +300,8 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
             }
             // A mirror leaves constraints to its source, and SQLite could not drop this one later.
             boolean required = key.contains(i) || !(field.type().nullable() || mode.mirrors());
-            parts.add(server.quoted(field.name()) + " " + mode.declared().declare(server, field, key.contains(i) ? key.size() : 0)
+            parts.add(server.quoted(field.name()) + " "
+                    + mode.declared().declare(server, field, key.contains(i) ? key.size() : 0)
                     + (withConstraints && required ? " NOT NULL" : ""));
         }
         if (withConstraints && !key.isEmpty()) {

@@ -32,7 +32,7 @@ final class TableReader<R> implements RecordReader<Long, R>, RejectingSource.Rea
     private final Object[] values;
     private final Object[] row;
     private final RowStream rows;
-    
+
     /** Null if a bad row fails the job, and after the last row. */
     private RejectingSource.Rejects rejects;
 
@@ -74,7 +74,8 @@ final class TableReader<R> implements RecordReader<Long, R>, RejectingSource.Rea
         int[] positions = positions(type, all);
         for (int field = 0; field < positions.length; field++) {
             if (positions[field] >= 0) {
-                SourceColumn column = all.get(positions[field]).readAs(type.fields().get(field).type());
+                SourceColumn column = all.get(positions[field])
+                        .readAs(type.fields().get(field).type());
                 fetched.add(column);
                 fields.add(field);
                 readers.add(new ValueReader(column, type.fields().get(field).type()));
@@ -129,8 +130,11 @@ final class TableReader<R> implements RecordReader<Long, R>, RejectingSource.Rea
                 throw new IllegalPlan(rowName() + " cannot be read: " + e.getMessage() + ".", e);
             }
             int end = keyColumns + readers.size();
-            List<String> names = fetched.subList(keyColumns, end).stream().map(SourceColumn::name).toList();
-            rejects.add(SourceColumn.shownRow(names, Arrays.asList(row).subList(keyColumns, end)), e.column(), e.problem());
+            List<String> names = fetched.subList(keyColumns, end).stream()
+                    .map(SourceColumn::name)
+                    .toList();
+            rejects.add(
+                    SourceColumn.shownRow(names, Arrays.asList(row).subList(keyColumns, end)), e.column(), e.problem());
             return false;
         }
         return true;

@@ -54,7 +54,8 @@ public final class WriteMode {
         this(replaced, upsert, options, primaryKey, DeclaredTypes.NONE);
     }
 
-    private WriteMode(String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey, DeclaredTypes declared) {
+    private WriteMode(
+            String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey, DeclaredTypes declared) {
         this.declared = declared;
         this.replaced = replaced;
         this.upsert = upsert;

@@ -80,7 +80,11 @@ class CopyCatalogTest extends ReadDatabases {
         return switch (product) {
             case POSTGRES -> Clients.sql(url, statements);
             case MARIADB, MYSQL -> MariaDb.sql(url, statements);
-            case SQLITE -> Stream.of(statements.split(";")).map(one -> Clients.sql(url, one)).toList().get(0);
+            case SQLITE ->
+                Stream.of(statements.split(";"))
+                        .map(one -> Clients.sql(url, one))
+                        .toList()
+                        .get(0);
         };
     }
 
@@ -169,35 +173,44 @@ class CopyCatalogTest extends ReadDatabases {
             values.add(sample[1]);
         });
         String list = String.join(", ", names);
-        run(from, "CREATE TABLE t (id varchar(9) PRIMARY KEY, v int, code char(2), " + String.join(", ", columns)
-                + "); INSERT INTO t (id, v, code, " + list + ") VALUES ('a', 1, 'x', " + String.join(", ", values) + ")");
+        run(
+                from,
+                "CREATE TABLE t (id varchar(9) PRIMARY KEY, v int, code char(2), " + String.join(", ", columns)
+                        + "); INSERT INTO t (id, v, code, " + list + ") VALUES ('a', 1, 'x', "
+                        + String.join(", ", values) + ")");
         copy(0, MIRROR + " --deletes");
         if (product != Product.SQLITE) {
-            run(from, product == Product.POSTGRES
-                    ? "ALTER TABLE t ALTER code TYPE char(4), ADD more cidr"
-                    : "ALTER TABLE t MODIFY code char(4), MODIFY c17 mediumblob, MODIFY c19 enum('It''s','b','c'), ADD more timestamp NULL");
+            run(
+                    from,
+                    product == Product.POSTGRES
+                            ? "ALTER TABLE t ALTER code TYPE char(4), ADD more cidr"
+                            : "ALTER TABLE t MODIFY code char(4), MODIFY c17 mediumblob, MODIFY c19 enum('It''s','b','c'), ADD more timestamp NULL");
         }
         run(from, "INSERT INTO t (id, v, code) VALUES ('b', 2, 'long')");
         copy(0, MIRROR + " --deletes");
         assertAlike("SELECT concat_ws('|', code, " + list + ") FROM t ORDER BY id");
-        assertAlike(switch (product) {
-            case POSTGRES -> "SELECT format_type(atttypid, atttypmod) FROM pg_attribute"
-                    + " WHERE attrelid = 't'::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum";
-            case MARIADB, MYSQL -> "SELECT column_type FROM information_schema.columns"
-                    + " WHERE table_schema = database() AND table_name = 't' ORDER BY ordinal_position";
-            case SQLITE -> "SELECT type FROM pragma_table_info('t')";
-        });
+        assertAlike(
+                switch (product) {
+                    case POSTGRES ->
+                        "SELECT format_type(atttypid, atttypmod) FROM pg_attribute"
+                                + " WHERE attrelid = 't'::regclass AND attnum > 0 AND NOT attisdropped ORDER BY attnum";
+                    case MARIADB, MYSQL ->
+                        "SELECT column_type FROM information_schema.columns"
+                                + " WHERE table_schema = database() AND table_name = 't' ORDER BY ordinal_position";
+                    case SQLITE -> "SELECT type FROM pragma_table_info('t')";
+                });
     }
 
     @ParameterizedTest
     @EnumSource
     void theSourcesOwnSchemaTakesTheCopyAndThenNewRows(Product chosen) throws Exception {
         use(chosen);
-        String id = switch (product) {
-            case POSTGRES -> "serial";
-            case MARIADB, MYSQL -> "int AUTO_INCREMENT";
-            case SQLITE -> "integer";
-        };
+        String id =
+                switch (product) {
+                    case POSTGRES -> "serial";
+                    case MARIADB, MYSQL -> "int AUTO_INCREMENT";
+                    case SQLITE -> "integer";
+                };
         String table = "CREATE TABLE t (id " + id + " PRIMARY KEY, boss int, v int,"
                 + " twice int GENERATED ALWAYS AS (2 * v) STORED, FOREIGN KEY (boss) REFERENCES t (id))";
         run(to, table);
@@ -219,8 +232,10 @@ class CopyCatalogTest extends ReadDatabases {
     void aSequenceKeepsItsStepsAndNeverGoesBack() throws Exception {
         use(Product.POSTGRES);
         run(from, "CREATE TABLE t AS SELECT 1 a, 25 b, 7 c, -4 d, 2147483647 e");
-        run(to, "CREATE TABLE t (a serial, b %1$s (INCREMENT 10), c %1$s (START 100), d %1$s (INCREMENT -1), e serial)"
-                .formatted("int GENERATED ALWAYS AS IDENTITY"));
+        run(
+                to,
+                "CREATE TABLE t (a serial, b %1$s (INCREMENT 10), c %1$s (START 100), d %1$s (INCREMENT -1), e serial)"
+                        .formatted("int GENERATED ALWAYS AS IDENTITY"));
         copy(0, "--append");
         assertEquals(List.of("(2,31,100,-5,1)"), run(to, "INSERT INTO t DEFAULT VALUES RETURNING t::text"));
     }
@@ -229,10 +244,14 @@ class CopyCatalogTest extends ReadDatabases {
     @EnumSource
     void aRowThatViolatesACheckIsAReject(Product chosen) throws Exception {
         use(chosen);
-        run(from, "CREATE TABLE t (n int, word varchar(9));"
-                + " INSERT INTO t VALUES (1, 'a'), (-2, 'b'), (3, 'it''s (?'), (NULL, NULL)");
-        run(to, "CREATE TABLE t (n int CHECK (n > 0), word varchar(9), most int DEFAULT 5, CHECK (word <> 'it''s (?'), CHECK (n < most)"
-                + (product == Product.MYSQL ? ", CHECK (n > 1) NOT ENFORCED)" : ")"));
+        run(
+                from,
+                "CREATE TABLE t (n int, word varchar(9));"
+                        + " INSERT INTO t VALUES (1, 'a'), (-2, 'b'), (3, 'it''s (?'), (NULL, NULL)");
+        run(
+                to,
+                "CREATE TABLE t (n int CHECK (n > 0), word varchar(9), most int DEFAULT 5, CHECK (word <> 'it''s (?'), CHECK (n < most)"
+                        + (product == Product.MYSQL ? ", CHECK (n > 1) NOT ENFORCED)" : ")"));
         copy(0, "--append --rejects @bad");
         assertEquals(List.of("0", "1"), run(to, "SELECT coalesce(n, 0) FROM t ORDER BY 1"));
         assertEquals(2, rejects().size());
@@ -244,7 +263,9 @@ class CopyCatalogTest extends ReadDatabases {
     @EnumSource(names = {"MARIADB", "MYSQL"})
     void aZeroDateIsAReject(Product chosen) throws Exception {
         use(chosen);
-        run(from, "SET sql_mode = ''; CREATE TABLE t (v int PRIMARY KEY, day date); INSERT INTO t VALUES (1, '0000-00-00'), (2, '2024-01-31')");
+        run(
+                from,
+                "SET sql_mode = ''; CREATE TABLE t (v int PRIMARY KEY, day date); INSERT INTO t VALUES (1, '0000-00-00'), (2, '2024-01-31')");
         copy(0, MIRROR + " --deletes --rejects @bad");
         assertEquals(List.of("2"), run(to, "SELECT v FROM t"));
         assertEquals(1, rejects().size());
@@ -254,13 +275,17 @@ class CopyCatalogTest extends ReadDatabases {
     @Test
     void aLargeTableSetsRowsAsideInItsBatches() throws Exception {
         use(Product.POSTGRES);
-        run(from, "CREATE TABLE t AS SELECT n, CASE WHEN n <= 5000 OR n % 2 = 0 THEN 'NaN' ELSE n::numeric END x FROM generate_series(1, 12000) n");
+        run(
+                from,
+                "CREATE TABLE t AS SELECT n, CASE WHEN n <= 5000 OR n % 2 = 0 THEN 'NaN' ELSE n::numeric END x FROM generate_series(1, 12000) n");
         to = "@out.csv";
         assertHas("12,000", copy(2, "--rejects @bad --max-rejects 70%"));
         copy(0, "--rejects @bad -D rondo.batch-threshold=0");
         assertEquals(
                 run(from, "SELECT n || ',' || x FROM t WHERE x <> 'NaN'"),
-                Files.readAllLines(directory.resolve("out.csv")).stream().skip(1).toList());
+                Files.readAllLines(directory.resolve("out.csv")).stream()
+                        .skip(1)
+                        .toList());
         assertEquals(8500, rejects().size());
         assertHas("{n=12000, x=NaN}", rejects());
     }
@@ -268,9 +293,13 @@ class CopyCatalogTest extends ReadDatabases {
     @Test
     void aTypeFetchesLargeObjectsAndOverrulesTheSource() throws Exception {
         use(Product.POSTGRES);
-        run(from, "CREATE TYPE mood AS ENUM ('glad'); CREATE TABLE t AS SELECT lo_from_bytea(0, 'signed') wording, '1'::jsonb j, 'glad'::mood m");
+        run(
+                from,
+                "CREATE TYPE mood AS ENUM ('glad'); CREATE TABLE t AS SELECT lo_from_bytea(0, 'signed') wording, '1'::jsonb j, 'glad'::mood m");
         copy(0, "--type wording=byte[] --type j=String");
-        assertEquals(List.of("signed text text"), run(to, "SELECT concat_ws(' ', encode(wording, 'escape'), pg_typeof(j), pg_typeof(m)) FROM t"));
+        assertEquals(
+                List.of("signed text text"),
+                run(to, "SELECT concat_ws(' ', encode(wording, 'escape'), pg_typeof(j), pg_typeof(m)) FROM t"));
     }
 
     @Test
@@ -290,7 +319,8 @@ class CopyCatalogTest extends ReadDatabases {
         use(chosen);
         String limit = product == Product.MYSQL ? "max_execution_time" : "max_statement_time";
         boolean postgres = product == Product.POSTGRES;
-        String url = from + (postgres ? "&options=-c%20statement_timeout=99999" : "&sessionVariables=" + limit + "=99999");
+        String url =
+                from + (postgres ? "&options=-c%20statement_timeout=99999" : "&sessionVariables=" + limit + "=99999");
         String query = "(SELECT " + (postgres ? "current_setting('statement_timeout')" : "@@" + limit) + " AS n) q";
         assertEquals(List.of(new Row(0)), Databases.all(Jdbc.database(url).rows(query, Row.class)));
     }
@@ -309,9 +339,11 @@ class CopyCatalogTest extends ReadDatabases {
     @Test
     void aLargeValueDoesNotStopAMirrorOfMySql() throws Exception {
         use(Product.MYSQL);
-        run(from, "CREATE TABLE t (id int PRIMARY KEY, v int, j json, KEY (v));"
-                + " INSERT INTO t VALUES (1, 1, json_array(repeat('x', 300000))), (2, 1, '1'), (3, 2, '2');"
-                + " CREATE TABLE unindexed (PRIMARY KEY (id)) SELECT * FROM t");
+        run(
+                from,
+                "CREATE TABLE t (id int PRIMARY KEY, v int, j json, KEY (v));"
+                        + " INSERT INTO t VALUES (1, 1, json_array(repeat('x', 300000))), (2, 1, '1'), (3, 2, '2');"
+                        + " CREATE TABLE unindexed (PRIMARY KEY (id)) SELECT * FROM t");
         copy(0, MIRROR);
         assertAlike("SELECT sum(length(t.j) + length(u.j)) FROM t, unindexed u");
     }

@@ -147,13 +147,16 @@ class WritingTest {
         use(kind);
         String other = schema.name() + "_other";
         String table = other + ".fresh";
-        schema.sql("CREATE SCHEMA %1$s; ALTER DEFAULT PRIVILEGES IN SCHEMA %1$s GRANT SELECT ON TABLES TO PUBLIC".formatted(other));
+        schema.sql("CREATE SCHEMA %1$s; ALTER DEFAULT PRIVILEGES IN SCHEMA %1$s GRANT SELECT ON TABLES TO PUBLIC"
+                .formatted(other));
         Jdbc jdbc = Jdbc.database(schema.url());
         String staged;
-        try (Job<Sale> job = new Job<>(jdbc.table(table, Sale.class, WriteMode.replaceAll().creatingTable("id")))) {
+        try (Job<Sale> job =
+                new Job<>(jdbc.table(table, Sale.class, WriteMode.replaceAll().creatingTable("id")))) {
             String receipt = job.stage(List.of(sale(1, "NL", 1), sale(2, "BE", 2)));
             String staging = receipt.split(" ", 2)[0];
-            staged = schema.sql("SELECT pg_relation_filenode('" + staging + "')").get(0);
+            staged =
+                    schema.sql("SELECT pg_relation_filenode('" + staging + "')").get(0);
             schema.sql("INSERT INTO " + staging + " (rondo_attempt, id) VALUES (7, 1), (7, 3)"); // an attempt that lost
             job.prepare(receipt).prepare(receipt);
             assertEquals(List.of("t"), schema.sql("SELECT to_regclass('" + table + "') IS NULL"));
@@ -167,7 +170,8 @@ class WritingTest {
                 List.of(staged + " t fresh_pkey"),
                 schema.sql("SELECT concat_ws(' ', relfilenode, reloptions, obj_description(c.oid, 'pg_class'),"
                         + " has_table_privilege('public', c.oid, 'SELECT'), conname) FROM pg_class c"
-                        + " JOIN pg_constraint ON conrelid = c.oid AND contype = 'p' WHERE c.oid = '" + table + "'::regclass"));
+                        + " JOIN pg_constraint ON conrelid = c.oid AND contype = 'p' WHERE c.oid = '" + table
+                        + "'::regclass"));
     }
 
     @OnDatabases("POSTGRES")

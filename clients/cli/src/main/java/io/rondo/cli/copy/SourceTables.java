@@ -58,12 +58,15 @@ record SourceTables(CopyArguments given) {
                     .orElse(table));
         });
         given.items("rising").forEach(column -> requireColumn(tables, "rising", column));
-        return source.isPresent() && given.to().startsWith(Location.JDBC) ? withDeclaredTypes(source.get(), tables) : tables;
+        return source.isPresent() && given.to().startsWith(Location.JDBC)
+                ? withDeclaredTypes(source.get(), tables)
+                : tables;
     }
 
     /** A column keeps its database's type unless {@code --type} names it. */
     private List<Table> withDeclaredTypes(Tables source, List<Table> tables) throws Exception {
-        List<Map<String, String>> all = source.declaredTypes(tables.stream().map(Table::name).toList());
+        List<Map<String, String>> all =
+                source.declaredTypes(tables.stream().map(Table::name).toList());
         List<Table> typed = new ArrayList<>();
         for (Table table : tables) {
             Map<String, String> types = new HashMap<>(all.get(typed.size()));

@@ -108,7 +108,9 @@ public final class Survey {
         List<Transfer> mirrored =
                 transfers.stream().filter(one -> one.rising().isPresent()).toList();
         List<String> notices = new ArrayList<>(tables.get().notices(Role.SOURCE, namesOf(transfers)));
-        List<Transfer> created = transfers.stream().filter(one -> !present.contains(one.target())).toList();
+        List<Transfer> created = transfers.stream()
+                .filter(one -> !present.contains(one.target()))
+                .toList();
         if (!created.isEmpty() && given.to().startsWith(Location.JDBC)) {
             notices.addAll(tables.get().notices(Role.SOURCE_OF_NEW_TABLE, namesOf(created)));
         }
@@ -168,9 +170,9 @@ public final class Survey {
             String name = targetOf(table);
             String other = sources.put(storedName(name), table.name());
             if (other != null) {
-                throw new IllegalPlan(
-                        "The names of " + other + " and " + table.name() + " differ only in case or after 63 bytes, which not all targets"
-                                + " tell apart. Leave one out with --exclude, and copy it with --tables and --as.");
+                throw new IllegalPlan("The names of " + other + " and " + table.name()
+                        + " differ only in case or after 63 bytes, which not all targets"
+                        + " tell apart. Leave one out with --exclude, and copy it with --tables and --as.");
             }
             typed.addAll(source.declared(table));
             transfers.add(withTypesOfTarget(transfer(table, name)));

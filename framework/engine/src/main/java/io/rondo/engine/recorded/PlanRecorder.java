@@ -183,7 +183,8 @@ final class PlanRecorder implements Plan {
 
     private InputPlan<?, ?> input(Origin<?, ?> source) {
         if (source instanceof Source) {
-            boolean tapped = source instanceof RejectingSource && rejects.hasOutput() && isKnownToSubmitter(TAPS_SOURCES);
+            boolean tapped =
+                    source instanceof RejectingSource && rejects.hasOutput() && isKnownToSubmitter(TAPS_SOURCES);
             return new InputPlan<>(source, tapped ? Optional.of(new TappedInput()) : Optional.empty());
         }
         if (!(source instanceof Input<?, ?> files)) {

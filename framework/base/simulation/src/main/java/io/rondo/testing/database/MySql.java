@@ -23,7 +23,12 @@ public final class MySql implements AutoCloseable {
                 """.formatted(password));
         home.run(command("--initialize", "--init-file=" + home.file("init.sql")));
         home.start(
-                command("--port=" + home.port(), "--bind-address=127.0.0.1", "--socket=" + home.file("socket"), "--skip-name-resolve", "--mysqlx=OFF"),
+                command(
+                        "--port=" + home.port(),
+                        "--bind-address=127.0.0.1",
+                        "--socket=" + home.file("socket"),
+                        "--skip-name-resolve",
+                        "--mysqlx=OFF"),
                 this::answers);
     }
 

@@ -63,7 +63,9 @@ public final class ServerHome implements AutoCloseable {
     /** The servers refuse to run as root. */
     private List<String> unprivileged(List<String> words) {
         List<String> all = new ArrayList<>(
-                ROOT && !switchesUser ? List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups") : List.of());
+                ROOT && !switchesUser
+                        ? List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups")
+                        : List.of());
         all.addAll(words);
         return all;
     }

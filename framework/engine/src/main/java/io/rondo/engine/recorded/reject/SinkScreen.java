@@ -26,7 +26,7 @@ public final class SinkScreen implements Mapper<Object, Object, Object, Object> 
         Optional<RefusingSink.Refusal> refusal = judge == null ? Optional.empty() : judge.refusalOf(value);
         if (refusal.isEmpty()) {
             out.emit(key, value);
-            } else {
+        } else {
             reject(RowText.of(value), refusal.get());
         }
     }
@@ -37,11 +37,7 @@ public final class SinkScreen implements Mapper<Object, Object, Object, Object> 
                 Place.NO_FILE,
                 0,
                 0,
-                new Entry(
-                        0,
-                        0,
-                        text, column.isEmpty() ? null : column,
-                        sink + ": " + refusal.reason()));
+                new Entry(0, 0, text, column.isEmpty() ? null : column, sink + ": " + refusal.reason()));
     }
 
     @Override

@@ -22,7 +22,8 @@ public final class Table {
         this(name, schema, key, layout, Map.of());
     }
 
-    private Table(String name, Schema schema, List<String> key, List<String> layout, Map<String, String> declaredTypes) {
+    private Table(
+            String name, Schema schema, List<String> key, List<String> layout, Map<String, String> declaredTypes) {
         this.declaredTypes = Map.copyOf(declaredTypes);
         this.name = name;
         this.schema = schema;

@@ -57,7 +57,11 @@ final class TableText {
             if (tables.stream().allMatch(table -> table.declaredTypes().isEmpty())) {
                 return this;
             }
-            return list(tables, table -> list(new TreeMap<>(table.declaredTypes()).entrySet(), type -> word(type.getKey()).word(type.getValue())));
+            return list(
+                    tables,
+                    table -> list(
+                            new TreeMap<>(table.declaredTypes()).entrySet(),
+                            type -> word(type.getKey()).word(type.getValue())));
         }
 
         Writer add(Schema schema) {
