@@ -93,13 +93,22 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
      */
     Session begin() throws SQLException {
         if (dialect == Dialect.MARIADB) {
-            // Only MariaDB runs the first comment, and only MySQL the others.
-            execute("SET time_zone = '+00:00', net_write_timeout = 3600"
-                    + " /*M! , @rondo_time_limit = @@max_statement_time, max_statement_time = 0 */"
-                    + " /*!50708 , @rondo_time_limit = @@max_execution_time, max_execution_time = 0 */"
-                    + " /*!80012 , sort_buffer_size = GREATEST(@@sort_buffer_size, " + SORT_BYTES + ") */");
+            execute("SET time_zone = '+00:00', net_write_timeout = 3600");
+            liftLimits();
         }
         return this;
+    }
+
+    /** Only MariaDB runs the first comment, and only MySQL the others. */
+    private void liftLimits() {
+        try {
+            execute("SET /*M! @rondo_time_limit = @@max_statement_time, max_statement_time = 0 */"
+                    + " /*!50708 @rondo_time_limit = @@max_execution_time, max_execution_time = 0 */"
+                    + " /*!80012 , sort_buffer_size = CAST(GREATEST(@@sort_buffer_size, " + SORT_BYTES
+                    + ") AS UNSIGNED) */");
+        } catch (SQLException | ConnectorRefusal unknown) {
+            // Another server that speaks this protocol keeps its limits. A broken connection fails the next statement.
+        }
     }
 
     /** Whether a pooler stands before PostgreSQL. It gives out process ids of its own. */
@@ -139,12 +148,12 @@ record Session(Connection connection, Dialect dialect) implements Closeable {
         try (connection) {
             rollBack(); // a pooler would drop its own connection otherwise
             if (dialect == Dialect.MARIADB) {
-                execute("SET time_zone = DEFAULT, net_write_timeout = DEFAULT"
-                        + " /*M! , max_statement_time = @rondo_time_limit, @rondo_time_limit = NULL */"
-                        + " /*!50708 , max_execution_time = @rondo_time_limit, @rondo_time_limit = NULL */"
-                        + " /*!80012 , sort_buffer_size = DEFAULT */");
+                execute("SET time_zone = DEFAULT, net_write_timeout = DEFAULT");
+                execute("SET /*M! max_statement_time = @rondo_time_limit, */"
+                        + " /*!50708 max_execution_time = @rondo_time_limit, */"
+                        + " /*!80012 sort_buffer_size = DEFAULT, */ @rondo_time_limit = NULL");
             }
-        } catch (SQLException broken) {
+        } catch (SQLException | ConnectorRefusal broken) {
             // The server ends what a broken connection has left.
         }
     }
