@@ -122,7 +122,8 @@ final class JsonObjects {
             }
         }
         if (unknown != null) {
-            throw new BadValue("the sample from which the columns were found lacks it. Take a larger sample")
+            throw new BadValue(
+                            "the sample from which the columns were found lacks it. Take a larger sample, or read this file apart")
                     .in(unknown);
         }
         for (int field = 0; field < columns.length; field++) {

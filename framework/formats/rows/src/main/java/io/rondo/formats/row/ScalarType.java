@@ -89,6 +89,10 @@ public final class ScalarType implements ColumnType {
 
     private final boolean isKey;
     private final boolean strict;
+
+    /** Whether a {@link TargetForm} decides which texts lose nothing. */
+    private final boolean ofTarget;
+
     private final Origin origin;
     private final int precision;
     private final int scale;
@@ -106,10 +110,14 @@ public final class ScalarType implements ColumnType {
         this.declared = declared;
         this.javaClass = DataType.of(declared).type();
         this.kind = KINDS.getOrDefault(javaClass, Kind.FORMATTED);
-        this.pattern = column == null ? "" : column.pattern();
+        Optional<TargetForm> form = column == null ? Optional.empty() : TargetForm.of(column.pattern());
+        this.ofTarget = form.isPresent();
+        this.pattern = column == null || ofTarget ? "" : column.pattern();
         this.isKey = isKey;
         this.strict = column != null && column.strict();
-        TextParser checked = strict ? DeclaredForms.withoutCodes(javaClass, usual) : usual;
+        TextParser checked = ofTarget
+                ? form.get().parser(javaClass, usual)
+                : strict ? DeclaredForms.withoutCodes(javaClass, usual) : usual;
         TextParser patterned = pattern.isEmpty() ? checked : DeclaredForms.withPattern(javaClass, pattern, checked);
         this.parser = column == null || column.unit() == ChronoUnit.FOREVER
                 ? patterned
@@ -127,6 +135,7 @@ public final class ScalarType implements ColumnType {
         this.pattern = other.pattern;
         this.isKey = other.isKey;
         this.strict = other.strict;
+        this.ofTarget = other.ofTarget;
         this.origin = other.origin;
         this.parser = other.parser;
         this.typedParser = other.typedParser;
@@ -218,7 +227,7 @@ public final class ScalarType implements ColumnType {
         String bare = kind == Kind.STRING || javaClass == Character.class ? text : TextParsers.stripped(text);
         try {
             Object value = chosen.parse(bare, style);
-            UnfitText.require(!isLossless() || !Losses.changes(bare, style, value));
+            UnfitText.require(!isLossless() || ofTarget || !Losses.changes(bare, style, value));
             return value;
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException e) {
             if (meansNull(bare) && !(isLossless() && Losses.changes(text, style, null))) {

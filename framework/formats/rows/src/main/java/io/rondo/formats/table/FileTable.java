@@ -3,16 +3,15 @@ package io.rondo.formats.table;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.Text;
 import io.rondo.api.io.FileSlice;
-import io.rondo.api.io.InputFile;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.executed.io.SplitReader.Opener;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.WholeFiles;
 import io.rondo.formats.csv.CsvOptions;
 import io.rondo.formats.csv.GridOptions;
 import io.rondo.formats.file.Note;
-import io.rondo.formats.file.RowInput;
 import io.rondo.formats.preview.FileFormat;
 import io.rondo.formats.preview.Preview;
 import io.rondo.formats.preview.TableLayout;
@@ -55,11 +54,9 @@ public final class FileTable {
         if (files.isEmpty()) {
             throw new IllegalPlan("It is empty, and so has no columns.");
         }
-        Preview preview = Preview.of(
-                files,
-                file -> storages.apply(file.uri()).open(file),
-                new Preview.Request(
-                        path, format, settings.getOrDefault(GridOptions.SETTING, ""), 0, sample, sheet, true));
+        Opener opener = file -> storages.apply(file.uri()).open(file);
+        String options = settings.getOrDefault(GridOptions.SETTING, "");
+        Preview preview = Preview.of(files, opener, new Preview.Request(path, format, options, 0, sample, sheet, true));
         Preview.Findings found = preview.findings();
         String refusals = found.notes().stream()
                 .filter(note -> note.level() == Note.Level.REFUSAL)
@@ -77,24 +74,19 @@ public final class FileTable {
                     "Its files have different columns, and seem to be several tables. Name one of them, or write "
                             + path.replaceFirst("/+$", "") + "/* in quotes to read all as one.");
         }
+        var later = new LaterFiles(
+                found,
+                opener,
+                new Preview.Request(path, Optional.of(preview.format()), options, 0, sample, sheet, true));
+        for (FileSlice file : files.subList(found.files(), files.size())) {
+            later.add(file);
+        }
         // Even if the sample has all rows, the job may read files that it has not seen.
-        var schema = new Schema(found.columns().members(), found.guessed());
-        Table table = new Table(
+        return new Table(
                 nameOf(path),
-                Shapes.lossless(schema, type -> found.guessed() && type != String.class),
+                Shapes.lossless(later.schema(), type -> found.guessed() && type != String.class),
                 List.of(),
                 found.layout().words());
-        RowInput<Row> input = found.layout().input(table.schema().rowClass());
-        for (FileSlice file : files.subList(found.files(), files.size())) {
-            try (InputFile opened = storages.apply(file.uri()).open(file)) {
-                List<String> others = input.unreadColumns(opened, file);
-                if (!others.isEmpty()) {
-                    throw new IllegalPlan("The file " + file.uri() + " has the column " + others.get(0)
-                            + ", which the files of the sample lack. Take a larger sample, or read these files apart.");
-                }
-            }
-        }
-        return table;
     }
 
     /** The columns that the newest of a directory's files declares. Empty without files, or if their format declares none. */

@@ -20,9 +20,13 @@ import java.time.OffsetTime;
 import java.time.Period;
 import java.time.YearMonth;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -80,6 +84,62 @@ public final class Shapes {
                 schema.members(),
                 member -> new Member(member.name(), member.shape(), member.optional()),
                 scalar -> scalar));
+    }
+
+    /** The same for a sink that may add any of the columns, and any of their members, to its target. */
+    public static Schema allOptional(Schema schema) {
+        return schemaOf(mapped(
+                bare(schema.members()), member -> new Member(member.name(), member.shape(), true), scalar -> scalar));
+    }
+
+    /** For each of the members, the one of the others that readers and sinks match with it, if there is one. */
+    public static Map<String, Member> twins(List<Member> members, List<Member> others) {
+        RowType<?> names = RowType.untyped(members.stream()
+                .map(member -> new RowType.Field(member.name(), member.name(), null, true))
+                .toList());
+        Map<String, Member> twins = new HashMap<>();
+        for (Member other : others) {
+            int field = names.fieldOf(other.name());
+            if (field >= 0) {
+                String name = members.get(field).name();
+                twins.merge(name, other, (earlier, later) -> later.name().equals(name) ? later : earlier);
+            }
+        }
+        return twins;
+    }
+
+    /**
+     * The known members with their types, and then the others as optional ones, at all depths.
+     *
+     * @param readsBoth whether files with the others are read too, so that the known members that they lack become optional
+     */
+    public static List<Member> extended(List<Member> known, List<Member> others, boolean readsBoth) {
+        Map<String, Member> twins = twins(known, others);
+        List<Member> all = new ArrayList<>();
+        for (Member member : known) {
+            Member twin = twins.get(member.name());
+            all.add(new Member(
+                    member.name(),
+                    twin == null ? member.shape() : extended(member.shape(), twin.shape(), readsBoth),
+                    member.optional() || (readsBoth && twin == null),
+                    member.lossless()));
+        }
+        Set<Member> matched = new HashSet<>(twins.values());
+        others.stream()
+                .filter(other -> !matched.contains(other))
+                .forEach(other -> all.add(new Member(other.name(), other.shape(), true, !readsBoth)));
+        return all;
+    }
+
+    private static Shape extended(Shape known, Shape other, boolean readsBoth) {
+        if (known instanceof Shape.Struct one && other instanceof Shape.Struct two) {
+            return new Shape.Struct(extended(one.members(), two.members(), readsBoth));
+        } else if (known instanceof Shape.ListOf one && other instanceof Shape.ListOf two) {
+            return new Shape.ListOf(extended(one.element(), two.element(), readsBoth));
+        } else if (known instanceof Shape.MapOf one && other instanceof Shape.MapOf two) {
+            return new Shape.MapOf(one.key(), extended(one.value(), two.value(), readsBoth));
+        }
+        return known;
     }
 
     /** The same schema, in whose columns of these types readers refuse a value that would be changed. */

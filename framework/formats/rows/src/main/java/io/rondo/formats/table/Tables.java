@@ -6,6 +6,7 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The tables of a database's schema or of an Iceberg namespace. All names are text, not SQL. Only the methods that may throw
@@ -40,9 +41,30 @@ public interface Tables {
      */
     Sink<Object, Row> upsert(Table table, Optional<String> mark);
 
-    /** Replaces the table's rows. Its columns keep their types and constraints. */
-    default Sink<Object, Row> replaceRows(Table table) {
+    /** As {@link #replace}, but a column that stays keeps its constraints, and its type unless it is among the retyped. */
+    @Internal
+    default Sink<Object, Row> replaceKeepingTypes(Table table, Set<String> retyped) {
         return replace(table);
+    }
+
+    /** The types as which text must be read for a table. A column that takes any text as it is may be left out. */
+    @Internal
+    default Schema typesOf(String table) throws Exception {
+        return describe(List.of(table)).get(0).schema();
+    }
+
+    /**
+     * What a sink does to the columns of its table, as clauses.
+     *
+     * @param possible those that depend on the values, and that the sink tells when it makes them
+     */
+    @Internal
+    record Changes(List<String> certain, List<String> possible) {}
+
+    /** The changes by each of these sinks, which are this object's, and whose tables exist. It makes none of them. */
+    @Internal
+    default List<Changes> changesBy(List<Sink<Object, Row>> sinks) throws Exception {
+        return sinks.stream().map(sink -> new Changes(List.of(), List.of())).toList();
     }
 
     /** What a table is to a copy. */

@@ -72,7 +72,7 @@ public final class TextColumn {
         return switch (type.kind()) {
             case BYTE, SHORT, INT, LONG -> Route.WHOLE;
             case DOUBLE -> Route.DOUBLE;
-            case FLOAT -> Route.FLOAT;
+            case FLOAT -> type.isLossless() ? Route.CACHED : Route.FLOAT; // the quick way rounds
             case DECIMAL -> type.javaClass() == BigDecimal.class ? Route.DECIMAL : Route.CACHED;
             case DATE -> Route.DATE;
             case BYTES -> Route.NONE; // rows must not share an array

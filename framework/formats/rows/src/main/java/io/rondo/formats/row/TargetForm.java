@@ -1,0 +1,73 @@
+package io.rondo.formats.row;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * How a {@link Lossless} column is read whose type is a target's, and no guess. Such a column takes every spelling of a value,
+ * such as {@code yes} or {@code 1,500.00}, but nothing is rounded, and no word becomes null. A schema has the form in the place
+ * of a pattern. It serves Rondo's own modules, and is no part of the API.
+ *
+ * @param asInSql whether leading zeros, offsets and nanoseconds pass too, as they do in a database's sink
+ * @param infinite whether dates and timestamps may be {@code infinity} and {@code -infinity}
+ */
+public record TargetForm(boolean asInSql, boolean infinite) {
+    private static final String START = "<target";
+    private static final Pattern FRACTION_OR_GROUP = Pattern.compile("[+-]?\\d+,\\d{3}");
+    private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?infinity");
+    private static final Map<Class<?>, List<Object>> INFINITIES = Map.of(
+            LocalDate.class, List.of(LocalDate.MIN, LocalDate.MAX),
+            LocalDateTime.class, List.of(LocalDateTime.MIN, LocalDateTime.MAX),
+            Instant.class, List.of(Instant.MIN, Instant.MAX));
+
+    static Optional<TargetForm> of(String pattern) {
+        return pattern.startsWith(START)
+                ? Optional.of(new TargetForm(pattern.contains(" sql"), pattern.contains(" infinite")))
+                : Optional.empty();
+    }
+
+    public String pattern() {
+        return START + (asInSql ? " sql" : "") + (infinite ? " infinite" : "") + ">";
+    }
+
+    TextParser parser(Class<?> type, TextParser usual) {
+        TextParser plain =
+                !asInSql && Number.class.isAssignableFrom(type) ? DeclaredForms.withoutCodes(type, usual) : usual;
+        return (text, style) -> {
+            if (infinite
+                    && INFINITIES.containsKey(type)
+                    && INFINITY.matcher(text).matches()) {
+                return INFINITIES.get(type).get(text.startsWith("-") ? 0 : 1);
+            }
+            Object value = plain.parse(text, style);
+            UnfitText.require(!changes(text, style, value));
+            return value;
+        };
+    }
+
+    private boolean changes(String text, NumberStyle style, Object value) {
+        if (value instanceof Float single) {
+            return Float.isFinite(single) && rounds(new BigDecimal(NumberTexts.plain(text, style, false)), single);
+        } else if (value instanceof Double) {
+            return Losses.changes(text, style, value);
+        } else if (value instanceof Number
+                && style == NumberStyle.USUAL
+                && !(value instanceof BigDecimal)
+                && FRACTION_OR_GROUP.matcher(text).matches()) {
+            // The target's whole numbers may be no more than the first day's guess.
+            throw UnfitText.ambiguous("The comma may be a decimal mark");
+        }
+        return !asInSql
+                && (value instanceof LocalDateTime ? Losses.changes(text, style, value) : Losses.hasNanos(value));
+    }
+
+    private static boolean rounds(BigDecimal written, float value) {
+        return new BigDecimal(Float.toString(value)).compareTo(written) != 0 && Losses.rounds(written, value);
+    }
+}
