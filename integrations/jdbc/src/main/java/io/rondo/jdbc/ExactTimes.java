@@ -1,6 +1,10 @@
 package io.rondo.jdbc;
 
 import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.table.Schema;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +17,8 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,7 +35,28 @@ final class ExactTimes {
     private static final Pattern ZONE =
             Pattern.compile("(?i):\\d\\d(\\.\\d+)?\\s*([AP]M\\s*)?([+-]\\d|(?![AP]M|BC|AD)[a-z])");
 
+    private static final Set<String> WITH_DATE = Set.of("date", "timestamp", "datetime");
+
+    /** The start of a date whose order a server takes from its settings. */
+    private static final Pattern OPEN_ORDER = Pattern.compile("\\s*\\d\\d?[-/. ]+\\d\\d?[-/. ]+\\d");
+
     private ExactTimes() {}
+
+    /** An encoder that parses such a date itself, or refuses it. The author of a record may know the server's settings. */
+    static UnaryOperator<Object> withoutGuess(SqlType column, ColumnType component, UnaryOperator<Object> encoder) {
+        if (!WITH_DATE.contains(column.kind())
+                || !(component instanceof ScalarType scalar)
+                || scalar.isOfRecord()
+                || scalar.javaClass() != String.class) {
+            return encoder;
+        }
+        ScalarType parser = RowType.of(
+                        Schema.EMPTY.with("time", LocalDateTime.class).rowClass())
+                .scalars("a date")
+                .get(0);
+        return value -> encoder.apply(
+                value instanceof String text && OPEN_ORDER.matcher(text).lookingAt() ? parser.parse(text) : value);
+    }
 
     /** The time in UTC of a date, a timestamp, or the ISO text of a timestamp; null for any other value. */
     static LocalDateTime utc(Object value, SqlType column) {

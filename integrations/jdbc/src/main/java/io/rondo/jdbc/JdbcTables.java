@@ -5,6 +5,7 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Row;
+import io.rondo.formats.table.Schema;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import java.lang.ref.Reference;
@@ -14,6 +15,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -204,8 +206,18 @@ record JdbcTables(Jdbc jdbc, Database database, Optional<String> schema) impleme
     }
 
     @Override
-    public Sink<Object, Row> replaceRows(Table table) {
-        return sink(table, WriteMode.replaceAll());
+    public Sink<Object, Row> replaceKeepingTypes(Table table, Set<String> retyped) {
+        return sink(table, creating(table, WriteMode.replaceAll()).mirroring().keepingTypesBut(retyped));
+    }
+
+    @Override
+    public Schema typesOf(String table) throws Exception {
+        return new TargetColumns(database).typesOf(sql(table));
+    }
+
+    @Override
+    public List<Changes> changesBy(List<Sink<Object, Row>> sinks) throws Exception {
+        return new TargetColumns(database).changesBy(sinks);
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.rondo.jdbc;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.executed.connector.Connectors;
 import io.rondo.formats.row.RowType;
+import io.rondo.formats.table.Tables;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,6 +28,8 @@ final class Migration {
 
     private final Server server;
     private final String table;
+    private final WriteMode mode;
+    private final Map<String, SqlType> present;
     private final List<String> kept = new ArrayList<>();
     private final List<String> dropped;
 
@@ -39,10 +43,11 @@ final class Migration {
      * @param row its components with a default need no column
      * @param key the places of the primary key's components
      */
-    Migration(Server server, String table, RowType<?> row, List<Integer> key) throws SQLException {
+    Migration(Server server, String table, RowType<?> row, List<Integer> key, WriteMode mode) throws SQLException {
+        this.mode = mode;
         this.server = server;
         this.table = table;
-        Map<String, SqlType> present = server.columns(table);
+        this.present = server.columns(table);
         this.dropped = new ArrayList<>(present.keySet());
         for (int i = 0; i < row.fields().size(); i++) {
             int place = i;
@@ -55,7 +60,11 @@ final class Migration {
                             .findFirst();
             if (column.isPresent()) {
                 dropped.remove(column.get());
-                compare(column.get(), present.get(column.get()), declared);
+                if (mode.widens(field.name())) {
+                    compare(column.get(), present.get(column.get()), declared);
+                } else {
+                    kept.add(column.get());
+                }
             } else if (!row.hasDefault(i)) {
                 added.put(field.name(), declared);
             }
@@ -160,15 +169,50 @@ final class Migration {
         }
     }
 
-    /** @param staged the job's rows as an item of FROM */
+    Tables.Changes changes() throws SQLException {
+        List<String> certain = new ArrayList<>();
+        List<String> possible = new ArrayList<>();
+        added.forEach((column, type) -> certain.add("it adds " + column + " " + type));
+        if (mode.mirrors()) {
+            widened.forEach((column, type) -> certain.add(retyping(column, type)));
+            dropped.forEach(column -> certain.add("it drops " + column));
+            limited.keySet().forEach(column -> possible.add("it widens " + column + " beyond " + present.get(column)));
+            if (!mode.keepsTypes()) {
+                server.requiredColumns(table).stream()
+                        .filter(column -> !dropped.contains(column))
+                        .forEach(column -> possible.add(relaxing(column)));
+            }
+        }
+        return new Tables.Changes(certain, possible);
+    }
+
+    private String retyping(String column, String type) {
+        return "it turns " + column + " from " + present.get(column) + " into " + type;
+    }
+
+    private static String relaxing(String column) {
+        return "it allows nulls in " + column;
+    }
+
+    private void tell(String change) {
+        Connectors.notice("For its values, the job changes the table " + table + ": " + change + ".");
+    }
+
+    /**
+     * Tells the user of the changes that only the values show.
+     *
+     * @param staged the job's rows as an item of FROM
+     */
     List<String> statements(String staged) throws SQLException {
         List<String> statements = new ArrayList<>();
         added.forEach((column, type) -> statements.add(server.addition(table, column, type)));
         Set<String> relaxed = new HashSet<>();
         for (String column : server.requiredColumns(table)) {
             if (dropped.contains(column)
-                    || !server.rows("SELECT 1 FROM " + staged + " WHERE " + server.quoted(column) + " IS NULL LIMIT 1")
-                            .isEmpty()) {
+                    || (!mode.keepsTypes()
+                            && !server.rows("SELECT 1 FROM " + staged + " WHERE " + server.quoted(column)
+                                            + " IS NULL LIMIT 1")
+                                    .isEmpty())) {
                 relaxed.add(column);
             }
         }
@@ -181,6 +225,12 @@ final class Migration {
         Set<String> altered = new TreeSet<>(relaxed);
         altered.addAll(types.keySet());
         for (String column : altered) {
+            if (limited.containsKey(column) && types.containsKey(column)) {
+                tell(retyping(column, types.get(column)));
+            }
+            if (relaxed.contains(column) && !dropped.contains(column)) {
+                tell(relaxing(column));
+            }
             statements.add(
                     server.alteration(table, column, Optional.ofNullable(types.get(column)), relaxed.contains(column)));
         }

@@ -10,7 +10,9 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /**
  * SQLite keeps any value in any column. So a column has its declared type only if all its values fit that, and otherwise
@@ -34,6 +36,8 @@ final class SqliteShapes {
     private static final String HAS_DAY =
             "substr(%1$s, 1, 10) = date(substr(%1$s, 1, 10), '+0 days') AND typeof(%1$s) = 'text'";
 
+    private static final int FIRST_ROWS = 1000;
+
     private SqliteShapes() {}
 
     static Schema of(Relation table) throws SQLException {
@@ -54,6 +58,29 @@ final class SqliteShapes {
             SourceColumn column = columns.get(i);
             members.add(new Shape.Member(
                     column.name(), (asDeclared.get(i) ? candidates.get(i) : byValues(table, column)).shape()));
+        }
+        return Shapes.schemaOf(members);
+    }
+
+    /** The columns that declare a type, and whose first rows observe it. The others are in use for values of any type. */
+    static Schema observed(Relation table) throws SQLException {
+        Relation head = new Relation(table.session(), "(SELECT * FROM " + table.sql() + " LIMIT " + FIRST_ROWS + ")");
+        Map<String, SqlType> types = Clause.of("PRAGMA table_xinfo(" + table.sql() + ")")
+                .query(
+                        table.session(),
+                        row -> Map.entry(row.getString("name"), SqlType.of(row.getString("type"), false)))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        List<Shape.Member> members = new ArrayList<>();
+        for (SourceColumn column : table.columns()) {
+            SqlType type = types.get(column.name());
+            Candidate candidate = declared(type);
+            if ((candidate.shape().type() != String.class || type.name().matches(".*(char|clob|text).*"))
+                    && ask(head, List.of(allFit(column, candidate))).get(0)) {
+                boolean exact = type.kind().matches("decimal|numeric"); // it holds every long, which a double does not
+                members.add(new Shape.Member(
+                        column.name(), exact ? new Shape.Scalar(BigDecimal.class) : candidate.shape()));
+            }
         }
         return Shapes.schemaOf(members);
     }

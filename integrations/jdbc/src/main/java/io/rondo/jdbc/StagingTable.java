@@ -108,7 +108,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
 
     /** The target must exist. Throws {@link IllegalPlan} if it is a mirror with another key. */
     Migration migration(Server server) throws SQLException {
-        Migration migration = new Migration(server, table, written(), fields(type, mode.primaryKey()));
+        Migration migration = new Migration(server, table, written(), fields(type, mode.primaryKey()), mode);
         if (mode.mirrors()) {
             migration.requireSameKey(fields(type, mode.key()).stream()
                     .map(field -> type.fields().get(field).name())
@@ -177,7 +177,7 @@ record StagingTable(String name, String table, RowType<?> type, WriteMode mode) 
         if (!server.exists(table)) {
             return List.of();
         }
-        List<String> relaxed = mode.mirrors() ? server.requiredColumns(table) : List.of();
+        List<String> relaxed = mode.mirrors() && !mode.keepsTypes() ? server.requiredColumns(table) : List.of();
         List<String> sums = quoted(columns, mode.added());
         return server.refusingNull(table).stream()
                 .filter(column -> !relaxed.contains(column))

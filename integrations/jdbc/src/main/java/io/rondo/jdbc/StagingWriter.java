@@ -74,7 +74,7 @@ final class StagingWriter<R> implements SinkWriter<Object, R>, RefusingSink.Judg
                     column.type(),
                     key.contains(column.field()),
                     required.contains(column.quoted()),
-                    server.encoder(column.type(), field.type())));
+                    ExactTimes.withoutGuess(column.type(), field.type(), server.encoder(column.type(), field.type()))));
         }
         return new Layout(columns, server.newBatch(staging.name(), staged));
     }

@@ -180,7 +180,7 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
     }
 
     /** A digest keeps the name within PostgreSQL's 63 bytes. */
-    private StagingTable staging(String job) {
+    StagingTable staging(String job) {
         UUID digest = UUID.nameUUIDFromBytes((job + " " + name()).getBytes(StandardCharsets.UTF_8));
         return new StagingTable("rondo_" + digest.toString().replace("-", ""), table, type, mode);
     }

@@ -23,6 +23,7 @@ public final class WriteMode {
         CREATES_TABLE,
         ADDS_COLUMNS,
         MIRRORS,
+        KEEPS_TYPES,
         ALLOWS_SKIPPED_ROWS
     }
 
@@ -47,7 +48,16 @@ public final class WriteMode {
     /** That of a table that is created; empty for an upsert's key, or for none. */
     private final List<String> primaryKey;
 
+    /** The components whose columns a mirror widens although it {@link #keepsTypes}. */
+    private final Set<String> retyped;
+
     private WriteMode(String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey) {
+        this(replaced, upsert, options, primaryKey, Set.of());
+    }
+
+    private WriteMode(
+            String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey, Set<String> retyped) {
+        this.retyped = retyped;
         this.replaced = replaced;
         this.upsert = upsert;
         this.options = options;
@@ -185,7 +195,7 @@ public final class WriteMode {
     private WriteMode with(Option option) {
         Set<Option> all = EnumSet.of(option);
         all.addAll(options);
-        return new WriteMode(replaced, upsert, all, primaryKey);
+        return new WriteMode(replaced, upsert, all, primaryKey, retyped);
     }
 
     boolean allowsSkippedRows() {
@@ -218,6 +228,19 @@ public final class WriteMode {
 
     boolean mirrors() {
         return options.contains(Option.MIRRORS);
+    }
+
+    /** The same mirror, which allows no further nulls, and widens only these columns. */
+    WriteMode keepingTypesBut(Set<String> columns) {
+        return new WriteMode(replaced, upsert, options, primaryKey, Set.copyOf(columns)).with(Option.KEEPS_TYPES);
+    }
+
+    boolean keepsTypes() {
+        return options.contains(Option.KEEPS_TYPES);
+    }
+
+    boolean widens(String column) {
+        return !keepsTypes() || retyped.contains(column);
     }
 
     boolean addsColumns() {
