@@ -31,6 +31,10 @@ public final class IcebergSink<R> implements JointSink<Object, R>, TrackedSink.F
         this.target = target;
     }
 
+    TableTarget target() {
+        return target;
+    }
+
     /**
      * The same sink, which creates the table and its namespace if they are missing. That happens before the first task,
      * so a job that fails leaves an empty table.

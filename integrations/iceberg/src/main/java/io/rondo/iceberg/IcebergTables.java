@@ -13,6 +13,8 @@ import io.rondo.formats.table.Tables;
 import io.rondo.iceberg.catalog.CatalogAddress;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.TableAddress;
+import io.rondo.iceberg.write.SchemaChanges;
+import io.rondo.iceberg.write.TableTarget;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -21,6 +23,7 @@ import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.iceberg.catalog.Namespace;
@@ -156,9 +159,26 @@ record IcebergTables(CatalogAddress catalog, List<String> namespace) implements 
         return named(table).overwrite(table.schema().rowClass()).mirroring();
     }
 
+    /** The caller gives each column that is to stay the table's own type. */
     @Override
-    public Sink<Object, Row> replaceRows(Table table) {
-        return named(table).overwrite(table.schema().rowClass());
+    public Sink<Object, Row> replaceKeepingTypes(Table table, Set<String> retyped) {
+        return new IcebergSink<>(named(table)
+                .overwrite(table.schema().rowClass())
+                .mirroring()
+                .target()
+                .keepingRequired());
+    }
+
+    @Override
+    public List<Changes> changesBy(List<Sink<Object, Row>> sinks) throws Exception {
+        try (OpenCatalog open = OpenCatalog.toRead(catalog)) {
+            List<Changes> all = new ArrayList<>();
+            for (Sink<Object, Row> sink : sinks) {
+                TableTarget target = ((IcebergSink<?>) sink).target();
+                all.add(new Changes(SchemaChanges.of(target, open.load(target.address())), List.of()));
+            }
+            return all;
+        }
     }
 
     @Override

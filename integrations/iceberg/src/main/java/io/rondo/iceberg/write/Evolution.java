@@ -29,12 +29,19 @@ final class Evolution {
 
     private final RowType<?> row;
     private final Schema schema;
+    private final boolean relaxes;
 
     /** By component; null if it has none. */
     private final List<NestedField> columns = new ArrayList<>();
 
     /** @param row its components with a default need no column */
     Evolution(RowType<?> row, Schema schema) {
+        this(row, schema, true);
+    }
+
+    /** @param relaxes whether a column becomes optional if its component may be null */
+    Evolution(RowType<?> row, Schema schema, boolean relaxes) {
+        this.relaxes = relaxes;
         this.row = row;
         this.schema = schema;
         for (int i = 0; i < row.fields().size(); i++) {
@@ -112,6 +119,7 @@ final class Evolution {
     private void widen(UpdateSchema update, ColumnType from, NestedField column, boolean inKey) {
         String path = schema.findColumnName(column.fieldId());
         if (column.isRequired()
+                && relaxes
                 && from.nullable()
                 && !inKey
                 && !schema.identifierFieldIds().contains(column.fieldId())) {

@@ -63,7 +63,9 @@ public record TableTarget(
     public enum Columns {
         KEPT,
         ADDED,
-        MIRRORED
+        MIRRORED,
+        /** As {@link #MIRRORED}, but a required column stays so. */
+        MIRRORED_KEEPING_REQUIRED
     }
 
     /** @param partitioning its terms */
@@ -105,9 +107,14 @@ public record TableTarget(
                 Columns.MIRRORED);
     }
 
+    /** The same mirror, which makes no column optional that it writes. */
+    public TableTarget keepingRequired() {
+        return new TableTarget(address, row, mode, creation, upsert, branch, Columns.MIRRORED_KEEPING_REQUIRED);
+    }
+
     @Override
     public boolean mirrors() {
-        return columns == Columns.MIRRORED;
+        return columns == Columns.MIRRORED || columns == Columns.MIRRORED_KEEPING_REQUIRED;
     }
 
     boolean addsColumns() {
@@ -118,7 +125,7 @@ public record TableTarget(
     void addColumns(Table table) {
         UpdateSchema update = table.updateSchema();
         if (mirrors()) {
-            Evolution evolution = new Evolution(written(), table.schema());
+            Evolution evolution = new Evolution(written(), table.schema(), columns == Columns.MIRRORED);
             List<Integer> key = upsert.map(Upsert::key).orElse(List.of());
             Optional.ofNullable(branch.head(table))
                     .ifPresent(head -> evolution.requireKeyIn(new OldValues(table, head), key));
