@@ -5,7 +5,9 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
 import io.rondo.cli.copy.Copy;
+import io.rondo.cli.copy.CopyAdvice;
 import io.rondo.cli.copy.CopyArguments;
+import io.rondo.cli.copy.ExistingTargets;
 import io.rondo.cli.copy.PackedTransfers;
 import io.rondo.cli.copy.Survey;
 import io.rondo.cli.copy.Transfer;
@@ -96,6 +98,11 @@ public final class CopyCommand extends Command {
     }
 
     @Override
+    protected String reworded(String refusal) {
+        return CopyAdvice.reworded(refusal);
+    }
+
+    @Override
     protected ExitCode run(CommandLine line) throws IOException, InterruptedException {
         CopyArguments given = CopyOptions.parse(line);
         boolean spark = SubmitCommand.onSpark(line);
@@ -134,6 +141,9 @@ public final class CopyCommand extends Command {
                 Survey.Result found = settings.has(SettingKey.RUN_ID) && !line.hasOption("dry-run")
                         ? surveyForRetry(given, engine, ofSurvey)
                         : survey(given, engine);
+                if (!ofSurvey.containsKey(JobPlan.TAKEN)) { // such a job changes nothing
+                    tellChanges(given, found, engine, line.hasOption("dry-run") || onCluster);
+                }
                 List<Transfer> transfers = found.transfers();
                 ofSurvey.putAll(found.settings(given));
                 var report = new CopyReport(found.isIdle() ? List.of() : transfers);
@@ -202,6 +212,13 @@ public final class CopyCommand extends Command {
         }
     }
 
+    private static void tellChanges(CopyArguments given, Survey.Result found, Engine engine, boolean withPossible) {
+        JobStorages.Use files = JobStorages.use(engine::storage);
+        try (files) {
+            ExistingTargets.tellChanges(given, found, withPossible);
+        }
+    }
+
     /** A real run leaves this to its job, which may find that a dead run of the same command has written them. */
     private static void requireFreePaths(CopyArguments given, List<Transfer> transfers, Engine engine)
             throws IOException {
@@ -226,7 +243,7 @@ public final class CopyCommand extends Command {
             engine.warnOfOutputsThatEndHere();
         } catch (JobFailed e) {
             exit = JobReport.exitCode(engine.endOf(e));
-            System.err.println(CopyReport.of(e));
+            System.err.println(CopyReport.of(e, CopyOptions.parse(line)));
         }
         ReportingEngine.Ended end = engine.lastEnded();
         if (line.hasOption("json")) {

@@ -3,6 +3,8 @@ package io.rondo.cli;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
 import io.rondo.cli.copy.Copy;
+import io.rondo.cli.copy.CopyAdvice;
+import io.rondo.cli.copy.CopyArguments;
 import io.rondo.cli.copy.Transfer;
 import io.rondo.client.JobFailed;
 import io.rondo.client.engine.IdleRuns;
@@ -14,7 +16,6 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** What {@code bin/copy} prints. */
@@ -22,16 +23,9 @@ record CopyReport(List<Transfer> transfers) {
     /** The codes with which readers and writers refuse a value. */
     private static final Set<String> OF_VALUES = Set.of("file-corrupt", "not-serialisable", "connector-refused");
 
-    /** What a failure says of a program that the user has not written. */
-    private static final Pattern OF_PROGRAM =
-            Pattern.compile(" \\(Row_\\w+\\)|A record that was emitted cannot be written: .*?Exception: ");
-
-    static String of(JobFailed failure) {
-        String message = OF_PROGRAM.matcher(failure.getMessage()).replaceAll("");
-        return OF_VALUES.contains(failure.code())
-                ? message
-                        + "\nIf a value does not fit its column's type, choose another as with --type COLUMN=String, or give a pattern as with --type COLUMN=LocalDate:d/M/yyyy. For files, --sample N guesses from more rows."
-                : message;
+    static String of(JobFailed failure, CopyArguments given) {
+        return CopyAdvice.reworded(failure.getMessage())
+                + (OF_VALUES.contains(failure.code()) ? "\n" + CopyAdvice.forValues(given) : "");
     }
 
     Printout ofDryRun() {
@@ -60,14 +54,18 @@ record CopyReport(List<Transfer> transfers) {
     }
 
     JsonObject json(ReportingEngine.Ended end) {
-        return JobJson.document(end.status(), end.outputs())
-                .with(
-                        "tables",
-                        IntStream.range(0, transfers.size())
-                                .mapToObj(i -> json(transfers.get(i))
-                                        .with("rows", count(end.status(), Copy.COPIED, i))
-                                        .with("deleted", count(end.status(), Copy.DELETED, i)))
-                                .toList());
+        JsonObject document = JobJson.document(end.status(), end.outputs());
+        var failure = end.status().failure();
+        if (failure != null) {
+            document.with("failure", JobJson.failure(failure).with("message", CopyAdvice.reworded(failure.message())));
+        }
+        return document.with(
+                "tables",
+                IntStream.range(0, transfers.size())
+                        .mapToObj(i -> json(transfers.get(i))
+                                .with("rows", count(end.status(), Copy.COPIED, i))
+                                .with("deleted", count(end.status(), Copy.DELETED, i)))
+                        .toList());
     }
 
     String text(JobStatus status) {

@@ -118,7 +118,7 @@ final class JobJson {
                 .with("done", stage.done());
     }
 
-    private static JsonObject failure(Failure failure) {
+    static JsonObject failure(Failure failure) {
         return new JsonObject()
                 .with("kind", failure.kind())
                 .with("code", failure.code())

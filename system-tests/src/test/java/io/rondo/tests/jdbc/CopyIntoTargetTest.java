@@ -4,17 +4,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.cli.copy.Copy;
+import io.rondo.cli.copy.CopyArguments;
+import io.rondo.cli.copy.PackedTransfers;
+import io.rondo.cli.copy.Survey;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.tests.commands.Commands;
 import io.rondo.tests.jdbc.Databases.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A target that exists gives {@code bin/copy} its types, and a copy names what it does not carry. */
@@ -101,12 +113,189 @@ class CopyIntoTargetTest extends ReadDatabases {
         load(2, "id,price,old\n1,2.5,a\n", into);
         String wider = into + " --type price=BigDecimal(22,2)";
         load(0, "id,price,fresh\n1,2.5,a\n", wider + " --dry-run");
-        assertSaid("it makes room for BigDecimal(22,2) in price; it adds fresh String; it drops old.");
+        assertSaid("it adds fresh text; it turns price from bigint into numeric(22, 2); it drops old.");
         load(0, "id,price,fresh\n1,2.5,a\n", wider);
         load(2, "id,price,fresh\n1,N/A,a\n", into);
         load(0, "id,price,fresh\n1,N/A,a\n", into + " --type price=String");
-        assertSaid("it makes room for String in price.");
+        assertSaid("it turns price from numeric(22,2) into text.");
         assertEquals(List.of("bigint", "text", "text"), columnsOf("prices"));
+    }
+
+    @Test
+    void aNewColumnLeavesTheOthersAsTheyAre() throws Exception {
+        sql(
+                Kind.POSTGRES,
+                "CREATE TABLE parts (part_no int, code varchar(2) NOT NULL, weight real, sold boolean, old int NOT NULL)");
+        load(
+                0,
+                "Part No,code,weight,sold,fresh\n1,a,0.1,no,x\n2,long,,,x\n3,,,,x\n4,a,0.123456789,,x\n5,a,,N/A,x\n",
+                databases.url(Kind.POSTGRES) + " --as parts --overwrite --rejects @bad --max-rejects 4");
+        assertSaid("parts: it adds fresh text; it drops old.");
+        assertEquals(List.of("integer", "character varying(2)!", "real", "boolean", "text"), columnsOf("parts"));
+        assertEquals(List.of("(1,a,0.1,f,x)"), postgres("SELECT parts FROM parts"));
+load(0, "part_no,code,more\n6,long,1\n7,b,2\n", databases.url(Kind.POSTGRES) + " --as parts --append --rejects @worse");
+assertSaid("parts: it adds more bigint.");
+assertEquals(List.of("(7,b,,,,2)"), postgres("SELECT parts FROM parts WHERE part_no > 1"));
+    }
+
+    @Test
+    void theChangesByADatabaseArePrintedToo() throws Exception {
+        sql(Kind.POSTGRES, "CREATE TABLE tags (id int, tag varchar(2) NOT NULL)");
+        sql(Kind.SQLITE, "CREATE TABLE tags (id int, tag text); INSERT INTO tags VALUES (1, 'a')");
+        String command = databases.url(Kind.SQLITE) + " " + databases.url(Kind.POSTGRES) + " --tables tags";
+        copy(0, command);
+        sql(Kind.SQLITE, "INSERT INTO tags VALUES (2, 'long'), (3, NULL)");
+        copy(0, command + " --overwrite --dry-run");
+        assertSaid("it turns id from integer into bigint.");
+        assertSaid("it widens tag beyond character varying(2); it allows nulls in tag.");
+        assertEquals(List.of("integer", "character varying(2)!"), columnsOf("tags"));
+        copy(0, command + " --overwrite");
+        assertSaid("it turns tag from character varying(2) into varchar(255).");
+        assertSaid("it allows nulls in tag.");
+    }
+
+    @Test
+    void everySpellingOfAValueIsAppended() throws Exception {
+        sql(Kind.POSTGRES, "CREATE TABLE terms (day date, local timestamp, at timestamptz, n bigint, fee money)");
+        String into = databases.url(Kind.POSTGRES) + " --as terms --append";
+        load(
+                0,
+                "day,local,at,n,fee\ninfinity,infinity,-infinity,\"1,500.00\",$1.50\n2024-01-31,2024-01-31T10:00+02:00,,2,\n",
+                into);
+        load(1, "day,n\n01/04/2024,3\n", into + " --type *=String");
+        load(0, "day,n\n01.04.2024,3\n", into + " --type *=String");
+        load(2, "day,n\n2024-01-01,\"1,234\"\n", into);
+        load(0, "day,n\n2024-01-01,\"1,234\"\n", into + " -D rondo.csv=decimal=point");
+        assertEquals(
+                List.of(
+                        "2024-01-31 2024-01-31 08:00:00 2",
+                        "2024-04-01 3",
+                        "2024-01-01 1234",
+                        "infinity infinity -infinity 1500 1.50"),
+                postgres("SELECT concat_ws(' ', day, local, at, n, fee::numeric) FROM terms ORDER BY n"));
+    }
+
+    @Test
+    void sqliteGivesTheTypesThatItsRowsObserve() throws Exception {
+        sql(
+                Kind.SQLITE,
+                "CREATE TABLE loose (code text, day date, other date, bare); INSERT INTO loose (other) VALUES ('soon')");
+        String into = databases.url(Kind.SQLITE) + " --as loose --append";
+        load(2, "code,day,other,bare\n1.50,01/04/2024,later,7\n", into);
+        load(0, "code,day,other,bare\n1.50,31/03/2024,later,7\n", into);
+        assertEquals(
+                List.of("1.50 2024-03-31 later"),
+                databases.client(Kind.SQLITE, "SELECT code || ' ' || day || ' ' || other FROM loose WHERE bare = 7;"));
+    }
+
+    private List<String> rowsOf(String source) throws Exception {
+        copy(0, source + " @rows.jsonl --overwrite");
+        List<String> rows = new ArrayList<>();
+        for (String line : Files.readAllLines(directory.resolve("rows.jsonl"))) {
+            Map<?, ?> values = new ObjectMapper().readValue(line, TreeMap.class);
+            values.values().removeIf(Objects::isNull);
+            rows.add(values.toString());
+        }
+        return rows.stream().sorted().toList();
+    }
+
+    /** The sample ends in the first file, as it does in an inbox that keeps its old files. */
+    @ParameterizedTest
+    @CsvSource({
+        "@NAME, @NAME", "@NAME --format avro, @NAME",
+        "jdbc:sqlite:@a.db --as NAME, jdbc:sqlite:@a.db --tables NAME",
+        "iceberg:jdbc:sqlite:@a.db --warehouse @lake --to-schema s --as NAME, iceberg:jdbc:sqlite:@a.db --from-schema s --tables NAME"
+    })
+    void anInboxGainsAColumnAndOutgrowsAGuess(String target, String source) throws Exception {
+        Path inbox = Files.createDirectory(directory.resolve("in"));
+        String narrow = "@in --incremental @position --sample 1 " + target.replace("NAME", "narrow");
+        Files.writeString(inbox.resolve("1.csv"), "id,n,old\n1,1,a\n2,2,b\n");
+        copy(0, narrow);
+        Files.writeString(inbox.resolve("2.csv"), "id,n,tip\n3,,0.5\n");
+        copy(0, narrow + " --fail-on-warning");
+        assertSaid("it adds tip ");
+        Files.writeString(inbox.resolve("3.csv"), "id,n\n4,2.5\n");
+        copy(2, narrow);
+        copy(0, source.replace("NAME", "narrow") + " " + target.replace("NAME", "wide") + " --type n=Double");
+        copy(0, narrow.replace("narrow", "wide"));
+        assertEquals(
+                List.of("{id=1, n=1.0, old=a}", "{id=2, n=2.0, old=b}", "{id=3, tip=0.5}", "{id=4, n=2.5}"),
+                rowsOf(source.replace("NAME", "wide")));
+    }
+
+    @Test
+    void nestedValuesTakeTheTypesOfTheTarget() throws Exception {
+        for (String row : List.of("{'a':{'x':0.5,'y':1},'b':[1],'c':null}", "{'a':{'x':2},'b':null,'c':{'d':1.50}}")) {
+            Files.writeString(directory.resolve("in.jsonl"), (row.replace('\'', '"') + "\n").repeat(2));
+            copy(0, "@in.jsonl @out --append");
+        }
+        assertEquals(
+                List.of("{a={x=0.5, y=1}, b=[1]}", "{a={x=2.0, y=null}, c={\"d\":1.50}}"),
+                rowsOf("@out").stream().distinct().toList());
+    }
+
+    @Test
+    void aNestedMemberAfterTheHundredthFileIsKept() throws Exception {
+        Path inbox = Files.createDirectory(directory.resolve("in"));
+        Files.writeString(directory.resolve("a.jsonl"), "{\"id\":1,\"addr\":{\"town\":\"a\"}}\n");
+        Files.writeString(directory.resolve("z.jsonl"), "{\"id\":2,\"addr\":{\"town\":\"z\",\"zip\":7}}\n");
+        copy(0, "@a.jsonl @in/a.parquet");
+        copy(0, "@z.jsonl @in/z.parquet");
+        for (int i = 0; i < 100; i++) {
+            Files.copy(inbox.resolve("a.parquet"), inbox.resolve(i + ".parquet"));
+        }
+        assertEquals("{addr={town=z, zip=7}, id=2}", rowsOf("@in").get(101));
+    }
+
+    @Test
+    void adviceNamesNoJava() throws Exception {
+        String lake = "iceberg:jdbc:sqlite:@lake.db --warehouse @lake --to-schema s";
+        for (String into : List.of("@out", "@text --format csv", lake)) {
+            load(0, "id,n\n1,2\n", into + " --append");
+            assertNoJava(load(2, "id,n,more\n1,2.5,a\n", into + " --append --type n=Double"));
+            assertNoJava(load(2, "other,table\n1,2\n", into + " --append"));
+        }
+        assertNoJava(load(2, "id,n\n1,2\n", "@one.csv --append"));
+        assertNoJava(load(2, "id,n\n" + "1,2\n".repeat(30) + "1,2,3\n1,2\n", "@long"));
+    }
+
+    private static void assertNoJava(JsonNode refusal) {
+        String message = refusal.at("/failure/message").asText();
+        assertTrue(message.matches("(?s)(?!.*(\\(\\)|@[A-Z]|Row_|CsvOptions|component)).+"), message);
+    }
+
+    @Test
+    void aCommitDoesNotChangeTheArgumentsOfItsJob() throws Exception {
+        List<List<String>> targets = new ArrayList<>(List.of(
+                List.of(directory + "/out"),
+                List.of(
+                        "iceberg:jdbc:sqlite:" + directory + "/lake.db",
+                        "--warehouse=" + directory + "/lake",
+                        "--to-schema=s")));
+        for (Kind kind : Kind.values()) {
+            targets.add(List.of(databases.url(kind), "--as=steady"));
+        }
+        for (List<String> target : targets) {
+            List<String> options = new ArrayList<>(target.subList(1, target.size()));
+            options.add("--append=");
+            var given = new CopyArguments(directory + "/in.csv", target.get(0), options);
+            for (String csv : List.of(
+                    "id,x,old\n1,0.5,a\n",
+                    "ID,x,exact,flag,day,at,clock,none\n2,3,12345678901234567.891,true,31/03/2024,2024-01-31T10:00:00Z,10:00:01,\n")) {
+                Files.writeString(directory.resolve("in.csv"), csv);
+                List<String> before = argumentsOf(given);
+                copy(0, "@in.csv " + String.join(" ", target) + " --append");
+                assertEquals(before, argumentsOf(given));
+            }
+        }
+    }
+
+    private static List<String> argumentsOf(CopyArguments given) {
+        JobStorages.Use files = JobStorages.use(uri -> new LocalStorage());
+        try (files) {
+            return Copy.arguments(
+                    given, new PackedTransfers(Survey.of(given, Map.of()).transfers()));
+        }
     }
 
     @Test

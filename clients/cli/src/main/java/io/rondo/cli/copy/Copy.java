@@ -7,8 +7,11 @@ import io.rondo.api.Input;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.io.Origin;
+import io.rondo.api.io.Sink;
 import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Rows;
+import io.rondo.formats.table.Schema;
+import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import java.util.ArrayList;
@@ -41,26 +44,42 @@ public final class Copy implements Program {
         }
     }
 
+    /** An append may add any column. Which ones the target lacks must not show in the job, since its own commit changes that. */
+    private static Schema written(Transfer transfer) {
+        Schema read = transfer.table().schema();
+        return transfer.action().appends() ? Shapes.allOptional(read) : read;
+    }
+
+    /** The sink for the rows of a transfer, without those that delete a key. */
+    static Sink<Object, Row> sink(CopyArguments given, Tables target, Transfer transfer) {
+        Table copy = transfer.table().withName(transfer.target()).withSchema(written(transfer));
+        // The types of SQLite's columns are found from their values, and have no width.
+        boolean keepsTypes = Shapes.isGuessed(copy.schema())
+                || (transfer.action() == Transfer.Action.CREATE && given.from().startsWith("jdbc:sqlite:"));
+        return switch (transfer.action()) {
+            case APPEND, APPEND_NEW -> target.append(copy);
+            case CREATE, REPLACE ->
+                keepsTypes
+                        ? target.replaceKeepingTypes(copy, new SourceTables(given).declared(transfer.table()))
+                        : target.replace(copy);
+            case UPSERT, UPSERT_AND_DELETE -> target.upsert(copy, Optional.empty());
+        };
+    }
+
     private record Steps(Plan plan, CopyArguments given, Optional<Tables> source, Optional<Tables> target) {
         void add(Transfer transfer, String number) {
             Rows rows = counted(plan.read(origin(transfer)), plan.counter(COPIED, number));
+            rows = rows.conform(written(transfer));
             if (target.isEmpty()) {
                 FileTarget.of(given).write(rows, transfer);
-                return;
-            }
-            Tables tables = target.get();
-            Table copy = transfer.table().withName(transfer.target());
-            switch (transfer.action()) {
-                case APPEND, APPEND_NEW -> rows.dataset().write(tables.append(copy));
-                case CREATE, REPLACE -> rows.dataset().write(tables.replace(copy));
-                case FILL, REPLACE_ROWS -> rows.dataset().write(tables.replaceRows(copy));
-                case UPSERT -> rows.dataset().write(tables.upsert(copy, Optional.empty()));
-                case UPSERT_AND_DELETE -> {
-                    Rows gone = counted(deletedKeys(transfer), plan.counter(DELETED, number));
-                    Rows changes = rows.withColumn(MARK, Boolean.class, row -> false)
-                            .union(gone.withColumn(MARK, Boolean.class, row -> true));
-                    changes.dataset().write(tables.upsert(copy.withSchema(changes.schema()), Optional.of(MARK)));
-                }
+            } else if (transfer.action() == Transfer.Action.UPSERT_AND_DELETE) {
+                Rows gone = counted(deletedKeys(transfer), plan.counter(DELETED, number));
+                Rows changes = rows.withColumn(MARK, Boolean.class, row -> false)
+                        .union(gone.withColumn(MARK, Boolean.class, row -> true));
+                Table copy = transfer.table().withName(transfer.target()).withSchema(changes.schema());
+                changes.dataset().write(target.get().upsert(copy, Optional.of(MARK)));
+            } else {
+                rows.dataset().write(sink(given, target.get(), transfer));
             }
         }
 

@@ -88,6 +88,9 @@ record FileTarget(String format, Optional<String> compression, boolean isOneFile
                             case APPEND, APPEND_NEW -> SaveMode.APPEND;
                             default -> SaveMode.ERROR_IF_EXISTS;
                         });
+        if (transfer.action().appends() && !FLAT_FORMATS.contains(format)) { // readers of CSV go by position
+            files = files.addingColumns();
+        }
         Output<Object, Record> compressed = compression.map(files::compressed).orElse(files);
         return isOneFile ? compressed.asFile() : compressed;
     }

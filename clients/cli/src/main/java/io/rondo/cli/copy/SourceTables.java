@@ -69,7 +69,7 @@ record SourceTables(CopyArguments given) {
                 settings,
                 note -> {
                     if (note.textColumns().isEmpty()) {
-                        note.tell();
+                        new Note(note.level(), CopyAdvice.reworded(note.text())).tell();
                     } else {
                         notes.accept(note);
                     }

@@ -13,8 +13,6 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
-import io.rondo.formats.table.Schema;
-import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import io.rondo.formats.table.Tables.Role;
@@ -168,7 +166,7 @@ public final class Survey {
                                 + " tell apart. Leave one out with --exclude, and copy it with --tables and --as.");
             }
             typed.addAll(source.declared(table));
-            transfers.add(withTypesOfTarget(transfer(table, name)));
+            transfers.add(ExistingTargets.typed(given, present, transfer(table, name), typed));
         }
         List<String> existing = transfers.stream()
                 .map(Transfer::target)
@@ -180,49 +178,6 @@ public final class Survey {
         return present.isEmpty()
                 ? transfers
                 : ForeignKeys.fit(transfers, target.orElseThrow().references());
-    }
-
-    /** A guess gives way to the types of a target that exists. Each change to that target's columns gets a notice. */
-    private Transfer withTypesOfTarget(Transfer transfer) throws Exception {
-        Table table = transfer.table();
-        Optional<Schema> columns = Shapes.isGuessed(table.schema()) ? columnsOfTarget(transfer) : Optional.empty();
-        if (columns.isEmpty()) {
-            return transfer;
-        }
-        Action action = transfer.action();
-        var types = new TargetTypes(
-                columns.get(),
-                source.declared(table),
-                action.replaces() && given.to().startsWith(Location.ICEBERG),
-                action.appends() && given.to().startsWith(Location.JDBC));
-        Schema schema = types.applyTo(table.schema());
-        schema.names().stream().filter(name -> types.columnOf(name).isPresent()).forEach(typed::add);
-        if (action == Action.CREATE || action == Action.REPLACE) {
-            List<String> changes = types.changesFor(schema);
-            if (changes.isEmpty()) {
-                action = action == Action.CREATE ? Action.FILL : Action.REPLACE_ROWS;
-            } else {
-                Warnings.notice(
-                        "The copy changes the table " + transfer.target() + ": " + String.join("; ", changes) + ".");
-            }
-        }
-        return new Transfer(table.withSchema(schema), transfer.target(), action, transfer.rising());
-    }
-
-    /**
-     * Empty unless the target is a table that exists, or a directory of Parquet or Avro to which the copy adds. A column of
-     * SQLite takes values of any type.
-     */
-    private Optional<Schema> columnsOfTarget(Transfer transfer) throws Exception {
-        if (target.isPresent()) {
-            return present.contains(transfer.target()) && !given.to().startsWith("jdbc:sqlite:")
-                    ? Optional.of(target.get()
-                            .describe(List.of(transfer.target()))
-                            .get(0)
-                            .schema())
-                    : Optional.empty();
-        }
-        return transfer.action().appends() ? FileTable.declaredColumns(transfer.target()) : Optional.empty();
     }
 
     private boolean hasPosition() throws IOException {

@@ -1,116 +1,122 @@
 package io.rondo.cli.copy;
 
+import io.rondo.cli.copy.Transfer.Action;
+import io.rondo.formats.row.TargetForm;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.shape.Shape.Member;
-import io.rondo.formats.table.Schema;
+import io.rondo.formats.shape.Shape.Scalar;
+import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Shapes;
-import java.math.BigInteger;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 
 /**
  * Replaces the types that were guessed from a sample with those of a target that exists, so that each value is parsed from
  * the file's own text as its column's type.
  *
- * <p>A guess stays wherever a table that was created from it would give another type. A retry that finds the table of a
- * killed run thus defines the same job, and recognises that run.
+ * <p>A guess stays wherever the column could have been created from it. A retry that finds the table of a killed run thus
+ * defines the same job, and recognises that run.
  *
- * @param declared the columns whose types the user has chosen
- * @param takesFractions whether a column of Long may become one of fractions, as released copies that overwrite an
- *     Iceberg table expect
- * @param takesText whether text such as {@code 007} goes to the sink as it is, as released copies that append to a database
- *     expect. The sink checks it against the column's type, but a server would guess the order of day and month.
+ * @param to the target's path or address
  */
-record TargetTypes(Schema target, Set<String> declared, boolean takesFractions, boolean takesText) {
+record TargetTypes(String to, Action action) {
     private static final Set<Class<?>> WITH_DATE = Set.of(LocalDate.class, LocalDateTime.class, Instant.class);
 
-    /** Text has several spellings for their values, such as an offset or {@code yes}, and none is lost by reading it. */
-    private static final Set<Class<?>> OF_MANY_SPELLINGS = Set.of(Instant.class, Boolean.class);
+    /** How files store a guessed decimal. */
+    private static final Scalar USUAL_DECIMAL = new Scalar(BigDecimal.class, "", 38, 18);
 
-    Schema applyTo(Schema guessed) {
-        return Shapes.withMembers(
-                guessed,
-                Shapes.structOf(guessed).members().stream().map(this::typed).toList());
-    }
-
-    /** How the target's columns must change to be those of a source whose types {@link #applyTo} has given, as clauses. */
-    List<String> changesFor(Schema source) {
-        List<String> changes = new ArrayList<>();
-        List<String> possible = new ArrayList<>();
-        List<String> dropped = new ArrayList<>(target.names());
-        for (Member column : Shapes.structOf(source).members()) {
-            Optional<Member> present = columnOf(column.name());
-            String type = Shapes.describe(column.shape());
-            if (present.isEmpty()) {
-                changes.add("it adds " + column.name() + " " + type);
-                continue;
-            }
-            dropped.remove(present.get().name());
-            Shape old = present.get().shape();
-            if (outgrows(column.shape(), old)
-                    || (declared.contains(column.name()) && !type.equals(Shapes.describe(old)))
-                    || !(old instanceof Shape.Scalar || type.equals(Shapes.describe(old)))) {
-                changes.add("it makes room for " + type + " in " + column.name());
-            } else if (!type.equals(Shapes.describe(old))) {
-                possible.add("it may make room for " + type + " in " + column.name());
-            }
+    /** @param declared the columns whose types the user has chosen */
+    List<Member> applyTo(List<Member> guessed, List<Member> present, Set<String> declared) {
+        Map<String, Member> twins = Shapes.twins(guessed, present);
+        List<Member> typed = new ArrayList<>();
+        for (Member column : guessed) {
+            Member twin = twins.getOrDefault(column.name(), column);
+            Shape shape = declared.contains(column.name()) ? column.shape() : typed(column.shape(), twin.shape());
+            typed.add(new Member(
+                    Location.isAddress(to)
+                            ? column.name()
+                            : twin.name(), // all files of a directory must spell it alike
+                    shape,
+                    column.optional(),
+                    shape.equals(column.shape()) ? column.lossless() : !shape.equals(new Scalar(String.class))));
         }
-        dropped.forEach(column -> changes.add("it drops " + column));
-        if (!changes.isEmpty()) { // only a sink that changes the table looks at these
-            changes.addAll(possible);
+        return typed;
+    }
+
+    private Shape typed(Shape guessed, Shape present) {
+        if (guessed instanceof Scalar guess && present instanceof Scalar wanted) {
+            return stays(guess, wanted) ? guess : parsed(guess, wanted);
+        } else if (guessed instanceof Shape.ListOf guess && present instanceof Shape.ListOf wanted) {
+            return new Shape.ListOf(typed(guess.element(), wanted.element()));
+        } else if (guessed instanceof Shape.Struct guess && present instanceof Shape.Struct wanted) {
+            return new Shape.Struct(applyTo(guess.members(), wanted.members(), Set.of()));
         }
-        return changes;
+        // A database takes nested values as JSON, and the text of an array as it is.
+        return isDatabase() || guessed.equals(present) ? guessed : parsed(present);
     }
 
-    /** The target's column of this name, or else one whose name differs only in case. */
-    Optional<Member> columnOf(String name) {
-        List<Member> all = Shapes.structOf(target).members();
-        return all.stream()
-                .filter(column -> column.name().equals(name))
-                .findFirst()
-                .or(() -> all.stream()
-                        .filter(column -> column.name().equalsIgnoreCase(name))
-                        .findFirst());
-    }
-
-    private Member typed(Member column) {
-        Shape present = columnOf(column.name()).map(Member::shape).orElse(column.shape());
-        if (declared.contains(column.name())
-                || !(column.shape() instanceof Shape.Scalar guess)
-                || !(present instanceof Shape.Scalar wanted)
-                || guess.type() == wanted.type()
-                || outgrows(guess, wanted)) {
-            return column;
-        } else if (guess.type() == String.class) {
-            boolean parses = takesText ? WITH_DATE.contains(wanted.type()) : wanted.type() != byte[].class;
-            return !parses
-                    ? column
-                    : new Member(column.name(), wanted, column.optional(), !OF_MANY_SPELLINGS.contains(wanted.type()));
-        } else if (wanted.type() == String.class && guess.type() != UUID.class) {
-            return new Member(column.name(), wanted, column.optional());
-        } else if (isNumber(guess) && isNumber(wanted) && guess.type() != BigInteger.class) {
-            var number = new Shape.Scalar(wanted.type(), guess.pattern(), wanted.precision(), wanted.scale());
-            return new Member(column.name(), number, column.optional(), true);
+    private boolean stays(Scalar guess, Scalar wanted) {
+        if (guess.type() == wanted.type()) {
+            return isDatabase() || wanted.precision() == 0 || wanted.equals(USUAL_DECIMAL);
+        } else if (isDatabase()) {
+            return isLeftToSink(guess.type(), wanted.type());
         }
-        return column;
+        // Released copies that overwrite an Iceberg table expect whole numbers to give way to fractions.
+        return action.replaces() && isNumber(guess.type()) && wanted.type() == Long.class;
     }
 
-    private boolean outgrows(Shape guessed, Shape present) {
-        return takesFractions
-                && guessed instanceof Shape.Scalar guess
-                && present instanceof Shape.Scalar column
-                && isNumber(guess)
-                && guess.type() != Long.class
-                && column.type() == Long.class;
+    /** A database's sink converts a value exactly or refuses it, as with a boolean for MariaDB's TINYINT. */
+    private boolean isLeftToSink(Class<?> guess, Class<?> wanted) {
+        if (wanted == String.class) {
+            return isSqlite() && guess == BigDecimal.class; // for which it gets a column of TEXT
+        } else if (guess == String.class) {
+            // Released appends rely on the server's further spellings of booleans, UUIDs and times of day.
+            return wanted == byte[].class
+                    || (action.appends() && !isSqlite() && !isNumber(wanted) && !WITH_DATE.contains(wanted));
+        }
+        // SQLite's times may be numbers since 1970.
+        return !isNumber(guess) || !(isNumber(wanted) || (WITH_DATE.contains(wanted) && !isSqlite()));
     }
 
-    private static boolean isNumber(Shape.Scalar type) {
-        return Number.class.isAssignableFrom(type.type());
+    /** The sample may have shown the order of day and month. */
+    private Shape parsed(Scalar guess, Scalar wanted) {
+        return !guess.pattern().isEmpty() && WITH_DATE.contains(guess.type()) && WITH_DATE.contains(wanted.type())
+                ? new Scalar(wanted.type(), guess.pattern(), 0, 0)
+                : parsed(wanted);
+    }
+
+    private Shape parsed(Shape wanted) {
+        if (wanted instanceof Shape.ListOf list) {
+            return new Shape.ListOf(parsed(list.element()));
+        } else if (wanted instanceof Shape.MapOf map) {
+            return new Shape.MapOf(map.key(), parsed(map.value()));
+        } else if (wanted instanceof Shape.Struct struct) {
+            return new Shape.Struct(struct.members().stream()
+                    .map(member -> new Member(member.name(), parsed(member.shape()), true, true))
+                    .toList());
+        }
+        Scalar scalar = (Scalar) wanted;
+        var form = new TargetForm(isSqlite() || (isDatabase() && action.appends()), to.startsWith("jdbc:postgresql:"));
+        return scalar.type() == String.class
+                ? scalar
+                : new Scalar(scalar.type(), form.pattern(), scalar.precision(), scalar.scale());
+    }
+
+    private boolean isDatabase() {
+        return to.startsWith(Location.JDBC);
+    }
+
+    private boolean isSqlite() {
+        return to.startsWith("jdbc:sqlite:");
+    }
+
+    private static boolean isNumber(Class<?> type) {
+        return Number.class.isAssignableFrom(type);
     }
 }

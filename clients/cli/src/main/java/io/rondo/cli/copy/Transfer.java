@@ -28,15 +28,10 @@ public record Transfer(Table table, String target, Action action, Optional<Strin
         APPEND_NEW,
         UPSERT,
         /** Also deletes the rows whose keys the source lacks. */
-        UPSERT_AND_DELETE,
-        /** As {@link #CREATE}, for an empty table whose columns stay as they are. */
-        FILL,
-        /** As {@link #REPLACE}, for a table whose columns stay as they are. */
-        REPLACE_ROWS;
+        UPSERT_AND_DELETE;
 
         public String word() {
-            Action shown = this == FILL ? CREATE : this == REPLACE_ROWS ? REPLACE : this;
-            return shown.name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         boolean appends() {
@@ -44,7 +39,12 @@ public record Transfer(Table table, String target, Action action, Optional<Strin
         }
 
         boolean replaces() {
-            return this == REPLACE || this == REPLACE_ROWS;
+            return this == REPLACE;
+        }
+
+        /** The arguments of a dead run may have two earlier names. */
+        private static Action named(String name) {
+            return name.equals("FILL") ? CREATE : name.equals("REPLACE_ROWS") ? REPLACE : valueOf(name);
         }
 
         boolean isIncremental() {
@@ -72,7 +72,7 @@ public record Transfer(Table table, String target, Action action, Optional<Strin
             all.add(new Transfer(
                     table,
                     words.next(),
-                    Action.valueOf(words.next()),
+                    Action.named(words.next()),
                     Optional.of(words.next()).filter(column -> !column.isEmpty())));
         }
         return all;

@@ -130,7 +130,7 @@ public abstract class Command {
             Throwable e =
                     thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
             ExitCode exit = exitCode(e);
-            String message = message(options, e);
+            String message = reworded(message(options, e));
             report(badUse(e) ? withHelp(message) : message, e, trace);
             if (json || e instanceof ParseException && Arrays.asList(args).contains("--" + JSON)) {
                 print(withWarnings(refusal(exit, e, message)));
@@ -279,6 +279,11 @@ public abstract class Command {
                         more());
         out.flush();
         return text.toString();
+    }
+
+    /** The message of a refusal as the users of this command should read it. */
+    protected String reworded(String refusal) {
+        return refusal;
     }
 
     /** Text of the help after the options. */
