@@ -1,12 +1,12 @@
 package io.rondo.iceberg;
 
-import io.rondo.iceberg.write.SchemaChanges;
-import io.rondo.iceberg.write.TableTarget;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.engine.planned.io.TrackedSink;
 import io.rondo.engine.planned.io.TrackedSink.Finding;
 import io.rondo.iceberg.Lake.Job;
+import io.rondo.iceberg.write.SchemaChanges;
+import io.rondo.iceberg.write.TableTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,14 +65,20 @@ class TableMirrorTest {
     }
 
     @Test
-void aSinkTellsItsChangesAndMayKeepColumnsRequired() throws Exception {
-TableTarget mirror = table.overwrite(Wide.class).mirroring().target();
-assertEquals(List.of("it turns id from int into long", "it allows nulls in amount", "it adds added string", "it drops old"), SchemaChanges.of(mirror, lake.load("t")));
-new Job<>(new IcebergSink<Wide>(mirror.keepingRequired()), List.of(new Wide(1, 11, "a"))).run();
-assertEquals(List.of("it allows nulls in amount"), SchemaChanges.of(mirror, lake.load("t")));
-}
+    void aSinkTellsItsChangesAndMayKeepColumnsRequired() throws Exception {
+        TableTarget mirror = table.overwrite(Wide.class).mirroring().target();
+        assertEquals(
+                List.of(
+                        "it turns id from int into long",
+                        "it allows nulls in amount",
+                        "it adds added string",
+                        "it drops old"),
+                SchemaChanges.of(mirror, lake.load("t")));
+        new Job<>(new IcebergSink<Wide>(mirror.keepingRequired()), List.of(new Wide(1, 11, "a"))).run();
+        assertEquals(List.of("it allows nulls in amount"), SchemaChanges.of(mirror, lake.load("t")));
+    }
 
-@Test
+    @Test
     void onlyAnOverwriteReplacesAType() throws Exception {
         List<Retyped> rows = List.of(new Retyped(1, "ten"));
         TableReadingTest.refused(

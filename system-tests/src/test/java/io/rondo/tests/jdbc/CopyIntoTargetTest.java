@@ -133,9 +133,12 @@ class CopyIntoTargetTest extends ReadDatabases {
         assertSaid("parts: it adds fresh text; it drops old.");
         assertEquals(List.of("integer", "character varying(2)!", "real", "boolean", "text"), columnsOf("parts"));
         assertEquals(List.of("(1,a,0.1,f,x)"), postgres("SELECT parts FROM parts"));
-load(0, "part_no,code,more\n6,long,1\n7,b,2\n", databases.url(Kind.POSTGRES) + " --as parts --append --rejects @worse");
-assertSaid("parts: it adds more bigint.");
-assertEquals(List.of("(7,b,,,,2)"), postgres("SELECT parts FROM parts WHERE part_no > 1"));
+        load(
+                0,
+                "part_no,code,more\n6,long,1\n7,b,2\n",
+                databases.url(Kind.POSTGRES) + " --as parts --append --rejects @worse");
+        assertSaid("parts: it adds more bigint.");
+        assertEquals(List.of("(7,b,,,,2)"), postgres("SELECT parts FROM parts WHERE part_no > 1"));
     }
 
     @Test
@@ -202,7 +205,8 @@ assertEquals(List.of("(7,b,,,,2)"), postgres("SELECT parts FROM parts WHERE part
     /** The sample ends in the first file, as it does in an inbox that keeps its old files. */
     @ParameterizedTest
     @CsvSource({
-        "@NAME, @NAME", "@NAME --format avro, @NAME",
+        "@NAME, @NAME",
+        "@NAME --format avro, @NAME",
         "jdbc:sqlite:@a.db --as NAME, jdbc:sqlite:@a.db --tables NAME",
         "iceberg:jdbc:sqlite:@a.db --warehouse @lake --to-schema s --as NAME, iceberg:jdbc:sqlite:@a.db --from-schema s --tables NAME"
     })
