@@ -24,6 +24,7 @@ public final class WriteMode {
         ADDS_COLUMNS,
         MIRRORS,
         COPIES,
+        KEEPS_TYPES,
         ALLOWS_SKIPPED_ROWS
     }
 
@@ -50,13 +51,17 @@ public final class WriteMode {
 
     private final DeclaredTypes declared;
 
+    /** The components whose columns a mirror widens although it {@link #keepsTypes}. */
+    private final Set<String> retyped;
+
     private WriteMode(String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey) {
-        this(replaced, upsert, options, primaryKey, DeclaredTypes.NONE);
+        this(replaced, upsert, options, primaryKey, Set.of(), DeclaredTypes.NONE);
     }
 
     private WriteMode(
-            String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey, DeclaredTypes declared) {
+            String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey, Set<String> retyped, DeclaredTypes declared) {
         this.declared = declared;
+        this.retyped = retyped;
         this.replaced = replaced;
         this.upsert = upsert;
         this.options = options;
@@ -194,7 +199,7 @@ public final class WriteMode {
     private WriteMode with(Option option) {
         Set<Option> all = EnumSet.of(option);
         all.addAll(options);
-        return new WriteMode(replaced, upsert, all, primaryKey);
+        return new WriteMode(replaced, upsert, all, primaryKey, retyped, declared);
     }
 
     /**
@@ -202,7 +207,7 @@ public final class WriteMode {
      * This must be the last call, since no other one keeps the types.
      */
     WriteMode copying(DeclaredTypes types) {
-        return new WriteMode(replaced, upsert, with(Option.COPIES).options, primaryKey, types);
+        return new WriteMode(replaced, upsert, with(Option.COPIES).options, primaryKey, retyped, types);
     }
 
     boolean copies() {
@@ -243,6 +248,19 @@ public final class WriteMode {
 
     boolean mirrors() {
         return options.contains(Option.MIRRORS);
+    }
+
+    /** The same mirror, which allows no further nulls, and widens only these columns. */
+    WriteMode keepingTypesBut(Set<String> columns) {
+        return new WriteMode(replaced, upsert, options, primaryKey, Set.copyOf(columns)).with(Option.KEEPS_TYPES);
+    }
+
+    boolean keepsTypes() {
+        return options.contains(Option.KEEPS_TYPES);
+    }
+
+    boolean widens(String column) {
+        return !keepsTypes() || retyped.contains(column);
     }
 
     boolean addsColumns() {
