@@ -260,6 +260,7 @@ public final class ForeignOutput implements DirectoryOutput {
      */
     private boolean looksLikeOutput() throws IOException {
         return looksLikeOutput(storage.list(destination).stream()
+                .filter(entry -> !HiddenNames.isLitter(storage, entry))
                 .map(entry -> entry.uri().substring(entry.uri().lastIndexOf('/') + 1))
                 .toList());
     }

@@ -28,6 +28,9 @@ public final class HiddenNames {
 
     private static final Pattern OF_ADDITION = Pattern.compile("(?s)\\.(.+)\\.rondo-" + ADDING + "[^.]+");
 
+    private static final Pattern LITTER =
+            Pattern.compile("\\.DS_Store|\\._.+|\\.directory|Thumbs\\.db|[Dd]esktop\\.ini|\\.nfs[0-9a-f]+");
+
     /** An escaped byte in a URI. */
     private static final Pattern ESCAPED = Pattern.compile("%[0-9A-Fa-f]{2}");
 
@@ -58,5 +61,10 @@ public final class HiddenNames {
         return bytes.length <= MAX_NAME
                 ? name
                 : "long-" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Whether an entry is one of the files that desktops and NFS leave in any directory. */
+    public static boolean isLitter(Storage storage, Storage.Entry entry) {
+        return !entry.directory() && LITTER.matcher(storage.name(entry)).matches();
     }
 }

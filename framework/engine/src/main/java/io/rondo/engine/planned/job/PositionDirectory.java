@@ -208,7 +208,8 @@ public final class PositionDirectory {
             String name = storage.name(child);
             if (!child.directory() && (name.equals(BucketLayout.SUCCESS) || name.startsWith(Position.FILE))) {
                 files.add(child);
-            } else if (!(storage instanceof BucketStorage && name.equals(BucketLayout.HIDDEN))) {
+            } else if (!(storage instanceof BucketStorage && name.equals(BucketLayout.HIDDEN))
+                    && !HiddenNames.isLitter(storage, child)) {
                 throw noPosition("it holds " + name);
             }
         }
