@@ -150,12 +150,12 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
                 Server server = Server.on(session, database.url(), "", "")) {
             return server.exists(table)
                     ? inspect(server, earlier.orElse(EMPTY))
-                    : new State(MISSING, Finding.DROPPED, true);
+                    : new State(MISSING, Finding.DROPPED, true, Optional.of(false));
         } catch (SQLException | ConnectorRefusal e) {
             if (mirrors()) {
                 throw e;
             }
-            return new State(earlier.orElse(EMPTY), Finding.INTACT, false);
+            return new State(earlier.orElse(EMPTY), Finding.INTACT, false, Optional.empty());
         }
     }
 
@@ -176,7 +176,8 @@ record TableSink<R>(Database database, String table, RowType<R> type, WriteMode 
         } else if (!commits.isEmpty() && earlier.contains(" ") && commits.compareTo(earlier.split(" ", 2)[1]) <= 0) {
             finding = Finding.RESTORED;
         }
-        return new State(((empty ? EMPTY : FILLED) + " " + commits).strip(), finding, !migration.isEmpty());
+        return new State(
+                ((empty ? EMPTY : FILLED) + " " + commits).strip(), finding, !migration.isEmpty(), Optional.of(!empty));
     }
 
     /** A digest keeps the name within PostgreSQL's 63 bytes. */

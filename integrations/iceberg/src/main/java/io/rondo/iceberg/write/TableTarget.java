@@ -224,7 +224,7 @@ public record TableTarget(
             try {
                 return find(catalog)
                         .map(table -> inspect(table, earlier.map(History::parse)))
-                        .orElse(new State(History.NO_TABLE.text(), Finding.DROPPED, true));
+                        .orElse(new State(History.NO_TABLE.text(), Finding.DROPPED, true, Optional.of(false)));
             } catch (RuntimeException e) {
                 throw catalog.worded(e);
             }
@@ -251,7 +251,8 @@ public record TableTarget(
         return new State(
                 now.text(),
                 finding,
-                !schemaOf(grown).asStruct().equals(table.schema().asStruct()));
+                !schemaOf(grown).asStruct().equals(table.schema().asStruct()),
+                Optional.of(now.hadRows()));
     }
 
     /** The table as it would be with those columns, in a transaction that nobody commits. */

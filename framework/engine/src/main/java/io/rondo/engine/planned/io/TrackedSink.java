@@ -30,8 +30,9 @@ public interface TrackedSink {
     /**
      * @param text for the next run; without secrets
      * @param outdated whether a mirror has to be created or altered
+     * @param hasRows empty if the table cannot be read
      */
-    record State(String text, Finding finding, boolean outdated) {}
+    record State(String text, Finding finding, boolean outdated, Optional<Boolean> hasRows) {}
 
     /** A sink of the API, which keeps these methods from its users. */
     interface Facade {
