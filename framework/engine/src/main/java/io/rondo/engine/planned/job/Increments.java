@@ -55,6 +55,9 @@ final class Increments {
     private final List<News> news = new ArrayList<>();
     private final List<Move> moves = new ArrayList<>();
 
+    /** By the URI of their position; empty unless the job is to run. */
+    private final Map<String, AppendedOutputs> appended = new LinkedHashMap<>();
+
     private int waiting;
 
     /** Null without an incremental input. */
@@ -120,6 +123,10 @@ final class Increments {
             Position last = directory.read();
             requireOwners(last, places, directory);
             Move move = new Move(uri, last.id(), Position.begin(), new ArrayList<>());
+            if (purpose == Purpose.RUN) {
+                appended.put(uri, new AppendedOutputs(directory.toString(), last, move.next()));
+                places.forEach(place -> inspectDirectories(place, appended.get(uri), last));
+            }
             Map<String, List<Integer>> byOwner = places.stream()
                     .collect(Collectors.groupingBy(this::owner, LinkedHashMap::new, Collectors.toList()));
             byOwner.forEach((owner, same) -> readings.add(new Reading(owner, same, last, move, purpose, reserved)));
@@ -135,6 +142,14 @@ final class Increments {
         readings.forEach(reading -> reading.fixEnd(splitter));
         readings.forEach(
                 reading -> news.add(reading.source == null ? reading.ofFiles(splitter) : reading.ofSource(splitter)));
+        appended.values().forEach(outputs -> outputs.tell(news.stream().anyMatch(News::any)));
+    }
+
+    private void inspectDirectories(int place, AppendedOutputs outputs, Position last) {
+        routes.directoriesOf(place).forEach((path, mode) -> {
+            String uri = paths.outputUri(path);
+            outputs.addDirectory(storages.apply(uri), uri, mode, last.hasRead(owner(place)));
+        });
     }
 
     private Duration minAge() {
@@ -273,6 +288,9 @@ final class Increments {
                 move.next().targets().put(target, "");
             }
             drift.add(target, state.finding(), last);
+            if (!marks && table.effect() == TrackedSink.Effect.ADDS) {
+                appended.get(move.uri()).addTable(target, state, last.hasRead(owner));
+            }
             if (noted.size() > 1 && !columns.lines().allMatch(noted.subList(1, noted.size())::contains)) {
                 drift.add(target, TrackedSink.Finding.LACKS_COLUMNS, last);
             }

@@ -16,7 +16,9 @@ import io.rondo.engine.recorded.reject.RejectingMapper;
 import io.rondo.engine.recorded.reject.SinkScreen;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -139,6 +141,16 @@ final class Routes {
                 .flatMap(end -> end.table().stream())
                 .filter(table -> table.effect() != Effect.REPLACES)
                 .toList();
+    }
+
+    /** The modes of the directories that keep an input's rows from run to run, by their paths. */
+    Map<String, SaveMode> directoriesOf(int input) {
+        Map<String, SaveMode> modes = new LinkedHashMap<>();
+        endsOf(input)
+                .flatMap(end -> end.output.flatMap(output -> output.files()).stream())
+                .forEach(files -> modes.put(files.path(), files.mode().orElse(mode)));
+        modes.values().retainAll(Set.of(SaveMode.APPEND, SaveMode.OVERWRITE_PARTITIONS));
+        return modes;
     }
 
     /**

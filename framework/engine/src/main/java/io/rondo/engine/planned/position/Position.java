@@ -18,7 +18,8 @@ import java.util.UUID;
  * @param files what was read of each input of files, by the URIs of its paths
  * @param sources the text of each source, by its owner
  * @param columns those that each source had, if it is a table
- * @param targets the state of each table that the inputs are written to, from before that run
+ * @param targets the state of each table that the inputs are written to, from before that run; and for each
+ *     output that is appended to, whether it should have rows
  */
 public record Position(
         String id,
