@@ -279,7 +279,7 @@ record NewRows<R>(TableSource<R> all, String column, String path, Optional<ZoneI
         Optional<String> versions =
                 snapshot.isEmpty() || snapshots.isStale() ? Optional.empty() : OpenWriters.versions(relation, rows);
         Optional<OpenWriters.Transaction> open =
-                OpenWriters.await(all.database(), key, rows, changing, snapshots.lingering);
+                OpenWriters.await(all.database(), key, rows, changing, snapshots.lingering, repeatable);
         if (versions.isEmpty() || !versions.equals(OpenWriters.versions(all.begin(session, ""), rows))) {
             snapshots.markStale();
         }

@@ -61,11 +61,20 @@ final class OpenWriters {
      * @param rows those that this run would read
      * @param changing the columns in which a change counts, beside the key
      * @param lingering the ids of other transactions that are not waited for; it gets those that stay open
+     * @param repeatable whether the next run may read the same rows again
      * @return the oldest of the other transactions that stay open
      */
     static Optional<Transaction> await(
-            Database database, Key key, Clause rows, List<String> changing, Set<String> lingering) throws Exception {
+            Database database, Key key, Clause rows, List<String> changing, Set<String> lingering, boolean repeatable)
+            throws Exception {
         Session session = key.relation().session();
+        if (Standby.is(session)) {
+            Standby.tellOfUnseenWriters(database.url());
+            if (session.dialect() == Dialect.POSTGRES) {
+                // Such a writer may be another table's, so it must not stop a job that cannot read its rows again.
+                return awaitPrimary(database, session, lingering).filter(open -> repeatable);
+            }
+        }
         if (session.dialect() == Dialect.POSTGRES) {
             List<String> writers = session.texts(WRITERS);
             List<String> others = key.columns().get(0).isTime() ? session.texts(ALL_OTHERS) : List.of();
@@ -73,9 +82,7 @@ final class OpenWriters {
             requireEnd(database, () -> names(stillOpen(session, writers)));
             List<String> awaited =
                     others.stream().filter(id -> !lingering.contains(id)).toList();
-            Duration brief =
-                    Collections.min(List.of(database.limits().writerWait(), Database.Limits.DEFAULT.writerWait()));
-            await(database, brief, () -> names(stillOpen(session, awaited)));
+            await(database, briefWait(database), () -> names(stillOpen(session, awaited)));
             List<Transaction> left = stillOpen(session, others);
             left.forEach(open -> lingering.add(open.id()));
             return left.stream().findFirst();
@@ -92,6 +99,28 @@ final class OpenWriters {
             });
         }
         return Optional.empty();
+    }
+
+    private static Duration briefWait(Database database) {
+        return Collections.min(List.of(database.limits().writerWait(), Database.Limits.DEFAULT.writerWait()));
+    }
+
+    /** Waits for the writers of which a standby of PostgreSQL knows, and returns the oldest one that stays open. */
+    private static Optional<Transaction> awaitPrimary(Database database, Session session, Set<String> lingering)
+            throws Exception {
+        Optional<String> end = Standby.endOfOpenWriters(session);
+        session.rollBack();
+        if (end.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> left = Standby.oldestWriterBelow(session, end.get());
+        if (!lingering.containsAll(left)) {
+            left = await(database, briefWait(database), () -> Standby.oldestWriterBelow(session, end.get()));
+            lingering.addAll(left);
+        }
+        return left.stream()
+                .findFirst()
+                .map(id -> new Transaction(id, "number " + id + " of the primary", Optional.empty()));
     }
 
     private static List<Transaction> stillOpen(Session session, List<String> ids) throws SQLException {

@@ -49,6 +49,7 @@ record Snapshot(JdbcUrl url, Slot slot, String id) implements Closeable {
             begin(session, database, "");
             session.execute("SET LOCAL idle_in_transaction_session_timeout = 0"); // as pg_dump does
             String id = session.texts("SELECT pg_export_snapshot()").get(0);
+            Standby.tellOfMissingFeedback(session, database.url());
             usable = isUsable(database, id, session.isPooled());
             return usable ? Optional.of(new Snapshot(database.url(), slot.get(), id)) : Optional.empty();
         } catch (ConnectorRefusal unsupported) {

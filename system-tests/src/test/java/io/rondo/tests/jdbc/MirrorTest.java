@@ -22,6 +22,7 @@ import io.rondo.iceberg.IcebergTable;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jdbc.WriteMode;
 import io.rondo.testing.database.Clients;
+import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.jdbc.Databases.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -546,5 +547,36 @@ class MirrorTest extends ReadDatabases {
                             + " CREATE TRIGGER fills BEFORE INSERT ON twin FOR EACH ROW EXECUTE FUNCTION fills()");
         }
         assertEquals(0, rejectsOf(WriteMode.append(), new Entry(null, "numbered", false)));
+    }
+
+    private static void awaitReplay(Postgres standby) throws Exception {
+        String written = Postgres.sql(databases.url(Kind.POSTGRES), "SELECT pg_current_wal_lsn()")
+                .get(0);
+        while (Postgres.sql(standby.url(), "SELECT pg_last_wal_replay_lsn() < '" + written + "'")
+                .contains("t")) {
+            Thread.onSpinWait();
+        }
+    }
+
+    @Test
+    void aRowThatIsOpenOnThePrimaryReachesTheMirrorOfAStandby() throws Exception {
+        createItems(Kind.POSTGRES);
+        try (Postgres standby = databases.postgres().newStandby();
+                Connection slow = DriverManager.getConnection(databases.url(Kind.POSTGRES))) {
+            slow.setAutoCommit(false);
+            Clients.sql(slow, "INSERT INTO items (id) VALUES (3)");
+            sql(Kind.POSTGRES, "INSERT INTO items (id) VALUES (4)");
+            awaitReplay(standby);
+            Jdbc source = Jdbc.database(standby.url()).retryFor(Duration.ZERO);
+            run(plan -> plan.read(source.incrementalRows("items", "id", Id.class, directory + "/position"))
+                    .write(shop.table("twin", Id.class, WriteMode.upsert("id").mirroring())));
+            assertTold("seems to be a standby");
+            assertTold("without hot_standby_feedback");
+            slow.commit();
+            awaitReplay(standby);
+            run(program);
+            assertCopied("twin", Id.class);
+            assertTrue(run(program).nothingNew());
+        }
     }
 }
