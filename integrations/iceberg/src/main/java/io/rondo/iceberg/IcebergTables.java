@@ -3,6 +3,7 @@ package io.rondo.iceberg;
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
+import io.rondo.formats.row.RowType;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.table.Location;
 import io.rondo.formats.table.Row;
@@ -13,6 +14,7 @@ import io.rondo.formats.table.Tables;
 import io.rondo.iceberg.catalog.CatalogAddress;
 import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.TableAddress;
+import io.rondo.iceberg.write.Evolution;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -170,6 +172,16 @@ record IcebergTables(CatalogAddress catalog, List<String> namespace) implements 
                         table.key().stream().skip(1).toArray(String[]::new))
                 .mirroring();
         return mark.map(sink::deletingMarked).orElse(sink);
+    }
+
+    @Override
+    public List<String> columnsToRewrite(Table table, boolean alsoWidened) throws Exception {
+        try (OpenCatalog open = OpenCatalog.toRead(catalog)) {
+            return Evolution.retyped(
+                    RowType.of(table.schema().rowClass()),
+                    open.load(address(table.name())).schema(),
+                    alsoWidened);
+        }
     }
 
     @Override

@@ -23,7 +23,7 @@ import org.apache.iceberg.types.Types.NestedField;
  * optional, which loses nothing. The job's own commit drops the others. A type that Iceberg cannot promote gets a
  * successor: a new column, which takes the old one's name in that commit.
  */
-final class Evolution {
+public final class Evolution {
     /** Begins the name of a successor, which goes on with the id of the column that it replaces. */
     private static final String SUCCESSOR = "_rondo_replaces_";
 
@@ -40,6 +40,29 @@ final class Evolution {
         for (int i = 0; i < row.fields().size(); i++) {
             columns.add(columnOf(row, i, schema.asStruct()));
         }
+    }
+
+    /**
+     * The names of the columns that need a successor.
+     *
+     * @param alsoPromoted whether to include an int or a float that is promoted. Old files keep its narrow bounds, on which
+     *     PyIceberg's filters fail.
+     */
+    public static List<String> retyped(RowType<?> row, Schema schema, boolean alsoPromoted) {
+        List<String> names = new ArrayList<>();
+        for (int i = 0; i < row.fields().size(); i++) {
+            ColumnType type = row.fields().get(i).type();
+            NestedField column = columnOf(row, i, schema.asStruct());
+            if (column != null
+                    && (!fits(type, column.type()) || (alsoPromoted && getsWiderBounds(type, column.type())))) {
+                names.add(column.name());
+            }
+        }
+        return names;
+    }
+
+    private static boolean getsWiderBounds(ColumnType from, Type to) {
+        return from instanceof ScalarType scalar && !holds(scalar, to) && !(to instanceof Types.DecimalType);
     }
 
     private static NestedField columnOf(RowType<?> row, int component, Types.StructType struct) {

@@ -75,4 +75,14 @@ public interface Tables {
     default boolean hasNulls(String table, String rising) throws Exception {
         return false;
     }
+
+    /**
+     * The columns of an existing table to which {@link #replace} can give these types, and {@link #upsert} cannot.
+     *
+     * @param alsoWidened whether to include the columns that an upsert widens without rewriting their old values
+     */
+    @Internal
+    default List<String> columnsToRewrite(Table table, boolean alsoWidened) throws Exception {
+        return List.of();
+    }
 }
