@@ -4,12 +4,14 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
+import io.rondo.cli.copy.Comparison;
 import io.rondo.cli.copy.Copy;
 import io.rondo.cli.copy.CopyArguments;
 import io.rondo.cli.copy.PackedTransfers;
 import io.rondo.cli.copy.Survey;
 import io.rondo.cli.copy.Transfer;
 import io.rondo.client.JobFailed;
+import io.rondo.client.Jobs;
 import io.rondo.client.Rondo;
 import io.rondo.client.Submission;
 import io.rondo.client.engine.ClusterEngine;
@@ -18,6 +20,7 @@ import io.rondo.client.engine.ForwardingEngine;
 import io.rondo.client.engine.IdleRuns;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
+import io.rondo.command.Printout;
 import io.rondo.command.SettingOptions;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.JobStorages;
@@ -26,6 +29,7 @@ import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.table.FileTable;
 import io.rondo.formats.table.Location;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.EmbeddedEngine;
 import java.io.IOException;
 import java.net.URLClassLoader;
@@ -92,7 +96,7 @@ public final class CopyCommand extends Command {
     @Override
     protected String more() {
         return "\nFor example:\n  bin/copy jdbc:sqlite:shop.db shop\n  bin/copy sales.xlsx sales.csv"
-                + "\n\nExit codes: 0 succeeded, 1 the job failed, 2 bad arguments or input, 3 no cluster, 130 interrupted.";
+                + "\n\nExit codes: 0 succeeded, 1 the job failed or --compare found a difference, 2 bad arguments or input, 3 no cluster, 130 interrupted.";
     }
 
     @Override
@@ -125,12 +129,22 @@ public final class CopyCommand extends Command {
             engine.removeRecordsBy(lastSteps::add);
             Map<String, String> ofSurvey = new HashMap<>();
             var reporting = new ReportingEngine(
-                    adding(ofSurvey, engine), interruption, json || line.hasOption("quiet"), onCluster);
+                    line.hasOption("compare") ? onlyReading(engine) : adding(ofSurvey, engine),
+                    interruption,
+                    json || line.hasOption("quiet"),
+                    onCluster);
             reporting.omitEndings();
             try (Rondo rondo = Rondo.on(reporting);
                     URLClassLoader drivers = LoadedProgram.classLoader(jars, usual)) {
                 interruption.connected(engine, rondo::close);
                 thread.setContextClassLoader(drivers);
+                if (line.hasOption("compare")) {
+                    Jobs jobs = rondo.jars(jars.toArray(Path[]::new));
+                    for (Map.Entry<String, String> setting : ofJob.entrySet()) {
+                        jobs = jobs.setting(setting.getKey(), setting.getValue());
+                    }
+                    return compare(comparison(given, engine), jobs, reporting, line);
+                }
                 Survey.Result found = settings.has(SettingKey.RUN_ID) && !line.hasOption("dry-run")
                         ? surveyForRetry(given, engine, ofSurvey)
                         : survey(given, engine);
@@ -169,6 +183,40 @@ public final class CopyCommand extends Command {
                 return super.prepare(request.withSettings(all));
             }
         };
+    }
+
+    /** A comparison writes no rejects. The survey has given the options of CSV to the source, and they do not fit its copy. */
+    private static Engine onlyReading(Engine engine) {
+        return new ForwardingEngine(engine) {
+            @Override
+            public PreparedJob prepare(JobRequest request) {
+                return super.prepare(request.without(SettingKey.REJECTS)
+                        .without(SettingKey.MAX_REJECTS)
+                        .without(SettingKey.CSV));
+            }
+        };
+    }
+
+    private static Comparison comparison(CopyArguments given, Engine engine) {
+        JobStorages.Use files = JobStorages.use(engine::storage);
+        try (files;
+                Warnings.Watch warnings = Warnings.watch(engine.settings().flag(SettingKey.FAIL_ON_WARNING))) {
+            Survey.Result found = Survey.of(given, engine.settings().jobSettings());
+            warnings.check(List.of());
+            return Comparison.of(given, found.transfers());
+        }
+    }
+
+    private ExitCode compare(Comparison comparison, Jobs jobs, ReportingEngine engine, CommandLine line)
+            throws InterruptedException {
+        try {
+            return print(ComparisonReport.of(comparison.run(jobs), line.hasOption("quiet")));
+        } catch (JobFailed e) {
+            JobStatus end = engine.endOf(e);
+            ExitCode exit = JobReport.exitCode(end);
+            System.err.println(CopyReport.of(e));
+            return print(new Printout(exit, "", JobJson.document(end, List.of()).with("exitCode", exit.number())));
+        }
     }
 
     /** Each notice advises one option of CSV, and people add one after the other. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Option;
@@ -33,6 +34,9 @@ final class CopyOptions {
 
     private static final Set<String> PAIRS = Set.of("type", "property", "secret");
     private static final Set<String> LISTS = Set.of("tables", "exclude", "rising");
+
+    /** A comparison ignores these options, so that {@code --compare} can be added to any copy's command. */
+    private static final Pattern OF_WRITING = Pattern.compile("--(overwrite|append|incremental|rising|deletes)=");
 
     private CopyOptions() {}
 
@@ -56,6 +60,10 @@ final class CopyOptions {
                                 "rising",
                                 "COLUMNS",
                                 "with --incremental: the columns that rise with each change of a row; a table without one, or without a primary key, is replaced"))
+                .addOption(option(
+                        "compare",
+                        null,
+                        "compare the copy with its source row by row, change nothing, and exit with 1 if they differ"))
                 .addOption(option("deletes", null, "with --rising: delete the rows whose keys the source lacks"))
                 .addOption(option(
                         "connections",
@@ -184,7 +192,9 @@ final class CopyOptions {
                 !mirrors || line.hasOption("rising"),
                 "Name the columns that show what has changed, as in --rising updated_at.");
         require(
-                !to.startsWith(Location.ICEBERG + Location.JDBC) || line.hasOption("warehouse"),
+                !to.startsWith(Location.ICEBERG + Location.JDBC)
+                        || line.hasOption("warehouse")
+                        || line.hasOption("compare"),
                 "Name the directory for new tables with --warehouse.");
         require(
                 !from.equals(to)
@@ -193,7 +203,16 @@ final class CopyOptions {
                 "The source is the target. Choose another, or give --as or --to-schema.");
         requireNamespace(line, from, "from-schema");
         requireNamespace(line, to, "to-schema");
-        return new CopyArguments(from, to, words(line, all()));
+        require(
+                !line.hasOption("compare") || !line.hasOption("dry-run"),
+                "--compare changes nothing. Leave out --dry-run.");
+        return new CopyArguments(
+                from,
+                to,
+                words(line, all()).stream()
+                        .filter(word -> !line.hasOption("compare")
+                                || !OF_WRITING.matcher(word).lookingAt())
+                        .toList());
     }
 
     /** Such a URL would be taken for a path, and shown with its password. */

@@ -91,7 +91,8 @@ public final class Survey {
                 : orRefuse("input-unreadable", unreadable, () -> source.find(settings, notes::add));
         List<Transfer> transfers = orRefuse(
                 "output-unusable",
-                "Cannot write " + survey.target.map(Object::toString).orElse(given.to()),
+                (given.has("compare") ? "Cannot read " : "Cannot write ")
+                        + survey.target.map(Object::toString).orElse(given.to()),
                 () -> survey.transfers(tables));
         notes.forEach(note -> source.tell(note, survey.typed));
         orRefuse("input-unreadable", unreadable, () -> survey.noticesOfSource(transfers))
@@ -174,7 +175,7 @@ public final class Survey {
                 .map(Transfer::target)
                 .filter(present::contains)
                 .toList();
-        if (!existing.isEmpty()) {
+        if (!existing.isEmpty() && !given.has("compare")) {
             target.orElseThrow().notices(Role.TARGET, existing).forEach(Warnings::notice);
         }
         return present.isEmpty()
@@ -269,7 +270,9 @@ public final class Survey {
         Optional<String> rising = given.items("rising").stream()
                 .flatMap(column -> SourceTables.column(table, column).stream())
                 .findFirst();
-        if (beginsMirror && !given.has("overwrite") && isTaken(table, name)) {
+        if (given.has("compare")) {
+            action = Action.APPEND; // the source is read as for an append, in the types of its target
+        } else if (beginsMirror && !given.has("overwrite") && isTaken(table, name)) {
             throw taken(
                     name,
                     "No position shows that it is this mirror's. Add --overwrite to make it a copy of the source.");
@@ -300,11 +303,23 @@ public final class Survey {
                                 table,
                                 target.orElseThrow().describe(List.of(name)).get(0)))) {
             return Action.REPLACE;
+        } else if (present.contains(name) && outgrowsCopy(table.withName(name))) {
+            return Action.REPLACE;
         } else if (!given.has("deletes") && !(beginsMirror && present.contains(name))) {
             return Action.UPSERT;
         }
         spareStages -= STAGES_OF_DELETES;
         return spareStages < 0 ? Action.REPLACE : Action.UPSERT_AND_DELETE;
+    }
+
+    /** Without {@code --deletes}, a copy keeps rows that its source has lost, so it is replaced only if it must be. */
+    private boolean outgrowsCopy(Table table) throws Exception {
+        List<String> columns = target.orElseThrow().columnsToRewrite(table, given.has("deletes"));
+        if (!columns.isEmpty()) {
+            Warnings.notice("This run replaces all rows of " + table.name() + ", since the source has another type for "
+                    + String.join(", ", columns) + ".");
+        }
+        return !columns.isEmpty();
     }
 
     private boolean hasKeyOf(Table table, Table copy) {

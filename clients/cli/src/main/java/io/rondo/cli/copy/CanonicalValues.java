@@ -1,0 +1,103 @@
+package io.rondo.cli.copy;
+
+import io.rondo.engine.executed.connector.Connectors;
+import io.rondo.formats.json.EmbeddedJson;
+import io.rondo.formats.row.BadValue;
+import io.rondo.formats.row.ColumnType;
+import io.rondo.formats.row.ListType;
+import io.rondo.formats.row.MapType;
+import io.rondo.formats.row.RowType;
+import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.shape.Shape;
+import io.rondo.formats.table.Row;
+import java.math.BigDecimal;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/**
+ * Spells the values of a column and of its copy alike, whatever types the two have. A value that the common type cannot
+ * hold keeps its own spelling, and so counts as a difference. For one thread.
+ */
+final class CanonicalValues {
+    /** A number with more zeros than this is spelt with an exponent. */
+    private static final int MAX_ZEROS = 40;
+
+    private final EmbeddedJson json = new EmbeddedJson();
+
+    /** The source's type, unless that is text which the copy has parsed. It has no pattern, since a copy writes none. */
+    static Shape commonType(Shape source, Shape copy) {
+        return withoutPatterns(is(source, String.class) && !is(copy, byte[].class) ? copy : source);
+    }
+
+    private static boolean is(Shape shape, Class<?> type) {
+        return shape instanceof Shape.Scalar scalar && scalar.type() == type;
+    }
+
+    private static Shape withoutPatterns(Shape shape) {
+        if (shape instanceof Shape.ListOf list) {
+            return new Shape.ListOf(withoutPatterns(list.element()));
+        } else if (shape instanceof Shape.MapOf map) {
+            return new Shape.MapOf(map.key(), withoutPatterns(map.value()));
+        } else if (shape instanceof Shape.Struct struct) {
+            return new Shape.Struct(struct.members().stream()
+                    .map(member -> new Shape.Member(member.name(), withoutPatterns(member.shape())))
+                    .toList());
+        }
+        return new Shape.Scalar(((Shape.Scalar) shape).type());
+    }
+
+    /** Text is quoted, so that a list of spellings has one meaning. */
+    String spell(Object stored, ColumnType type) {
+        Object value = converted(stored, type);
+        if (value == null) {
+            return "null";
+        } else if (value instanceof List<?> elements && type instanceof ListType list) {
+            return elements.stream().map(one -> spell(one, list.element())).collect(Collectors.joining(", ", "[", "]"));
+        } else if (value instanceof Map<?, ?> entries && type instanceof MapType map) {
+            return entries.entrySet().stream()
+                    .map(entry -> spell(entry.getKey(), map.key()) + ": " + spell(entry.getValue(), map.value()))
+                    .sorted()
+                    .collect(Collectors.joining(", ", "{", "}"));
+        } else if (value instanceof Row row && type instanceof RowType<?> struct) {
+            List<String> present = row.schema().names();
+            return struct.fields().stream()
+                    .map(field -> spell(present.contains(field.name()) ? row.get(field.name()) : null, field.type()))
+                    .collect(Collectors.joining(", ", "(", ")"));
+        } else if (value instanceof Number number) {
+            return spell(number);
+        } else if (value instanceof OffsetDateTime time) { // a database keeps the instant, and not the offset
+            return Connectors.jsonString(time.toInstant().toString());
+        }
+        return value instanceof Boolean ? value.toString() : Connectors.jsonString(ScalarType.format(value));
+    }
+
+    private static String spell(Number number) {
+        boolean floating = number instanceof Double || number instanceof Float;
+        if (number instanceof Long
+                || number instanceof Integer
+                || (floating && !Double.isFinite(number.doubleValue()))) {
+            return number.toString();
+        }
+        BigDecimal exact = new BigDecimal(number.toString()).stripTrailingZeros();
+        return Math.abs(exact.scale()) > MAX_ZEROS ? exact.toString() : exact.toPlainString();
+    }
+
+    private Object converted(Object value, ColumnType type) {
+        try {
+            if (!(type instanceof ScalarType scalar)) {
+                return value instanceof String text ? json.read(text, type) : value;
+            } else if (value instanceof String text) {
+                Object parsed = scalar.parse(text);
+                return parsed == null && !text.isEmpty() ? text : parsed; // N/A differs from null
+            } else if (value instanceof Boolean flag && Number.class.isAssignableFrom(scalar.javaClass())) {
+                return flag ? 1 : 0;
+            }
+            return value == null ? null : Objects.requireNonNullElse(scalar.convert(value), value);
+        } catch (BadValue unfit) {
+            return value;
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.rondo.cli.copy;
+
+import io.rondo.api.Input;
+import io.rondo.engine.data.storage.BucketLayout;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.formats.Csv;
+import io.rondo.formats.Json;
+import io.rondo.formats.csv.CsvOptions;
+import io.rondo.formats.shape.Shape;
+import io.rondo.formats.table.FileTable;
+import io.rondo.formats.table.Row;
+import io.rondo.formats.table.Rows;
+import io.rondo.formats.table.Shapes;
+import io.rondo.formats.table.Table;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Reads back the files that a copy has written. Their dialect is known, so nothing is guessed from a sample. */
+record CopiedFiles(String format) {
+    private static final CsvOptions AS_WRITTEN = CsvOptions.DEFAULT
+            .withSkippedLines(0)
+            .withQuote('"')
+            .withTrimming(false)
+            .withMultiline();
+
+    CopiedFiles(CopyArguments given) {
+        this(FileTarget.of(given).format());
+    }
+
+    static boolean exist(String path) throws IOException {
+        String uri = FileTable.uri(path);
+        return BucketLayout.isTaken(JobStorages.find().orElseThrow().apply(uri), uri);
+    }
+
+    /** Empty if no file has content. CSV and JSON get the source's columns as text, which is null where a file lacks one. */
+    Optional<Table> describe(Transfer transfer) throws IOException {
+        String path = transfer.target();
+        if (FileTable.files(path, Map.of()).isEmpty()) {
+            return Optional.empty();
+        } else if (format.equals("parquet") || format.equals("avro")) {
+            return Optional.of(FileTable.describe(path, Optional.empty(), OptionalInt.empty(), "", Map.of(), note -> {})
+                    .withName(path));
+        }
+        List<Shape.Member> texts = transfer.table().schema().names().stream()
+                .map(name -> new Shape.Member(name, new Shape.Scalar(String.class), true))
+                .toList();
+        return Optional.of(new Table(path, Shapes.schemaOf(texts), List.of()));
+    }
+
+    Input<Long, Row> input(Table copy) {
+        Class<Row> rows = copy.schema().rowClass();
+        return switch (format) {
+            case "parquet", "avro" -> Rows.input(copy.name(), copy);
+            case "csv" -> Csv.rows(copy.name(), rows, AS_WRITTEN.withDelimiter(','));
+            case "tsv" -> Csv.rows(copy.name(), rows, AS_WRITTEN.withDelimiter('\t'));
+            default -> Json.rows(copy.name(), rows);
+        };
+    }
+}
