@@ -224,7 +224,7 @@ public final class CopyCommand extends Command {
         } catch (JobFailed e) {
             JobStatus end = engine.endOf(e);
             ExitCode exit = JobReport.exitCode(end);
-            System.err.println(CopyReport.of(e));
+            System.err.println(CopyReport.of(e, CopyOptions.parse(line)));
             return print(new Printout(exit, "", JobJson.document(end, List.of()).with("exitCode", exit.number())));
         }
     }

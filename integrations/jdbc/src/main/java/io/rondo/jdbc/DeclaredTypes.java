@@ -41,6 +41,11 @@ record DeclaredTypes(Map<String, String> types) {
             List.of("tinytext", "text", "mediumtext", "longtext"),
             List.of("tinyblob", "blob", "mediumblob", "longblob"));
 
+    /** The types that pad, trim, rewrite or round a text without an error, and those that a source may turn them into. */
+    private static final Pattern NORMALISING = Pattern.compile("char|character|jsonb|interval.*");
+
+    private static final Pattern VERBATIM = Pattern.compile("text|json|interval|(varchar|character varying).*");
+
     private static final Pattern MEMBER = Pattern.compile("(?:'[^']*+')++");
 
     private record Declared(SqlType type, String charset) {}
@@ -138,7 +143,11 @@ record DeclaredTypes(Map<String, String> types) {
     }
 
     private static boolean exceeds(SqlType type, SqlType column) {
-        if (!type.name().equals(column.name())) {
+        if (NORMALISING.matcher(column.name()).matches()
+                && VERBATIM.matcher(type.text()).matches()) {
+            return !type.text().equals(column.text())
+                    && (type.size() < 0 || (column.size() >= 0 && type.size() >= column.size()));
+        } else if (!type.name().equals(column.name())) {
             return RISING.stream()
                     .anyMatch(names ->
                             names.contains(column.name()) && names.indexOf(type.name()) > names.indexOf(column.name()));

@@ -77,11 +77,12 @@ final class Migration {
 
     /** Returns whether the type that the source declares has settled what becomes of the column. */
     private boolean follows(DeclaredTypes source, String field, String name, SqlType column) throws SQLException {
-        if (source.isKept(server, field, column)) {
+        Optional<SqlType> grown = source.grown(server, field, column);
+        if (grown.isEmpty() && source.isKept(server, field, column)) {
             kept.add(name);
             return true;
         }
-        Optional<SqlType> grown = source.grown(server, field, column);
+
         if (grown.isPresent()) { // MariaDB would stage the values in its database's character set
             widened.put(name, grown.get() + (server instanceof MariaDbServer ? server.collation(table, name) : ""));
         }

@@ -32,8 +32,13 @@ record SelfReferences(MariaDbServer server, Load load) {
                     .map(row -> server.quoted(row.get(0)))
                     .filter(column -> parts.stream()
                             .anyMatch(part -> part.toItself() && part.column().equals(column)))
+                    .filter(column -> parts.stream()
+                            .noneMatch(part ->
+                                    part.toItself() && part.parentColumn().equals(column)))
                     .toList();
-            if (cleared.isEmpty() || !load.change().replaced().equals(WriteMode.ALL_ROWS)) {
+            if (cleared.isEmpty()
+                    || !load.change().replaced().equals(WriteMode.ALL_ROWS)
+                    || server.mayHaveTrigger(load.table(), "event_manipulation = 'UPDATE'")) {
                 throw refusal;
             }
             server.run("UPDATE " + load.table() + " SET " + Load.each(cleared, column -> column + " = NULL", ", "));

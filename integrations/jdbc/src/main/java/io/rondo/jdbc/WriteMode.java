@@ -59,7 +59,12 @@ public final class WriteMode {
     }
 
     private WriteMode(
-            String replaced, Upsert upsert, Set<Option> options, List<String> primaryKey, Set<String> retyped, DeclaredTypes declared) {
+            String replaced,
+            Upsert upsert,
+            Set<Option> options,
+            List<String> primaryKey,
+            Set<String> retyped,
+            DeclaredTypes declared) {
         this.declared = declared;
         this.retyped = retyped;
         this.replaced = replaced;
@@ -252,7 +257,8 @@ public final class WriteMode {
 
     /** The same mirror, which allows no further nulls, and widens only these columns. */
     WriteMode keepingTypesBut(Set<String> columns) {
-        return new WriteMode(replaced, upsert, options, primaryKey, Set.copyOf(columns)).with(Option.KEEPS_TYPES);
+        return new WriteMode(replaced, upsert, options, primaryKey, Set.copyOf(columns), declared)
+                .with(Option.KEEPS_TYPES);
     }
 
     boolean keepsTypes() {

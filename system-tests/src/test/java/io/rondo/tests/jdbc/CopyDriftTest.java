@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.testing.database.Clients;
 import io.rondo.tests.commands.Commands;
 import io.rondo.tests.jdbc.Databases.Kind;
 import java.nio.file.Files;
@@ -139,6 +140,37 @@ class CopyDriftTest extends ReadDatabases {
         JsonNode found = copy(1, command + " --compare");
         assertEquals("more", found.at("/tables/0/missingColumns/0").asText());
         assertEquals(List.of("true", "false"), found.findValuesAsText("exists"));
+    }
+
+    @Test
+    void anArchiveIsNotReplacedForATypeUnasked() throws Exception {
+        sql(
+                Kind.POSTGRES,
+                "CREATE TABLE dues (id int PRIMARY KEY, v int, fee numeric(12,2)); INSERT INTO dues VALUES (1, 1, 1)");
+        String mirror = databases.url(Kind.POSTGRES) + " " + LAKE + " --tables dues --incremental @position --rising v";
+        copy(0, mirror);
+        sql(
+                Kind.POSTGRES,
+                "DELETE FROM dues; ALTER TABLE dues ALTER fee TYPE numeric(14,4); INSERT INTO dues VALUES (2, 2, 2)");
+        assertTrue(copy(2, mirror).at("/failure/message").asText().contains("rows that the source has deleted"));
+        assertEquals(
+                "replace",
+                copy(0, mirror + " --overwrite").at("/tables/0/action").asText());
+    }
+
+    @Test
+    void aCarriedTypeThatWouldRewriteValuesFollowsItsSource() throws Exception {
+        sql(Kind.POSTGRES, "CREATE TABLE notes (c char(4), j jsonb, i interval(0))");
+        String copy =
+                databases.url(Kind.POSTGRES) + " " + databases.url(Kind.POSTGRES) + " --tables notes --as notes_copy";
+        copy(0, copy);
+        sql(
+                Kind.POSTGRES,
+                "ALTER TABLE notes ALTER c TYPE text, ALTER j TYPE json, ALTER i TYPE interval; INSERT INTO notes VALUES ('a', '[1,2]', '0.5 s')");
+        copy(0, copy + " --overwrite");
+        assertEquals(
+                List.of("a|[1,2]|00:00:00.5"),
+                Clients.sql(databases.url(Kind.POSTGRES), "SELECT concat_ws('|', c, j, i) FROM notes_copy"));
     }
 
     @Test

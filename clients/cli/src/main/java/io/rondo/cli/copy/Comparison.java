@@ -71,9 +71,8 @@ public final class Comparison {
 
     private static List<Subject> inTables(CopyArguments given, Tables target, List<Transfer> transfers)
             throws Exception {
-        List<String> names = transfers.stream()
+        List<String> names = ExistingTargets.among(transfers, target).stream()
                 .map(Transfer::target)
-                .filter(target.names()::contains)
                 .toList();
         List<Table> copies = names.isEmpty() ? List.of() : target.describe(names);
         List<Subject> subjects = new ArrayList<>();
@@ -92,7 +91,7 @@ public final class Comparison {
         Schema schema = copy.schema();
         if (given.from().startsWith(Location.JDBC) && given.to().startsWith(Location.JDBC)) {
             Map<String, String> names = new TablePair(source, Optional.of(copy)).columns();
-            for (String column : new SourceTables(given).declared(source)) {
+            for (String column : given.declared(source)) {
                 if (source.schema().typeOf(column) == String.class && names.containsKey(column)) {
                     schema = schema.with(names.get(column), String.class);
                 }

@@ -11,7 +11,6 @@ import io.rondo.api.io.Sink;
 import io.rondo.formats.table.Row;
 import io.rondo.formats.table.Rows;
 import io.rondo.formats.table.Schema;
-import io.rondo.formats.table.Shapes;
 import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import java.util.ArrayList;
@@ -44,24 +43,16 @@ public final class Copy implements Program {
         }
     }
 
-    /** An append may add any column. Which ones the target lacks must not show in the job, since its own commit changes that. */
-    private static Schema written(Transfer transfer) {
-        Schema read = transfer.table().schema();
-        return transfer.action().appends() ? Shapes.allOptional(read) : read;
-    }
-
     /** The sink for the rows of a transfer, without those that delete a key. */
-    static Sink<Object, Row> sink(CopyArguments given, Tables target, Transfer transfer) {
-        Table copy = transfer.table().withName(transfer.target()).withSchema(written(transfer));
+    static Sink<Object, Row> sink(CopyArguments given, Tables target, Transfer transfer, Schema written) {
+        Table copy = transfer.table().withName(transfer.target()).withSchema(written);
         // The types of SQLite's columns are found from their values, and have no width.
-        boolean keepsTypes = Shapes.isGuessed(copy.schema())
+        boolean keepsTypes = transfer.table().schema().isSampled()
                 || (transfer.action() == Transfer.Action.CREATE && given.from().startsWith("jdbc:sqlite:"));
         return switch (transfer.action()) {
             case APPEND, APPEND_NEW -> target.append(copy);
             case CREATE, REPLACE ->
-                keepsTypes
-                        ? target.replaceKeepingTypes(copy, new SourceTables(given).declared(transfer.table()))
-                        : target.replace(copy);
+                keepsTypes ? target.replaceKeepingTypes(copy, given.declared(transfer.table())) : target.replace(copy);
             case UPSERT, UPSERT_AND_DELETE -> target.upsert(copy, Optional.empty());
         };
     }
@@ -69,7 +60,10 @@ public final class Copy implements Program {
     private record Steps(Plan plan, CopyArguments given, Optional<Tables> source, Optional<Tables> target) {
         void add(Transfer transfer, String number) {
             Rows rows = counted(plan.read(origin(transfer)), plan.counter(COPIED, number));
-            rows = rows.conform(written(transfer));
+            // Which columns the target lacks must not show in the job, since its own commit changes that.
+            if (transfer.action().appends()) {
+                rows = rows.withOptionalColumns(plan);
+            }
             if (target.isEmpty()) {
                 FileTarget.of(given).write(rows, transfer);
             } else if (transfer.action() == Transfer.Action.UPSERT_AND_DELETE) {
@@ -79,7 +73,7 @@ public final class Copy implements Program {
                 Table copy = transfer.table().withName(transfer.target()).withSchema(changes.schema());
                 changes.dataset().write(target.get().upsert(copy, Optional.of(MARK)));
             } else {
-                rows.dataset().write(sink(given, target.get(), transfer));
+                rows.dataset().write(sink(given, target.get(), transfer, rows.schema()));
             }
         }
 

@@ -1,10 +1,13 @@
 package io.rondo.cli.copy;
 
+import io.rondo.formats.table.Table;
 import io.rondo.formats.table.Tables;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The source, the target and the options of a copy, which the command passes on to its program. */
@@ -52,5 +55,20 @@ public final class CopyArguments extends OptionValues {
     /** Empty for files. */
     Optional<Tables> target() {
         return tables(to, "to-");
+    }
+
+    /** The columns whose types {@code --type} chooses. */
+    Set<String> declared(Table table) {
+        Set<String> named = pairs("type").keySet();
+        return named.contains("*")
+                ? Set.copyOf(table.schema().names())
+                : named.stream().flatMap(name -> column(table, name).stream()).collect(Collectors.toSet());
+    }
+
+    /** The table's column that an option names, as {@code COLUMN} or as {@code TABLE.COLUMN}. */
+    static Optional<String> column(Table table, String named) {
+        return table.schema().names().stream()
+                .filter(name -> named.equals(name) || named.equals(table.name() + "." + name))
+                .findFirst();
     }
 }

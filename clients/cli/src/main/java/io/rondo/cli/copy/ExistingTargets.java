@@ -28,7 +28,7 @@ public final class ExistingTargets {
             throws Exception {
         Table table = transfer.table();
         boolean toFiles = !Location.isAddress(given.to());
-        boolean guessed = Shapes.isGuessed(table.schema());
+        boolean guessed = table.schema().isSampled();
         Schema target = Schema.EMPTY;
         if (toFiles && transfer.action().appends()) {
             target = FileTable.declaredColumns(transfer.target()).orElse(target);
@@ -42,17 +42,16 @@ public final class ExistingTargets {
             return transfer;
         }
         typed.addAll(twins.keySet());
-        if (toFiles) {
+        boolean addsFiles = toFiles && !given.has("compare");
+        if (addsFiles) {
             tellOfFiles(transfer.target(), own, old, twins);
         }
         if (Location.isAddress(given.from())) {
             return transfer;
         }
-        List<Member> members = guessed
-                ? new TargetTypes(given.to(), transfer.action())
-                        .applyTo(own, old, new SourceTables(given).declared(table))
-                : own;
-        Schema schema = Shapes.withMembers(table.schema(), toFiles ? Shapes.extended(members, old, false) : members);
+        List<Member> members =
+                guessed ? new TargetTypes(given.to(), transfer.action()).applyTo(own, old, given.declared(table)) : own;
+        Schema schema = Shapes.withMembers(table.schema(), addsFiles ? Shapes.extended(members, old, false) : members);
         return new Transfer(table.withSchema(schema), transfer.target(), transfer.action(), transfer.rising());
     }
 
@@ -93,14 +92,19 @@ public final class ExistingTargets {
 
     private static List<String> changes(
             CopyArguments given, Tables target, List<Transfer> transfers, boolean withPossible) throws Exception {
-        List<String> present = target.names();
-        List<Transfer> existing =
-                transfers.stream().filter(one -> present.contains(one.target())).toList();
+        List<Transfer> existing = among(transfers, target);
         if (existing.isEmpty()) {
             return List.of();
         }
-        List<Tables.Changes> all = target.changesBy(
-                existing.stream().map(one -> Copy.sink(given, target, one)).toList());
+        List<Tables.Changes> all = target.changesBy(existing.stream()
+                .map(one -> Copy.sink(
+                        given,
+                        target,
+                        one,
+                        one.action().appends()
+                                ? Shapes.allOptional(one.table().schema())
+                                : one.table().schema()))
+                .toList());
         List<String> notices = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             Transfer transfer = existing.get(i);
@@ -120,6 +124,18 @@ public final class ExistingTargets {
             }
         }
         return notices;
+    }
+
+    /** The transfers whose tables exist, if only under a name that the target has cut. */
+    static List<Transfer> among(List<Transfer> transfers, Tables target) throws Exception {
+        List<String> present = target.names();
+        List<Transfer> existing = new ArrayList<>();
+        for (Transfer transfer : transfers) {
+            if (present.contains(target.storedName(transfer.target()))) {
+                existing.add(transfer);
+            }
+        }
+        return existing;
     }
 
     private static void requireSharedColumn(Table source, Table target) {

@@ -53,7 +53,7 @@ record SourceTables(CopyArguments given) {
                 return;
             }
             requireColumn(tables, "type", column);
-            tables.replaceAll(table -> column(table, column)
+            tables.replaceAll(table -> CopyArguments.column(table, column)
                     .map(name -> table.withSchema(retyped(table.schema(), name, type)))
                     .orElse(table));
         });
@@ -70,7 +70,7 @@ record SourceTables(CopyArguments given) {
         List<Table> typed = new ArrayList<>();
         for (Table table : tables) {
             Map<String, String> types = new HashMap<>(all.get(typed.size()));
-            types.keySet().removeAll(declared(table));
+            types.keySet().removeAll(given.declared(table));
             typed.add(table.withDeclaredTypes(types));
         }
         return typed;
@@ -90,14 +90,6 @@ record SourceTables(CopyArguments given) {
                         notes.accept(note);
                     }
                 });
-    }
-
-    /** The columns whose types {@code --type} chooses. */
-    Set<String> declared(Table table) {
-        Set<String> named = given.pairs("type").keySet();
-        return named.contains("*")
-                ? Set.copyOf(table.schema().names())
-                : named.stream().flatMap(name -> column(table, name).stream()).collect(Collectors.toSet());
     }
 
     /** @param typed the columns whose types the user or the target has given */
@@ -159,15 +151,8 @@ record SourceTables(CopyArguments given) {
         return Pattern.compile(regex, Pattern.DOTALL).asMatchPredicate();
     }
 
-    /** The table's column that an option names, as {@code COLUMN} or as {@code TABLE.COLUMN}. */
-    static Optional<String> column(Table table, String named) {
-        return table.schema().names().stream()
-                .filter(name -> named.equals(name) || named.equals(table.name() + "." + name))
-                .findFirst();
-    }
-
     private static void requireColumn(List<Table> tables, String option, String named) {
-        if (tables.stream().allMatch(table -> column(table, named).isEmpty())) {
+        if (tables.stream().allMatch(table -> CopyArguments.column(table, named).isEmpty())) {
             throw new UsageException(
                     "--" + option + " names the column " + named + ", which no table has. Those of "
                             + tables.get(0).name() + " are: " + tables.get(0).schema() + ".",

@@ -173,7 +173,7 @@ public final class Survey {
                         + " differ only in case or after 63 bytes, which not all targets"
                         + " tell apart. Leave one out with --exclude, and copy it with --tables and --as.");
             }
-            typed.addAll(source.declared(table));
+            typed.addAll(given.declared(table));
             transfers.add(ExistingTargets.typed(given, present, transfer(table, name), typed));
         }
         List<String> existing = transfers.stream()
@@ -243,7 +243,7 @@ public final class Survey {
     private Transfer transfer(Table table, String name) throws Exception {
         Action action;
         Optional<String> rising = given.items("rising").stream()
-                .flatMap(column -> SourceTables.column(table, column).stream())
+                .flatMap(column -> CopyArguments.column(table, column).stream())
                 .findFirst();
         if (given.has("compare")) {
             action = Action.APPEND; // the source is read as for an append, in the types of its target
@@ -278,7 +278,7 @@ public final class Survey {
                                 table,
                                 target.orElseThrow().describe(List.of(name)).get(0)))) {
             return Action.REPLACE;
-        } else if (present.contains(name) && outgrowsCopy(table.withName(name))) {
+        } else if (present.contains(name) && outgrowsCopy(table, name)) {
             return Action.REPLACE;
         } else if (!given.has("deletes") && !(beginsMirror && present.contains(name))) {
             return Action.UPSERT;
@@ -287,11 +287,19 @@ public final class Survey {
         return spareStages < 0 ? Action.REPLACE : Action.UPSERT_AND_DELETE;
     }
 
-    /** Without {@code --deletes}, a copy keeps rows that its source has lost, so it is replaced only if it must be. */
-    private boolean outgrowsCopy(Table table) throws Exception {
-        List<String> columns = target.orElseThrow().columnsToRewrite(table, given.has("deletes"));
+    /** Without {@code --deletes}, a copy keeps rows that its source has lost, so it is not replaced if it has such rows. */
+    private boolean outgrowsCopy(Table table, String name) throws Exception {
+        List<String> columns = target.orElseThrow().columnsToRewrite(table.withName(name), given.has("deletes"));
+        if (!columns.isEmpty()
+                && !given.has("deletes")
+                && !given.has("overwrite")
+                && DeletedKeys.existIn(target.get(), name, given.source().orElseThrow(), table)) {
+            throw new IllegalPlan(
+                    "The source has another type for " + String.join(", ", columns) + ", so all rows of " + name
+                            + " must be replaced. That table has rows that the source has deleted. Add --overwrite to give them up, or mirror into a new table.");
+        }
         if (!columns.isEmpty()) {
-            Warnings.notice("This run replaces all rows of " + table.name() + ", since the source has another type for "
+            Warnings.notice("This run replaces all rows of " + name + ", since the source has another type for "
                     + String.join(", ", columns) + ".");
         }
         return !columns.isEmpty();

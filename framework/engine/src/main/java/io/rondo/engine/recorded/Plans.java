@@ -98,6 +98,12 @@ public final class Plans {
         return plan instanceof PlanRecorder recorder ? recorder.fixed(key, finder) : finder.apply(Map.of());
     }
 
+    /** False if an earlier release has submitted the job, whose plan must then stay as that release has made it. */
+    public static boolean isKnownToSubmitter(Plan plan, String rule) {
+        return !(plan instanceof PlanRecorder recorder)
+                || recorder.isKnownToSubmitter(JobPlan.FOUND_AT_SUBMISSION + rule);
+    }
+
     /** As {@link Plan#name}, but the engine's plan may have a name already. */
     public static Plan replaceName(Plan plan, String name) {
         if (plan instanceof PlanRecorder recorder) {

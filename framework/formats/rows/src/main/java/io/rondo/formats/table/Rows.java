@@ -189,6 +189,15 @@ public final class Rows {
         return other.rowClass() == schema.rowClass() ? this : project(other, other.names(), -1, Optional.empty());
     }
 
+    /**
+     * The same rows, whose columns an append may add to its target.
+     *
+     * @param plan the one that reads the rows
+     */
+    public Rows withOptionalColumns(Plan plan) {
+        return Plans.isKnownToSubmitter(plan, "optional-columns") ? conform(Shapes.allOptional(schema)) : this;
+    }
+
     /** These rows and others, with the columns of both. Those that a side lacks are null, and a shared one must have one type. */
     public Rows union(Rows other) {
         Schema both = schema;

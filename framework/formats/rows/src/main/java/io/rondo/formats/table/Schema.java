@@ -169,7 +169,8 @@ public final class Schema implements Stateless {
         return members;
     }
 
-    boolean isSampled() {
+    /** Whether the types were guessed from a sample of a file. */
+    public boolean isSampled() {
         return sampled;
     }
 

@@ -68,11 +68,6 @@ public final class Shapes {
         return new Shape.Struct(schema.members());
     }
 
-    /** Whether the types were guessed from some rows, and not declared by the source. */
-    public static boolean isGuessed(Schema schema) {
-        return schema.isSampled();
-    }
-
     /** A schema for the same rows with other columns. */
     public static Schema withMembers(Schema schema, List<Member> members) {
         return new Schema(members, schema.isSampled());

@@ -43,7 +43,6 @@ public interface Tables {
     Sink<Object, Row> upsert(Table table, Optional<String> mark);
 
     /** As {@link #replace}, but a column that stays keeps its constraints, and its type unless it is among the retyped. */
-    @Internal
     default Sink<Object, Row> replaceKeepingTypes(Table table, Set<String> retyped) {
         return replace(table);
     }
