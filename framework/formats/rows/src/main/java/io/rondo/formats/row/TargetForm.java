@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * of a pattern. It serves Rondo's own modules, and is no part of the API.
  *
  * @param asInSql whether leading zeros, offsets and nanoseconds pass too, as they do in a database's sink
- * @param infinite whether dates and timestamps may be {@code infinity} and {@code -infinity}
+ * @param infinite whether dates and timestamps may be "infinity" and "-infinity"
  */
 public record TargetForm(boolean asInSql, boolean infinite) {
     private static final String START = "<target";
