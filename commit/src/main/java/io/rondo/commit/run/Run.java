@@ -148,7 +148,7 @@ final class Run {
                         : new ProgramCode(code.programClass(), withheld ? List.of() : code.arguments(), code.jars()),
                 withheld,
                 appended,
-                sinks.isEmpty() ? Map.of() : foundAtSubmission(),
+                foundAtSubmission(),
                 submission.settings().getOrDefault(SettingKey.RUN_ID.key(), ""),
                 submission.outputs().stream()
                         .filter(output -> !recordSites.contains(output))
@@ -158,7 +158,9 @@ final class Run {
 
     private Map<String, String> foundAtSubmission() {
         Map<String, String> found = new TreeMap<>(submission.settings());
-        found.keySet().removeIf(key -> !key.startsWith(JobPlan.FOUND_AT_SUBMISSION));
+        found.keySet()
+                .removeIf(key ->
+                        !key.startsWith(sinks.isEmpty() ? JobPlan.OPTIONAL_COLUMNS : JobPlan.FOUND_AT_SUBMISSION));
         return found;
     }
 

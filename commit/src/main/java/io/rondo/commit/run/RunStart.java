@@ -154,7 +154,9 @@ public final class RunStart implements PlanningListener {
 
     /** Only the user knows whether a run with another input is a second try, or has rows of its own. */
     private void checkRepeatedAppend(JobSubmission submission) {
-        Predicate<RunRecord> refuses = run -> submission.settings().containsKey(JobPlan.APPENDS_ONCE)
+        Predicate<RunRecord> refuses = run -> (submission.settings().containsKey(JobPlan.APPENDS_ONCE)
+                        || (submission.settings().containsKey(JobPlan.OPTIONAL_COLUMNS)
+                                && !run.fixed().containsKey(JobPlan.OPTIONAL_COLUMNS)))
                 && run.name().equals(submission.name());
         List<RunRecord> runs = new ArrayList<>(recovery.published());
         recovery.publishedEarlier().stream().filter(refuses).forEach(runs::add);

@@ -100,8 +100,7 @@ public final class Plans {
 
     /** False if an earlier release has submitted the job, whose plan must then stay as that release has made it. */
     public static boolean isKnownToSubmitter(Plan plan, String rule) {
-        return !(plan instanceof PlanRecorder recorder)
-                || recorder.isKnownToSubmitter(JobPlan.FOUND_AT_SUBMISSION + rule);
+        return !(plan instanceof PlanRecorder recorder) || recorder.isKnownToSubmitter(rule);
     }
 
     /** As {@link Plan#name}, but the engine's plan may have a name already. */

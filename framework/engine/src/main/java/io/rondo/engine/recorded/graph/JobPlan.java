@@ -40,6 +40,9 @@ public record JobPlan(
     /** The setting of a job that is refused if it could append the rows of a recovered run again. */
     public static final String APPENDS_ONCE = "rondo.appends-once";
 
+    /** The setting of a job that appends rows in its target's types. An earlier release has given the same job other arguments. */
+    public static final String OPTIONAL_COLUMNS = FOUND_AT_SUBMISSION + "optional-columns";
+
     /** The setting with the time at which the planning of a job began, if the job replaces rows of a table. */
     public static final String BEGAN = "rondo.began";
 

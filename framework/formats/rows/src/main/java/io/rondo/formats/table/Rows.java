@@ -10,6 +10,7 @@ import io.rondo.api.io.Destination;
 import io.rondo.engine.data.bytecode.Stateless;
 import io.rondo.engine.data.codec.ColumnFunction;
 import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.formats.file.Note;
 import io.rondo.formats.preview.TableLayout;
 import io.rondo.formats.row.BadValue;
@@ -195,7 +196,7 @@ public final class Rows {
      * @param plan the one that reads the rows
      */
     public Rows withOptionalColumns(Plan plan) {
-        return Plans.isKnownToSubmitter(plan, "optional-columns") ? conform(Shapes.allOptional(schema)) : this;
+        return Plans.isKnownToSubmitter(plan, JobPlan.OPTIONAL_COLUMNS) ? conform(Shapes.allOptional(schema)) : this;
     }
 
     /** These rows and others, with the columns of both. Those that a side lacks are null, and a shared one must have one type. */
