@@ -92,8 +92,8 @@ final class IdentifiedJob implements Job {
         }
         if (held) {
             if (conflicts++ == 0) {
-                Warnings.notice(
-                        "Waiting up to " + PATIENCE.toMinutes() + " minutes for another run. " + failure.getMessage());
+                Warnings.notice("Waiting up to " + PATIENCE.toMinutes() + " minutes for another run. "
+                        + failure.getMessage().lines().findFirst().orElse(""));
             }
             Thread.sleep(PAUSES.millis(conflicts));
         }
