@@ -129,6 +129,14 @@ class KilledUpsertsTest extends KilledRuns {
             assertEquals(DoomedRuns.REACHED, lines.readLine(), Files.readString(directory.resolve("log")));
         }
         kill();
+        // Without their links, the runs stay unknown to the next jobs, as they do to other engines.
+        try (Stream<Path> files = Files.walk(directory.resolve("lake"))) {
+            for (Path file : files.toList()) {
+                if (file.getFileName().toString().startsWith("run.link.")) {
+                    Files.delete(file);
+                }
+            }
+        }
 
         Predicate<FaultPoint> published = step -> isAfter(step, FaultPoint.SINK_PUBLISHING);
         change(
