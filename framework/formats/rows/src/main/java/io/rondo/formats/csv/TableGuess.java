@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Guesses the table of a file from its shape, where no record names its columns. That is good enough to show it to a
- * person; a job uses {@link HeaderSearch}.
+ * Guesses the table of a file from its shape, where no record names its columns. {@code rondo show}, {@code rondo
+ * copy} and rows without a record rely on the guess; a job with a record uses {@link HeaderSearch}.
  */
 final class TableGuess {
     private static final Pattern NUMBER_OR_TIME = Pattern.compile(" *[-+]?[.,]?\\d[-+\\d.,:/ eETZ]*");
