@@ -94,7 +94,7 @@ public final class Worker implements AutoCloseable {
     /** Attempts that run, wait for a slot, or have ended without the master's acknowledgement. */
     private final Map<AttemptId, RunningAttempt> running = new ConcurrentHashMap<>();
 
-    private final TaskSlots slots;
+    private final TaskSlots slots; private final CoreLoans loans;
     private final WorkerMetrics metrics;
     private final KnownJobs jobs = new KnownJobs();
     private final OutputMigrator migrator;
@@ -122,7 +122,7 @@ public final class Worker implements AutoCloseable {
         this.settings = settings;
         this.scratch = scratch;
         this.metrics = new WorkerMetrics(settings.slots(), running::size);
-        this.slots = new TaskSlots(settings.slots(), threads);
+        this.slots = new TaskSlots(settings.slots(), threads); this.loans = new CoreLoans(Math.min(settings.slots(), Runtime.getRuntime().availableProcessors()));
         this.master = new JobMasterClient(masters, rpc);
         this.outputActions = new OutputActionRunner(
                 master,
@@ -376,7 +376,7 @@ public final class Worker implements AutoCloseable {
             JobLevel.requireSupported(submission.level());
             return assignment instanceof Assignment.RunOutput work
                     ? outputActions.run(work, submission, step -> runner.run(step, submission, attempt, log))
-                    : runner.run(assignment, submission, attempt, log);
+                    : runTask(assignment, submission, attempt, log);
         } catch (RondoException e) {
             return new Report.Failed(attempt.id(), e.kind(), e.code(), e.getMessage(), "", "");
         } catch (RuntimeException | Error e) { // without a report the job would wait forever
@@ -384,7 +384,12 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    private JobSubmission describe(String job) {
+    private Report runTask(Assignment assignment, JobSubmission submission, RunningAttempt attempt, AttemptLog log) {
+  loans.begin(attempt, assignment.mayBorrow());
+  try { return runner.run(assignment, submission, attempt, log); } finally { loans.end(attempt); }
+}
+
+private JobSubmission describe(String job) {
         return master.call(WorkerProtocol.DESCRIBE_JOB, new WorkerProtocol.DescribeJob(job), TIMEOUT);
     }
 

@@ -1,5 +1,7 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.plan.cores.IdleCores;
+
 import io.rondo.base.text.Excerpt;
 import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.recorded.CounterLimits;
@@ -70,7 +72,7 @@ final class AttemptProbe {
 
     /** Empty if the thread has ended. */
     Optional<TaskStack> stack(AttemptId attempt) {
-        return Optional.ofNullable(ManagementFactory.getThreadMXBean().getThreadInfo(idOf(thread), MAX_FRAMES))
+        return Optional.ofNullable(ManagementFactory.getThreadMXBean().getThreadInfo(idOf(IdleCores.workingFor(thread)), MAX_FRAMES))
                 .map(info -> new TaskStack(
                         attempt,
                         Excerpt.shortened(state(info), MAX_FRAME_CHARS),

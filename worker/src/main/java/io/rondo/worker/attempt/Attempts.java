@@ -1,5 +1,7 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.plan.cores.IdleCores;
+
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.time.Clock;
 import io.rondo.engine.data.storage.JobStorages;
@@ -64,7 +66,7 @@ public final class Attempts implements AutoCloseable {
         if (attempt.id().stage() == Replanning.STAGE) {
             return EarlierJobs.replan(attempt.id(), code);
         }
-        try (TaskClasses.Lease classes = code.lease()) {
+        IdleCores cores = IdleCores.open(attempt::lentCores, System::nanoTime); try (cores; TaskClasses.Lease classes = code.lease()) {
             Report report = new WorkerAttempt(attempt, code, classes, environment).run();
             classes.succeeded();
             return attempt.measured(report);

@@ -1,5 +1,7 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.plan.cores.IdleCores;
+
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.lifecycle.BoundedWait;
@@ -89,7 +91,7 @@ final class ProgressTimeout implements AutoCloseable {
                         .orElseGet(
                                 () -> "it has read and written no record and has not called TaskContext.progress(). If"
                                         + " that is meant, raise rondo.task-timeout. It is"
-                                        + FailureReports.currentFrames(watched.thread.getStackTrace()));
+                                        + FailureReports.currentFrames(IdleCores.workingFor(watched.thread).getStackTrace()));
         return new Report.Failed(
                 attempt.id(),
                 ErrorKind.RETRYABLE,

@@ -1,5 +1,7 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.engine.recorded.graph.JobPlan;
+
 import io.rondo.api.Emitter;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -175,7 +177,9 @@ final class WorkerAttempt implements AttemptHost {
         return outputs.named(output);
     }
 
-    @Override
+    @Override public JobPlan defineAgain() { return code.plan(classes.loader()); }
+
+@Override
     public void awaitTurn() throws InterruptedException {
         classes.awaitTurn(attempt::checkCancelled);
     }

@@ -1,5 +1,7 @@
 package io.rondo.worker.host;
 
+import java.util.concurrent.CountDownLatch;
+
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.security.Bundle;
@@ -45,6 +47,7 @@ import org.slf4j.LoggerFactory;
 final class ChildProcess {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
+private static final long LOAN_MILLIS = 25;
     private static final long GRACE_SECONDS = 2;
     private static final int MAX_INTERIM_BYTES = 64 << 10;
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(2);
@@ -279,7 +282,7 @@ final class ChildProcess {
         if (known != null) {
             end.complete(known.of(id)); // settle() may have run before the attempt was pending
         }
-        Report report = end.join();
+        passOnLoans(attempt, end); Report report = end.join();
         pending.remove(id);
         attempt.end();
         Optional.ofNullable(askedStacks.remove(id)).ifPresent(asked -> asked.complete(TaskStack.notRunning(id)));
@@ -289,7 +292,25 @@ final class ChildProcess {
         return report;
     }
 
-    /** Asks only once until the process answers. */
+    /** The attempt's own thread does this until the attempt ends, so a process that reads nothing holds up no other. */
+private void passOnLoans(RunningAttempt attempt, CompletableFuture<Report> end) {
+  CountDownLatch ended = new CountDownLatch(1);
+  end.whenComplete((report, failure) -> ended.countDown());
+  try {
+    for (int told = 0; !ended.await(LOAN_MILLIS, TimeUnit.MILLISECONDS); ) {
+      if (attempt.offeredCores() != told) {
+        told = attempt.offeredCores();
+        pipe.write(new ToChild.Lend(attempt.id(), told));
+      }
+    }
+  } catch (IOException e) {
+    LOG.debug("the process of {} accepts no messages: {}", job(), e.toString());
+  } catch (InterruptedException e) {
+    Thread.currentThread().interrupt();
+  }
+}
+
+/** Asks only once until the process answers. */
     private CompletableFuture<TaskStack> askStack(AttemptId id) {
         CompletableFuture<TaskStack> answer = new CompletableFuture<>();
         CompletableFuture<TaskStack> earlier = askedStacks.putIfAbsent(id, answer);

@@ -29,7 +29,7 @@ public final class DecompressedSlice implements InputFile {
     public DecompressedSlice(Decompression compression, InputFile file, FileSlice slice) throws IOException {
         this.file = file;
         this.slice = slice;
-        this.blocks = compression.blocks(file, slice);
+        this.blocks = new ReadAhead(compression.blocks(file, slice), slice.start() + slice.length());
         this.begin = slice.start() << SHIFT;
         this.position = begin;
     }

@@ -75,8 +75,7 @@ public final class Fork<T> {
         runUnlessTaken();
         awaitEnd();
         synchronized (this) {
-            rethrow(failure);
-            return result;
+            if (failure != null) { throw rethrow(failure); } return result;
         }
     }
 
@@ -128,11 +127,9 @@ public final class Fork<T> {
         }
     }
 
-    /** Throws a failure unchanged, unless it is null. */
+    /** Throws any failure unchanged, so that work can pass on the checked exceptions of user code. */
     @SuppressWarnings("unchecked")
-    static <E extends Throwable> void rethrow(Throwable failure) throws E {
-        if (failure != null) {
-            throw (E) failure;
-        }
+    public static <E extends Throwable> RuntimeException rethrow(Throwable failure) throws E {
+        throw (E) failure;
     }
 }

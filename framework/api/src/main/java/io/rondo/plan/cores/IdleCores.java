@@ -147,7 +147,7 @@ public final class IdleCores implements AutoCloseable {
             fork.join();
         }
         for (int i = 0; i < pieces; i++) {
-            Fork.rethrow(failures.get(i));
+            if (failures.get(i) != null) { throw Fork.rethrow(failures.get(i)); }
         }
     }
 

@@ -34,7 +34,10 @@ public final class CounterNames {
     /** The counter of the times that a task has filtered its side of a join by the other side's keys. */
     public static final String KEY_FILTERS = "rondo.key-filters";
 
-    /** Is 1 for a run that has started no job, since its incremental inputs had nothing new. */
+    /** The counter of the milliseconds for which lent threads have worked. */
+public static final String LENT_MILLIS = "rondo.lent-ms";
+
+/** Is 1 for a run that has started no job, since its incremental inputs had nothing new. */
     public static final String NOTHING_NEW = "rondo.nothing-new";
 
     /** The group of the engine's counters. */

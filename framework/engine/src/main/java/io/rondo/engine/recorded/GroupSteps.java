@@ -1,5 +1,7 @@
 package io.rondo.engine.recorded;
 
+import io.rondo.engine.data.codec.DataType;
+
 import io.rondo.api.Combiner;
 import io.rondo.api.Dataset;
 import io.rondo.api.Function1;
@@ -74,7 +76,7 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
     }
 
     private ShuffleFormat format() {
-        return grouping.format(input.keyType(), Codecs.value(input.valueType()));
+        DataType keys = input.keyType(); DataType values = input.valueType(); return ShuffleFormat.madeBy(() -> grouping.format(keys, Codecs.value(values)));
     }
 
     /** The format for a step that takes groups. The user's reducer gets their keys in the order of a sort. */

@@ -328,7 +328,7 @@ final class PlanRecorder implements Plan {
         addOutput(writes == 1 ? "main" : "main-" + writes, true, sink, flow.types(), directory);
         int output = outputs.size() - 1;
         Flow written = sink instanceof Output<?, ?> files && files.singleFile()
-                ? WholeDatasetSteps.inTurn("asFile", flow, Long.MAX_VALUE)
+                ? WholeDatasetSteps.inTurn(Step.AS_FILE, flow, Long.MAX_VALUE)
                 : flow;
         if (sink instanceof RefusingSink && rejects.hasOutput() && isKnownToSubmitter(SCREENS_SINKS)) {
             written = rejects.screened(flow, sink.name(), () -> binding.judge(output));

@@ -1,5 +1,8 @@
 package io.rondo.engine.recorded;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+
 import io.rondo.api.Emitter;
 import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
@@ -14,12 +17,15 @@ import java.util.function.UnaryOperator;
 final class SortedGroupReducer implements Reducer<Object, Object, Object, Object> {
     private final Reducer<Object, Object, Object, Object> reducer;
     private final Grouping grouping;
-    private final UnaryOperator<Object> copy;
+    private final DataType valueType;
+
+/** Lent threads share this object if the reducer is stateless. */
+private final Map<Thread, UnaryOperator<Object>> copiers = new ConcurrentHashMap<>();
 
     SortedGroupReducer(Reducer<Object, Object, Object, Object> reducer, Grouping grouping, DataType values) {
         this.reducer = reducer;
         this.grouping = grouping;
-        this.copy = Copies.of(values);
+        this.valueType = values;
     }
 
     @Override
@@ -48,7 +54,8 @@ final class SortedGroupReducer implements Reducer<Object, Object, Object, Object
     /** Iterates over the values of a group's current part. */
     private final class Parts implements Iterator<Object> {
         private final Iterator<Object> values;
-        private Object previous;
+        private final UnaryOperator<Object> copy = copiers.computeIfAbsent(Thread.currentThread(), thread -> Copies.of(valueType));
+private Object previous;
         private Object ahead;
         private boolean hasAhead = true;
         /** Whether the value ahead begins the next part. */

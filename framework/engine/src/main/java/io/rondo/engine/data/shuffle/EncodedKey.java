@@ -3,7 +3,7 @@ package io.rondo.engine.data.shuffle;
 import io.rondo.engine.data.codec.Codec;
 import java.util.Arrays;
 
-/** Stands for a key that the shuffle's codec has encoded already. It is valid while it is emitted. */
+/** Stands for a key, or a value, that the shuffle's codec has encoded already. It is valid while it is emitted. */
 public final class EncodedKey {
     public byte[] bytes;
     public int offset;
@@ -14,7 +14,9 @@ public final class EncodedKey {
         this.codec = codec;
     }
 
-    public Object decode() {
+    public EncodedKey set(byte[] array, int start, int end) { bytes = array; offset = start; length = end - start; return this; }
+
+public Object decode() {
         return codec.decode(Arrays.copyOfRange(bytes, offset, offset + length));
     }
 }

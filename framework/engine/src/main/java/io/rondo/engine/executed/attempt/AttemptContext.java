@@ -1,5 +1,9 @@
 package io.rondo.engine.executed.attempt;
 
+import java.util.concurrent.ConcurrentHashMap;
+import io.rondo.plan.cores.IdleCores;
+import java.util.concurrent.atomic.LongAdder;
+
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
 import io.rondo.api.Input;
@@ -19,19 +23,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The attempt as user code sees it. For one thread. */
+/** The attempt as user code sees it. For the attempt's thread; lent threads may count, and ask for what never changes. */
 public final class AttemptContext implements WorkerContext {
     private final AttemptState attempt;
     private final AttemptTask task;
     private final AttemptJob job;
     private final AttemptHost host;
-    private final Map<String, Count> counters = new TreeMap<>();
+    private final Map<String, Count> counters = new ConcurrentHashMap<>();
     private final Map<String, CheckedEmitter<?, ?>> named = new TreeMap<>();
 
     /** Null before the first record of a split that is not one file's. */
     private String input = "";
 
-    private boolean askedEarly;
+    /** What {@link #input} has answered before the first record. */
+private String inputInSetup = "";
+
+private boolean askedEarly;
     private long inputOffset;
     private final Thread thread = Thread.currentThread();
 
@@ -49,23 +56,19 @@ public final class AttemptContext implements WorkerContext {
         }
     }
 
-    private final class Count implements Counter {
-        private long value;
-        private boolean used;
+    private void requireThreadOfTask() { if (!IdleCores.isLentTo(thread)) { requireOwnThread(); } }
 
-        @Override
-        public void add(long amount) {
-            if (Thread.currentThread() != thread) {
-                requireOwnThread();
-            }
-            value += amount;
-            used = true;
-        }
+private final class Count implements Counter {
+        private final LongAdder ofLentThreads = new LongAdder();
+private long value; private boolean used;
 
-        @Override
-        public long value() {
-            return value;
-        }
+@Override public void add(long amount) {
+ if (Thread.currentThread() == thread) { value += amount; } else { requireThreadOfTask(); ofLentThreads.add(amount); }
+ if (!used) { // a write for each record would move the field between cores
+ used = true; }
+}
+
+@Override public long value() { return value + ofLentThreads.sum(); }
     }
 
     @Override
@@ -84,15 +87,10 @@ public final class AttemptContext implements WorkerContext {
     }
 
     @Override
-    public Counter counter(String group, String name) {
-        requireOwnThread();
-        return counters.computeIfAbsent(CounterNames.of(group, name), this::newCounter);
+    public Counter counter(String group, String name) { requireThreadOfTask(); String joined = CounterNames.of(group, name); Count known = counters.get(joined); return known != null ? known : newCounter(joined);
     }
 
-    private Count newCounter(String name) {
-        CounterLimits.check(name, counters.size());
-        return new Count();
-    }
+    private synchronized Count newCounter(String name) { if (!counters.containsKey(name)) { CounterLimits.check(name, counters.size()); counters.put(name, new Count()); } return counters.get(name); }
 
     @Override
     public Map<String, String> settings() {
@@ -170,10 +168,12 @@ public final class AttemptContext implements WorkerContext {
         named.values().forEach(CheckedEmitter::check);
     }
 
-    /** Names the file of a split before its first record, if it has only one. */
+    long namedRecords() { return named.values().stream().mapToLong(CheckedEmitter::records).sum(); }
+
+/** Names the file of a split before its first record, if it has only one. */
     void willRead(InputSplit split) {
         boolean isEmpty = split.slices().isEmpty() && split.ofSource().isEmpty();
-        input = isEmpty ? "" : split.onlyFile().orElse(null);
+        input = isEmpty ? "" : split.onlyFile().orElse(null); inputInSetup = input == null ? "" : input;
     }
 
     /** Whether {@link #input} was asked for when it had no answer. */
@@ -188,8 +188,7 @@ public final class AttemptContext implements WorkerContext {
     }
 
     @Override
-    public String input() {
-        if (input == null) {
+    public String input() { if (IdleCores.isLentTo(thread)) { return inputInSetup; } else if (input == null) {
             askedEarly = true;
             return "";
         }

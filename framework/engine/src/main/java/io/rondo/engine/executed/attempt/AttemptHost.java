@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.attempt;
 
+import io.rondo.engine.recorded.graph.JobPlan;
+
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.executed.io.TaskOutputs;
@@ -47,7 +49,10 @@ public interface AttemptHost {
     /** As {@link TaskOutputs#named}. */
     Emitter<Object, Object> named(String output);
 
-    /** Called once the attempt has its input, before any mapper or reducer is made. Returns when it may go on. */
+    /** Defines the program once more. For any thread. */
+JobPlan defineAgain();
+
+/** Called once the attempt has its input, before any mapper or reducer is made. Returns when it may go on. */
     default void awaitTurn() throws InterruptedException {}
 
     /** Called when the operators have been made. */

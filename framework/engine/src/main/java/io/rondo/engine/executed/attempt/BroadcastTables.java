@@ -1,5 +1,9 @@
 package io.rondo.engine.executed.attempt;
 
+import java.io.IOException;
+import io.rondo.plan.cores.IdleCores;
+import java.io.UncheckedIOException;
+
 import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.table.ParallelWork;
@@ -10,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The tables of a job's lookups and hash joins in this process. One attempt loads a table, those that wait for it help,
+ * The tables of a job's lookups and hash joins in this process. One attempt loads a table, idle cores and the attempts that wait for it help,
  * and all share it. A table that no attempt uses is dropped when memory is short. Thread-safe.
  */
 final class BroadcastTables {
@@ -68,8 +72,7 @@ final class BroadcastTables {
         @Override
         public void forRanges(int count, int step, Work work) {
             Ranges all = new Ranges(count, step, work);
-            offer(all);
-            all.work();
+            offer(all); IdleCores cores = IdleCores.current(); try { cores.forEach(Math.min(all.pieces, cores.count() + 1), thread -> all.work()); } catch (IOException e) { throw new UncheckedIOException(e); }
             offer(Ranges.NONE);
             all.await();
         }

@@ -69,13 +69,15 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
                 out.emit(key, value);
             }
         } catch (Throwable e) { // some languages throw checked exceptions here
-            fail(failure(attempt, key instanceof EncodedKey encoded ? encoded.decode() : key, value, e));
+            fail(failure(attempt, decoded(key), decoded(value), e));
         }
         writing = false;
         records++;
     }
 
-    /** Takes batches for the place to which this emitter writes, with the same checks, count and first failure. */
+    private static Object decoded(Object emitted) { return emitted instanceof EncodedKey encoded ? encoded.decode() : emitted; }
+
+/** Takes batches for the place to which this emitter writes, with the same checks, count and first failure. */
     public BatchWriter batches(BatchWriter writer, StepTypes types) {
         return new BatchWriter() {
             @Override

@@ -69,8 +69,7 @@ final class PartitionInput implements TaskInput {
                     attempt.position().group(input.key());
                     shape.requirePartition(task.index(), input.key());
                 }
-                if (overwritesViews) {
-                    lend(first);
+                if (first.lend(input)) { continue; } else if (overwritesViews) { giveBorrowedViews(first);
                 } else {
                     first.receive(input.key(), input.value());
                 }
@@ -81,7 +80,7 @@ final class PartitionInput implements TaskInput {
         return true;
     }
 
-    private void lend(SourceOperator first) throws Exception {
+    private void giveBorrowedViews(SourceOperator first) throws Exception {
         BorrowedView<?> key = BorrowedView.of(input.key());
         if (input instanceof ReduceInput<?, ?> groups) {
             BorrowedView.Values<?> values = new BorrowedView.Values<>(groups.values());

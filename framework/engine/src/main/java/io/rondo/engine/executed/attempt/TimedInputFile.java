@@ -6,15 +6,17 @@ import io.rondo.engine.executed.resources.AttemptTimer;
 import java.io.IOException;
 import java.util.List;
 
-/** An input file that measures the time of its reads. */
-record TimedInputFile(InputFile file, AttemptTimer timer) implements InputFile {
+/** An input file that measures the time of its reads. Its monitor guards the file, since a lent thread may read ahead. */
+record TimedInputFile(InputFile file, AttemptTimer timer, Thread owner) implements InputFile {
+TimedInputFile(InputFile file, AttemptTimer timer) { this(file, timer, Thread.currentThread()); }
+
     @Override
     public long length() {
         return file.length();
     }
 
     @Override
-    public int read(long position, byte[] target, int offset, int length) throws IOException {
+    public synchronized int read(long position, byte[] target, int offset, int length) throws IOException { if (Thread.currentThread() != owner) { return file.read(position, target, offset, length); }
         AttemptTimer.Work before = timer.switchTo(AttemptTimer.Work.READING);
         int read = file.read(position, target, offset, length);
         timer.switchTo(before);
@@ -22,12 +24,12 @@ record TimedInputFile(InputFile file, AttemptTimer timer) implements InputFile {
     }
 
     @Override
-    public void willRead(List<ByteRange> ranges) {
+    public synchronized void willRead(List<ByteRange> ranges) {
         file.willRead(ranges);
     }
 
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
         file.close();
     }
 }

@@ -136,7 +136,10 @@ public final class InputPosition implements Cursor.Origins {
         }
     }
 
-    /** A number that changes with the position. */
+    /** Forgets where a record has failed, since an earlier record has failed too. */
+public void forgetFailure() { kept = null; failedKey = null; }
+
+/** A number that changes with the position. */
     public long changes() {
         return changes * Column.BATCH_ROWS + cursor.row;
     }

@@ -81,8 +81,9 @@ final class LocalRun implements AutoCloseable {
         void saw(OutputPlan<?, ?> output, Object key, Object value);
     }
 
-    LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages) {
-        this.job = job;
+    LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages) { this(job, planned, storages, (long) (Runtime.getRuntime().maxMemory() * JobLimits.DATA_SHARE_OF_HEAP)); }
+
+LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages, long memory) { this.job = job;
         this.planned = planned;
         Map<String, Path> sideFiles = new HashMap<>();
         job.files().forEach(file -> sideFiles.put(String.valueOf(file.getFileName()), file));
@@ -93,7 +94,7 @@ final class LocalRun implements AutoCloseable {
                 planned.splits(),
                 storages,
                 Path.of(System.getProperty("java.io.tmpdir")),
-                new WorkerMemory((long) (Runtime.getRuntime().maxMemory() * JobLimits.DATA_SHARE_OF_HEAP), 1),
+                new WorkerMemory(memory, 1),
                 "give the test's JVM more with -Xmx",
                 resources.add(new SharedObjects()));
     }
@@ -102,7 +103,9 @@ final class LocalRun implements AutoCloseable {
         return planned;
     }
 
-    /** Runs and commits the job. Exceptions of the user's code pass unchanged but for a {@link FailedAt}. */
+    Map<Integer, List<MapOutputBuilder.Finished>> mapOutputs() { return mapOutputs; }
+
+/** Runs and commits the job. Exceptions of the user's code pass unchanged but for a {@link FailedAt}. */
     LocalEngine.Outcome run() throws Exception {
         withSinks(sinks -> {
             runTasks(0, null);
@@ -147,10 +150,12 @@ final class LocalRun implements AutoCloseable {
         }
     }
 
-    private AttemptTask defined(Stage stage, int task, int attempt) {
+    private JobPlan define() {
         JobPlan plan = Plans.define(job.program().get(), job.arguments(), planned.settings());
         JobPlanner.requireSame(planned.plan().fingerprint(), plan);
-        return new AttemptTask(new StageGraph(plan, planned.graph().physical()), stage, task, attempt);
+        return plan; }
+
+private AttemptTask defined(Stage stage, int task, int attempt) { return new AttemptTask(new StageGraph(define(), planned.graph().physical()), stage, task, attempt);
     }
 
     /** What a test gets in place of a task's failure: the program's own exception, if there is one. */
@@ -282,7 +287,9 @@ final class LocalRun implements AutoCloseable {
             };
         }
 
-        @Override
+        @Override public JobPlan defineAgain() { return define(); }
+
+@Override
         public boolean overwritesViews() {
             return true;
         }

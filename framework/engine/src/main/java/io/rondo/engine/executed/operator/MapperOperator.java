@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.engine.planned.physical.OperatorKind;
+
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.TaskContext;
@@ -11,12 +13,15 @@ import io.rondo.engine.recorded.reject.RejectTally;
 
 /** Gives each record to a mapper: the user's, or one that the engine has made around a function. */
 class MapperOperator extends ObjectOperator {
-    private final TaskContext task;
+    private final OperatorContext context;
     private final Mapper<Object, Object, Object, Object> mapper;
     private final Emitter<Object, Object> out;
 
+/** Null unless a pipeline begins here. */
+private LentLine line;
+
     MapperOperator(OperatorContext context, Mapper<Object, Object, Object, Object> mapper, Action.Code code) {
-        this.task = context.host().context();
+        this.context = context;
         this.mapper = mapper;
         this.out = context.objectsOf(code);
     }
@@ -50,16 +55,15 @@ class MapperOperator extends ObjectOperator {
         };
     }
 
-    @Override
-    public void open() throws Exception {
-        mapper.setup(task);
-    }
+    final Mapper<Object, Object, Object, Object> mapper() { return mapper; }
+
+@Override public void open() throws Exception { long began = System.nanoTime(); mapper.setup(context.host().context());
+ line = context.pipeline().map(pipeline -> new LentLine(context, pipeline, (key, value) -> mapper.map(key, value, out), System.nanoTime() - began)).orElse(null); }
 
     @Override
     public final void emit(Object key, Object value) {
         rows++;
-        try {
-            mapper.map(key, value, out);
+        try { if (line != null && line.morsels().isLending()) { line.morsels().add(key, value, line.plan().inputMayChange()); } else { mapper.map(key, value, out); }
         } catch (Exception e) {
             throw Unchecked.rethrow(e);
         }
@@ -69,14 +73,14 @@ class MapperOperator extends ObjectOperator {
     @Override
     final BatchOperator inputOf(Layout layout, NarrowSteps loops) {
         BatchOperator loop = loops.through(mapper, layout, out);
-        return batch -> {
-            rows += batch.count();
-            loop.accept(batch);
-        };
+        BatchOperator singly = context.pipeline().isPresent() ? loops.into(layout, this) : null;
+ return batch -> { if (line != null && line.morsels().mayLend()) { singly.accept(batch); } else { rows += batch.count(); loop.accept(batch); } };
     }
 
-    @Override
-    public void finish() throws Exception {
-        mapper.cleanup(out);
-    }
+    @Override public void drain() throws Exception { if (line != null) { line.morsels().drain(); } }
+
+@Override public void finish() throws Exception { if (line != null) { line.finish(); }
+ if (context.node().operator() == OperatorKind.MAPPER) { context.cleanUp(mapper::cleanup, out); } else { mapper.cleanup(out); } }
+
+@Override public void close() { if (line != null) { line.close(); } }
 }

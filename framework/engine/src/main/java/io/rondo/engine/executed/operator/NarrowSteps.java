@@ -18,8 +18,34 @@ import io.rondo.engine.planned.usage.CopiedComponents;
 import io.rondo.engine.planned.usage.NeededComponents;
 import java.util.List;
 
-/** The steps that work on one record after the other, and keep nothing. */
-record NarrowSteps(Cursor cursor) {
+/**
+ * The steps that work on one record after the other, and keep nothing.
+ *
+ * @param lent null unless the step's function may borrow cores
+ */
+record NarrowSteps(Cursor cursor, LentCalls lent) {
+NarrowSteps(Cursor cursor) { this(cursor, null); }
+
+private void run(Batch batch, RowGetter keys, RowGetter values, LentCalls.Loop loop, LentCalls.Results results) throws Exception {
+  batch.enter(cursor);
+  if (lent == null) { loop.run(batch.rows(), batch.count()); } else { lent.run(batch, keys, values, loop, results); }
+}
+
+/** The rows of a batch that have passed a filter so far. */
+private static final class Kept implements LentCalls.Results {
+  final int[] rows = new int[Column.BATCH_ROWS];
+  int count;
+
+  @Override public void set(int row, Object passes) { rows[count] = row; count += (Boolean) passes ? 1 : 0; }
+
+  void addPassing(FilterLoop loop, int[] tested, int number, Cursor cursor) throws Exception {
+    int[] target = count == 0 ? rows : new int[number];
+    int passed = loop.run(tested, number, target, cursor);
+    if (count > 0) { System.arraycopy(target, 0, rows, count, passed); }
+    count += passed;
+  }
+}
+
     /** Columns for a batch of results, with their setter. */
     record Results(Column[] columns, RowSetter setter) {
         static Results of(Shape shape) {
@@ -38,18 +64,15 @@ record NarrowSteps(Cursor cursor) {
         Shape read = readUnlessThrown(test, values);
         RowGetter getter = read.getter();
         FilterLoop loop = FilterLoop.of(test, getter, stops);
-        int[] kept = new int[Column.BATCH_ROWS];
+        Kept kept = new Kept(); LentCalls.Loop compiled = (rows, count) -> kept.addPassing(loop, rows, count, cursor);
         return batch -> {
             getter.bind(batch.values(read));
-            int count;
-            try {
-                count = loop.run(batch.rows(), batch.count(), kept, batch.enter(cursor));
+            kept.count = 0; try { run(batch, null, getter, compiled, kept);
             } catch (Exception | Error e) {
                 repeatWithWholeRow(test, values, batch);
                 throw e;
             }
-            if (count > 0) {
-                next.accept(batch.withRows(kept, count));
+            if (kept.count > 0) { next.accept(batch.withRows(kept.rows, kept.count));
             }
         };
     }
@@ -113,8 +136,7 @@ record NarrowSteps(Cursor cursor) {
         MapLoop loop = MapLoop.of(function, getter, results.setter);
         return batch -> {
             getter.bind(batch.values(read));
-            try {
-                loop.run(batch.rows(), batch.count(), batch.enter(cursor));
+            try { run(batch, null, getter, (rows, count) -> loop.run(rows, count, cursor), results.setter::set);
             } catch (Exception | Error e) {
                 repeatWithWholeRow(function, values, batch);
                 throw e;
@@ -130,7 +152,7 @@ record NarrowSteps(Cursor cursor) {
         return new BatchSizer(mapped).around(results.columns, next, sized -> batch -> {
             keys.bind(batch.keys(in.keys()));
             values.bind(batch.values(in.values()));
-            loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), batch.enter(cursor));
+            run(batch, keys, values, (rows, count) -> loop.run(rows, rows, rows, count, cursor), results.setter::set);
             sized.accept(batch.withValues(results.columns));
         });
     }

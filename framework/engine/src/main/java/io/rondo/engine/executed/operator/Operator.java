@@ -19,7 +19,10 @@ import java.io.IOException;
 public interface Operator extends Closeable {
     default void open() throws Exception {}
 
-    /** Passes on all that the operator still holds. */
+    /** Waits for the rows that it has given to lent cores, and passes their results on. */
+ default void drain() throws Exception {}
+
+/** Passes on all that the operator still holds. */
     default void finish() throws Exception {}
 
     /** Ends commands and threads, and deletes temporary files. */

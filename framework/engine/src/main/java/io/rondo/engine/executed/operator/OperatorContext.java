@@ -1,5 +1,8 @@
 package io.rondo.engine.executed.operator;
 
+import java.util.Optional;
+import io.rondo.engine.planned.physical.Pipeline;
+
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.loop.Cursor;
@@ -85,6 +88,30 @@ public final class OperatorContext {
 
     NarrowSteps loops() {
         return new NarrowSteps(cursor());
+    }
+
+    /** The loops for the node's own function, which may borrow cores. */
+    NarrowSteps loopsOfFunction() {
+        return new NarrowSteps(cursor(), pipeline().map(pipeline -> new LentCalls(this, pipeline)).orElse(null));
+    }
+
+    /** The pipeline that begins with this node, if the attempt may run it on lent cores. */
+    Optional<Pipeline> pipeline() {
+        return task.graph().physical().pipelineAt(node.id()).filter(pipeline -> host().lendsSteps());
+    }
+
+    /** The first operator that takes the node's rows. */
+    OperatorContext consumer() {
+        return consumers.get(0);
+    }
+
+    /** Runs the {@code cleanup} of the node's mapper or reducer. If that is declared stateless, it may not emit. */
+    void cleanUp(StatelessCleanup.Cleanup cleanup, Emitter<Object, Object> out) throws Exception {
+        if (StatelessCleanup.appliesTo(step())) {
+            StatelessCleanup.run(step(), cleanup, host());
+        } else {
+            cleanup.run(out);
+        }
     }
 
     JobPlan plan() {

@@ -105,25 +105,25 @@ public final class Operators {
             return new CheckOperator(check, context.input().values(), context.cursor());
         }
         Function1<Object, Object> test = context.form(Form.Filter.class).test();
-        return context.loops().filter(test, context.input().values(), context.batches());
+        return context.loopsOfFunction().filter(test, context.input().values(), context.batches());
     }
 
     private static Operator keyBy(OperatorContext context) {
         Function1<Object, Object> key = context.form(Form.KeyBy.class).function();
-        return context.loops()
+        return context.loopsOfFunction()
                 .keyBy(key, context.input().values(), context.output().keys(), context.batches());
     }
 
     private static Operator map(OperatorContext context) {
         Function1<Object, Object> function = context.form(Form.MapValue.class).function();
-        return context.loops()
+        return context.loopsOfFunction()
                 .map(function, context.input().values(), context.output().values(), context.batches());
     }
 
     private static Operator mapWithKey(OperatorContext context) {
         Function2<Object, Object, Object> function =
                 context.form(Form.MapWithKey.class).function();
-        return context.loops()
+        return context.loopsOfFunction()
                 .mapWithKey(function, context.input(), context.output().values(), context.batches());
     }
 }

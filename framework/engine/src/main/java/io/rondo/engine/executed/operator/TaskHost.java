@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.engine.recorded.graph.JobPlan;
+
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.batch.BatchWriter;
@@ -13,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an engine gives the operators of one attempt. All methods are called on the task's thread. */
+/** What an engine gives the operators of one attempt. Its methods are for the task's thread, unless they say otherwise. */
 public interface TaskHost {
     TaskContext context();
 
@@ -61,7 +63,19 @@ public interface TaskHost {
     /** An existing directory for temporary files. */
     Path scratch() throws IOException;
 
-    /** Takes memory until the attempt ends. */
+    /** Whether stateless steps may run on lent cores. */
+    default boolean lendsSteps() { return false; }
+
+    /** Defines the program once more, for the lent thread that calls this. */
+    default JobPlan defineAgain() { throw new UnsupportedOperationException("this host lends no steps"); }
+
+    /** Gives the lent thread that calls this the job's storages and limits. */
+    default void prepareLentThread() {}
+
+    /** The records that mappers and reducers have written to named outputs. */
+    default long namedRecords() { return 0; }
+
+/** Takes memory until the attempt ends. */
     default void reserve(long bytes) {}
 
     /** Adds to one of the engine's counters. */

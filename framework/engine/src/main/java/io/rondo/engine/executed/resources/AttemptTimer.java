@@ -78,7 +78,10 @@ public final class AttemptTimer {
         nanos[work.ordinal()] += part;
     }
 
-    /** Counts a scratch file that was written because memory was too small. */
+    /** The nanoseconds that were counted as a kind of work so far. */
+public long nanosOf(Work work) { lap(); return nanos[work.ordinal()]; }
+
+/** Counts a scratch file that was written because memory was too small. */
     public void spilled(long bytes) {
         spills++;
         spilledBytes += bytes;

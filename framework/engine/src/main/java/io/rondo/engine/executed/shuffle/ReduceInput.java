@@ -1,5 +1,13 @@
 package io.rondo.engine.executed.shuffle;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.engine.data.codec.Codec;
+import java.util.Collections;
+import java.util.List;
+import io.rondo.engine.executed.morsel.ObjectWeights;
+
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import java.io.IOException;
@@ -14,7 +22,13 @@ import java.util.NoSuchElementException;
  * determines the group.
  */
 public final class ReduceInput<K, V> implements Groups<K, V>, Received {
-    private final RowCursor<K, V> rows;
+    /** What a detached group takes besides its values. */
+private static final int GROUP_BYTES = 128;
+
+private final RowCursor<K, V> rows;
+private final Codec<V> codec;
+private final ByteOutput encoded = new ByteOutput(64);
+private final ObjectWeights keyWeights = new ObjectWeights(); private final ObjectWeights valueWeights = new ObjectWeights();
     private K key;
 
     /** Whether the cursor still stands at the group's first row. */
@@ -24,7 +38,7 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
     private long taken;
 
     public ReduceInput(Partition partition, ShuffleShape<K, V> shape) {
-        this.rows = new RowCursor<>(partition, shape);
+        this.rows = new RowCursor<>(partition, shape); this.codec = shape.values();
     }
 
     @Override
@@ -71,7 +85,32 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
         };
     }
 
-    @Override
+    /**
+ * Takes the group's values out of the partition, until they exceed a number of bytes.
+ *
+ * @param mayStayEncoded whether another thread may decode them
+ */
+@SuppressWarnings("unchecked") // the codec is only given what it has written
+public DetachedGroup detach(long maxBytes, boolean mayStayEncoded) throws IOException {
+    List<Object> objects = mayStayEncoded && rows.hasEncodedValues() ? null : new ArrayList<>();
+    long ofKey = GROUP_BYTES + keyWeights.of(key, null);
+    long bytes = ofKey;
+    int size = 0;
+    encoded.position = 0;
+    for (; bytes <= maxBytes && isInGroup(); atFirst = false) {
+        if (objects == null) {
+            size += rows.copyValuesOfGroup(encoded);
+            bytes = ofKey + encoded.position;
+        } else {
+            objects.add(rows.hasEncodedValues() ? rows.takeDetached() : rows.take());
+            bytes += valueWeights.of(null, objects.get(size++));
+        }
+    }
+    taken += size;
+    return new DetachedGroup(objects == null ? Arrays.copyOf(encoded.bytes, encoded.position) : null, (Codec<Object>) codec, objects, size, bytes, bytes > maxBytes ? new Values() : Collections.emptyIterator());
+}
+
+@Override
     public boolean next() throws IOException {
         return nextGroup();
     }

@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.shuffle;
 
+import io.rondo.plan.bytes.ByteOutput;
+
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
@@ -82,7 +84,24 @@ public final class RowCursor<K, V> {
         return folded;
     }
 
-    <T> T takeAs(Codec<T> codec) {
+    /** Whether each row has the encoding of one value that {@link #take} would return. */
+boolean hasEncodedValues() { return components == null && shape.fold().isEmpty(); }
+
+/** Moves past the rows of this group in this batch, and writes each value after its length. Returns their number. */
+int copyValuesOfGroup(ByteOutput out) {
+    Column values = batch.columns()[FlatRows.VALUES];
+    byte[] changes = batch.changes();
+    int first = row;
+    int at = first;
+    do {
+        out.writeLength(values.length(at));
+        out.write(values.packed.bytes, values.start(at), values.length(at));
+    } while (++at < count && changes[at] != SortedBatch.NEW_GROUP);
+    row = at;
+    return at - first;
+}
+
+<T> T takeAs(Codec<T> codec) {
         Column values = batch.columns()[FlatRows.VALUES];
         in.reset(values.packed.bytes, values.start(row), values.length(row));
         row++;
@@ -90,7 +109,7 @@ public final class RowCursor<K, V> {
     }
 
     /** A value may be a view of its encoding, and a fold keeps it beyond its batch. */
-    private V takeDetached() {
+    V takeDetached() {
         if (shape.values() instanceof LongValueCodec) {
             return takeAs(shape.values());
         }

@@ -68,7 +68,7 @@ public final class RowSender<K, V> implements Emitter<K, V> {
         int start = out.position;
         shape.writeKey(key, out);
         int middle = out.position;
-        shape.values().write(value, out);
+        shape.writeValue(value, out);
         partitions[size] =
                 key instanceof RawKey raw ? raw.partition : shape.partition(out.bytes, start, middle - start);
         keys.numbers[size] = Column.span(start, middle);

@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.task;
 
+import java.util.Optional;
+
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.engine.data.shuffle.LookupTable;
@@ -81,12 +83,12 @@ public final class Driver implements Closeable {
             if (graph.senders(records).stream()
                     .map(Stage::index)
                     .allMatch(task.stage().awaits()::contains)) {
-                graph.plan().binding().bind(lookup, reader(records));
+                bindLookup(lookup, records);
             }
         }
     }
 
-    private LookupTable.Reader reader(Shuffle records) throws Exception {
+    private void bindLookup(int lookup, Shuffle records) throws Exception {
         ShuffleFormat format = records.format(task.graph().plan());
         LookupTable table = task.host().table(records);
         LookupTable.Reader reader = table.reader(format.keys(), format.values());
@@ -97,7 +99,9 @@ public final class Driver implements Closeable {
                         + ". Fold them into one before lookup(), or use a join.");
             }
         }
-        return reader;
+        task.graph().plan().binding().bind(lookup, reader, () -> {
+ ShuffleFormat own = format.copy();
+ return table.reader(own.keys(), own.values()); });
     }
 
     public void open() throws Exception {
@@ -120,7 +124,23 @@ public final class Driver implements Closeable {
         check();
     }
 
-    private void check() {
+    /**
+     * After a failure, lets the records that came before it and are still on lent cores take their course. Returns the
+     * earliest of their failures, at which one thread would have stopped.
+     */
+    public Optional<Throwable> earlierFailure() {
+        Throwable earliest = null;
+        for (OperatorContext each : operators.values()) { // later operators hold earlier records
+            try {
+                each.operator().drain();
+            } catch (Exception | Error e) {
+                earliest = e;
+            }
+        }
+        return Optional.ofNullable(earliest);
+    }
+
+private void check() {
         for (Runnable check : task.checks()) {
             check.run();
         }

@@ -338,7 +338,7 @@ public final class JobPlanner {
             ofTasks = fewer.splits(byInput, stateful::fixesSplitsOf);
             sizes = fewer.partitions(sizes(stateful, ofTasks, objectSteps, request));
         }
-        StageGraph graph = cut(plan, effects, ofTasks, sizes, request);
+        StageGraph graph = Pipelines.addTo(cut(plan, effects, ofTasks, sizes, request), stateful);
         PlannedJob job = new PlannedJob(
                 graph, inOrder(graph, ofTasks), outputs, settings(plan, request.settings()), positions, replaced);
         checkSize(job);

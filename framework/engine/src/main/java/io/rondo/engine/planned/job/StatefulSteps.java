@@ -104,7 +104,7 @@ public final class StatefulSteps {
         Effects own = effects.of(step);
         if (step.state() != StateScope.UNDECLARED) {
             return Optional.of("it is declared " + step.state().method());
-        } else if (step.form() instanceof Form.Pipe) {
+        } else if (own.readsCounter()) { return Optional.of("it reads a counter of its task"); } else if (step.form() instanceof Form.Pipe) {
             return Optional.of("each task starts its command once");
         } else if (step.action() instanceof Action.Gather gather
                 && gather.format().partitions() == 0

@@ -1,5 +1,7 @@
 package io.rondo.engine.planned.physical;
 
+import java.util.Optional;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -14,6 +16,7 @@ import java.util.function.Predicate;
  * @param nodes by their ids; each node comes after the nodes that feed it
  * @param splits the number of splits of each input
  * @param lookups the id of the shuffle that holds a lookup's records, by the step that makes the lookup
+ * @param pipelines empty in the plans of 0.5.0, whose steps thus run on their tasks' threads
  */
 public record PhysicalPlan(
         int version,
@@ -21,7 +24,21 @@ public record PhysicalPlan(
         List<PlanNode> nodes,
         List<Integer> splits,
         Map<Integer, Integer> lookups,
-        Buffers buffers) {
+        Buffers buffers, List<Pipeline> pipelines, List<Pipeline.Obstacle> obstacles) {
+    public PhysicalPlan with(List<Pipeline> found, List<Pipeline.Obstacle> ofOthers) {
+        return new PhysicalPlan(version, stages, nodes, splits, lookups, buffers, found, ofOthers);
+    }
+
+    /** The pipeline that begins with a node. */
+    public Optional<Pipeline> pipelineAt(int node) {
+        for (Pipeline pipeline : pipelines) {
+            if (pipeline.nodes().get(0) == node) {
+                return Optional.of(pipeline);
+            }
+        }
+        return Optional.empty();
+    }
+
     public Shuffle shuffle(int id) {
         for (Stage stage : stages) {
             for (Shuffle sent : stage.sends()) {

@@ -77,6 +77,6 @@ public final class PhysicalPlanner {
                         nodes,
                         sizes.splits(),
                         lookups,
-                        sizes.buffers()));
+                        sizes.buffers(), List.of(), List.of()));
     }
 }

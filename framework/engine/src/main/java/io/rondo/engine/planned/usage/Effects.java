@@ -24,6 +24,7 @@ public final class Effects {
     private boolean changes;
     private boolean logs;
     private boolean counts;
+private boolean readsCounter;
     private boolean compares;
     private boolean asksForInput;
     private boolean seen = true;
@@ -146,9 +147,12 @@ public final class Effects {
         return counts;
     }
 
-    void count() {
-        counts = true;
+    /** Whether they may ask for a counter's value, which tells how far the task has come. */
+    public boolean readsCounter() {
+        return readsCounter;
     }
+
+    void count(boolean reads) { counts = true; readsCounter |= reads; }
 
     void log() {
         logs = true;

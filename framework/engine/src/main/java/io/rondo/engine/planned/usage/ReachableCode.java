@@ -217,7 +217,7 @@ final class ReachableCode {
         } else if (named.isArray() || KnownClasses.isOfJdk(named)) {
             callOfJdk(call);
         } else if (named == Counter.class) {
-            effects.count();
+            effects.count(call.name.equals("value"));
         } else if (named == TaskContext.class && call.name.startsWith("input")) {
             effects.askForInput();
         } else if (!KnownClasses.isOfRondo(named)) {

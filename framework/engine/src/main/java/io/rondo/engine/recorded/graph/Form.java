@@ -18,6 +18,20 @@ import java.util.function.UnaryOperator;
 public sealed interface Form {
     Form OPAQUE = new Opaque(Optional.empty());
 
+    /** The function of a step that calls it once for each record, and does nothing else. */
+    default Optional<Object> ofEachRecord() {
+        if (this instanceof MapValue map) {
+            return Optional.of(map.function());
+        } else if (this instanceof MapWithKey map) {
+            return Optional.of(map.function());
+        } else if (this instanceof FlatMap map) {
+            return Optional.of(map.function());
+        } else if (this instanceof KeyBy keyBy) {
+            return Optional.of(keyBy.function());
+        }
+        return this instanceof Filter filter ? Optional.of(filter.test()) : Optional.empty();
+    }
+
     /**
      * Only the mapper knows.
      *

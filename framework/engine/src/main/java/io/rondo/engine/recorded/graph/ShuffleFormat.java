@@ -1,5 +1,7 @@
 package io.rondo.engine.recorded.graph;
 
+import java.util.function.Supplier;
+
 import static java.util.Optional.empty;
 
 import io.rondo.api.Combiner;
@@ -16,6 +18,7 @@ import java.util.Optional;
  *
  * @param partitions 0 if the engine chooses their number
  * @param receivedKeys the encoding into which the receiver changes the keys, if it needs an order that theirs lacks
+ * @param copies makes the format again, since each thread needs its own codecs
  */
 public record ShuffleFormat(
         Codec<Object> keys,
@@ -24,7 +27,22 @@ public record ShuffleFormat(
         Optional<Partitioner<Object>> partitioner,
         boolean totalOrder,
         int partitions,
-        Optional<Codec<Object>> receivedKeys) {
+        Optional<Codec<Object>> receivedKeys, Optional<Supplier<ShuffleFormat>> copies) {
+    public ShuffleFormat(Codec<Object> keys, Codec<Object> values, Optional<Combiner<Object>> fold, Optional<Partitioner<Object>> partitioner, boolean totalOrder, int partitions, Optional<Codec<Object>> receivedKeys) {
+        this(keys, values, fold, partitioner, totalOrder, partitions, receivedKeys, empty());
+    }
+
+    /** The format that a supplier makes, which any thread may ask for another. */
+    public static ShuffleFormat madeBy(Supplier<ShuffleFormat> maker) {
+        ShuffleFormat first = maker.get();
+        return new ShuffleFormat(first.keys, first.values, first.fold, first.partitioner, first.totalOrder, first.partitions, first.receivedKeys, Optional.of(maker));
+    }
+
+    /** The same format with codecs for the calling thread. It must have {@link #copies}. */
+    public ShuffleFormat copy() {
+        return copies.orElseThrow().get();
+    }
+
 
     /** Partitioned by the hash of the keys, without a fold. */
     public static ShuffleFormat hashed(Codec<Object> keys, Codec<Object> values, int partitions) {
@@ -59,7 +77,7 @@ public record ShuffleFormat(
 
     /** The same bytes and partitions, but the receiver sorts the keys in this encoding. */
     public ShuffleFormat receivedAs(Codec<Object> sortedKeys) {
-        return new ShuffleFormat(keys, values, fold, partitioner, totalOrder, partitions, Optional.of(sortedKeys));
+        return new ShuffleFormat(keys, values, fold, partitioner, totalOrder, partitions, Optional.of(sortedKeys), copies);
     }
 
     /** Whether the hash of a key chooses its partition. */

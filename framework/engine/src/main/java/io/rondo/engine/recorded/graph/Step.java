@@ -24,7 +24,10 @@ public record Step(
         List<Object> functions,
         List<Call> calls,
         StateScope state) {
-    public Step with(List<Call> shownAs, StateScope declared) {
+    /** The verb of the steps that bring all records to the task which writes a single file. */
+public static final String AS_FILE = "asFile";
+
+public Step with(List<Call> shownAs, StateScope declared) {
         return new Step(id, verb, inputs, lookups, action, types, functions, shownAs, declared);
     }
 

@@ -1,5 +1,8 @@
 package io.rondo.engine.recorded.graph;
 
+import io.rondo.plan.cores.IdleCores;
+import java.util.function.Supplier;
+
 import io.rondo.api.Counter;
 import io.rondo.api.Lookup;
 import io.rondo.api.Mapper;
@@ -16,10 +19,10 @@ import java.util.Map;
 
 /** Connects the counters and lookups that a program's lambdas have captured with the task that runs them. */
 public final class TaskBinding {
-    private final Map<Integer, LookupTable.Reader> tables = new HashMap<>();
+    private final Map<Integer, BoundTable> tables = new HashMap<>();
     private final Map<Integer, RefusingSink.Judge> judges = new HashMap<>();
 
-    /** Only the task's thread uses it. */
+    /** This object's monitor guards it, since lent threads make mappers too. */
     private final List<AutoCloseable> open = new ArrayList<>();
 
     private TaskContext context;
@@ -37,8 +40,15 @@ public final class TaskBinding {
         thread = Thread.currentThread();
     }
 
-    /** Notes a mapper, reducer or combiner for {@link #end}. One that serves several steps is closed once. */
-    public void closeAtEnd(AutoCloseable code) {
+    /** Binds a lent thread's own definition of the program to the tables of the task's definition. */
+    public void bindLike(TaskBinding ofTask, TaskContext task) {
+        context = task;
+        thread = ofTask.thread;
+        tables.putAll(ofTask.tables);
+    }
+
+/** Notes a mapper, reducer or combiner for {@link #end}. One that serves several steps is closed once. */
+    public synchronized void closeAtEnd(AutoCloseable code) {
         if (open.stream().noneMatch(other -> other == code)) {
             open.add(code);
         }
@@ -49,7 +59,7 @@ public final class TaskBinding {
      *
      * @param cleanedUp whether all cleanups have run; an object whose cleanup closes it is then left alone
      */
-    public void end(boolean cleanedUp) {
+    public synchronized void end(boolean cleanedUp) {
         try (Closer closer = new Closer()) {
             for (AutoCloseable code : open) {
                 if (!(cleanedUp && closesItself(code))) {
@@ -65,9 +75,9 @@ public final class TaskBinding {
     }
 
     /** Gives the lookup of a step its table. */
-    public void bind(int step, LookupTable.Reader table) {
-        tables.put(step, table);
-    }
+    public void bind(int step, LookupTable.Reader ofTask, Supplier<LookupTable.Reader> forLentThreads) { tables.put(step, new BoundTable(ofTask, ThreadLocal.withInitial(forLentThreads))); }
+
+    private record BoundTable(LookupTable.Reader ofTask, ThreadLocal<LookupTable.Reader> ofLentThread) {}
 
     /** Makes an output's writer known to the step before it. */
     public void bindJudge(int output, RefusingSink.Judge writer) {
@@ -90,19 +100,18 @@ public final class TaskBinding {
     public <K, V> Lookup<K, V> lookup(int step) {
         used = true;
         return key -> {
-            LookupTable.Reader table = tables.get(step);
-            if (table == null || Thread.currentThread() != thread) {
+            BoundTable table = tables.get(step); boolean own = Thread.currentThread() == thread; if (table == null || !(own || IdleCores.isLentTo(thread))) {
                 throw new IllegalStateException("A lookup can be asked only within a later step, on the task's thread."
                         + " Let the step's lambda capture it, or give it to the mapper's constructor.");
             }
-            return (V) table.get(key);
+            return (V) (own ? table.ofTask() : table.ofLentThread().get()).get(key);
         };
     }
 
     private final class BoundCounter implements Counter {
         private final String group;
         private final String name;
-        private Counter counter;
+        private volatile Counter counter;
 
         BoundCounter(String group, String name) {
             this.group = group;

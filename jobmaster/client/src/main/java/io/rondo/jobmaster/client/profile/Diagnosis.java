@@ -1,5 +1,7 @@
 package io.rondo.jobmaster.client.profile;
 
+import io.rondo.engine.recorded.IdleStep;
+
 import static io.rondo.base.text.Quantities.count;
 import static io.rondo.base.text.Quantities.duration;
 import static io.rondo.base.text.Quantities.percent;
@@ -42,7 +44,7 @@ public record Diagnosis(String summary, List<Finding> findings) {
     /** Explains a finished job, or a running one so far. */
     public static Diagnosis of(JobProfile job) {
         List<Finding> all = new ArrayList<>(List.of(waiting(job)));
-        commit(job).ifPresent(all::add);
+        commit(job).ifPresent(all::add); for (IdleStep step : IdleStep.in(job.status().counters())) { all.add(new Finding(Cause.IDLE_CORES, step.millis(), step.evidence(), step.advice(), "")); }
         job.unfetched().map(Diagnosis::unreachable).ifPresent(all::add);
         for (int i = 0; i < job.stages().size(); i++) {
             all.addAll(new StageDiagnosis(

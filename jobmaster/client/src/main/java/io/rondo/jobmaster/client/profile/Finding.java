@@ -21,7 +21,8 @@ public record Finding(Cause cause, long millis, String evidence, String advice, 
         WAITING_FOR_SLOTS("Waiting for slots"),
         WASTED_ATTEMPTS("Failed or lost attempts"),
         SLOW_COMMIT("A slow commit"),
-        UNREACHABLE_WORKER("A worker that tasks could not reach");
+        UNREACHABLE_WORKER("A worker that tasks could not reach"),
+IDLE_CORES("Idle cores");
 
         private final String title;
 

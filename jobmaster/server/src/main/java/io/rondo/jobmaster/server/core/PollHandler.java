@@ -1,5 +1,7 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.jobmaster.client.protocol.TaskRequests;
+
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.leader.CommandResult;
 import io.rondo.base.wire.FeatureLevels;
@@ -151,10 +153,12 @@ final class PollHandler {
                 .toArray(JobEffect[]::new);
     }
 
-    private WorkerProtocol.Assignment assignment(AttemptId id) {
+    private boolean mayBorrow(AttemptId id) { Job job = state.job(id.job()); QueuedJob queued = shares.find(job); return job.submission().requests().running(id.kind()) == TaskRequests.NO_LIMIT && queued != null && !queued.queue().isLimited(); }
+
+private WorkerProtocol.Assignment assignment(AttemptId id) {
         return switch (id.kind()) {
-            case MAP -> new WorkerProtocol.Assignment.RunMap(id);
-            case REDUCE, PLAN -> new WorkerProtocol.Assignment.RunReduce(id);
+            case MAP -> new WorkerProtocol.Assignment.RunMap(id, mayBorrow(id));
+            case REDUCE, PLAN -> new WorkerProtocol.Assignment.RunReduce(id, mayBorrow(id));
             case OUTPUT ->
                 new WorkerProtocol.Assignment.RunOutput(
                         id,

@@ -1,5 +1,8 @@
 package io.rondo.formats.parquet.write;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+
 import com.github.luben.zstd.Zstd;
 import io.rondo.formats.file.SnappyBlocks;
 import io.rondo.plan.bytes.ByteOutput;
@@ -9,7 +12,7 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
 
-/** Compresses the pages of one file, one at a time. */
+/** Compresses the pages of one file. Once it {@linkplain #allowsThreads allows threads}, several may call it at once. */
 final class PageCompressor {
     private static final int UNCOMPRESSED = 0;
     private static final int SNAPPY = 1;
@@ -28,9 +31,12 @@ final class PageCompressor {
     /** Its number in files. */
     final int codec;
 
-    private final PageBuffer page = new PageBuffer();
-    private final PageBuffer compressed = new PageBuffer();
-    private long plainBytes;
+    private final Map<Thread, Buffers> buffers = new ConcurrentHashMap<>();
+
+/** Counted only up to {@link #FIRST_LITERALS}. */
+private long plainBytes;
+
+private record Buffers(PageBuffer page, PageBuffer compressed) {}
 
     PageCompressor(String compression) {
         codec = switch (compression) {
@@ -42,8 +48,13 @@ final class PageCompressor {
         };
     }
 
-    /** An empty buffer for the next page. */
-    ByteOutput emptyPage() {
+    /** Whether a page's bytes no longer depend on the pages before it. */
+boolean allowsThreads() { return codec != SNAPPY || plainBytes > FIRST_LITERALS; }
+
+private Buffers ofThread() { return buffers.computeIfAbsent(Thread.currentThread(), thread -> new Buffers(new PageBuffer(), new PageBuffer())); }
+
+/** An empty buffer for the next page. */
+    ByteOutput emptyPage() { PageBuffer page = ofThread().page();
         page.clear();
         return page;
     }
@@ -58,7 +69,7 @@ final class PageCompressor {
     }
 
     private byte[] snappy(byte[] bytes, int length) throws IOException {
-        plainBytes += length;
+        PageBuffer compressed = ofThread().compressed(); if (!allowsThreads()) { plainBytes += length; }
         if (length <= MAX_LITERAL) {
             compressed.writeLength(length);
             compressed.writeByte(SHORT_LITERAL);

@@ -1,5 +1,8 @@
 package io.rondo.formats.parquet.write;
 
+import java.util.ArrayList;
+import io.rondo.plan.cores.IdleCores;
+
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.RefusedRow;
 import io.rondo.formats.file.RowEncoding;
@@ -23,11 +26,14 @@ public final class RowGroupWriter implements RowEncoding.Rows {
     /** A value counts as long if fewer than these fit into the heap. */
     private static final int LONG_VALUES_IN_HEAP = 16;
 
+/** Lent cores encode the pages of several columns at once, unless a value has more bytes than this. */
+private static final int MAX_SHARED_VALUE = 1 << 20;
+
     private final List<FileField> schemaFields;
     private final long groupBytes;
     private final ChunkWriter[] columns;
     private final Shredder[] fields;
-    private final FileLayout file;
+    private final FileLayout file; private final PageCompressor compressor; private final List<ChunkWriter> ending = new ArrayList<>();
     private int groupRows;
 
     /** @param groupBytes the memory at which a row group is complete */
@@ -42,7 +48,7 @@ public final class RowGroupWriter implements RowEncoding.Rows {
         this.schemaFields = schemaFields;
         this.groupBytes = groupBytes;
         Schema schema = new Schema(name, schemaFields);
-        PageCompressor compressor = new PageCompressor(compression);
+        compressor = new PageCompressor(compression);
         columns = new ChunkWriter[schema.leaves.size()];
         for (int i = 0; i < columns.length; i++) {
             columns[i] = ChunkWriter.of(schema.leaves.get(i), compressor);
@@ -153,11 +159,10 @@ public final class RowGroupWriter implements RowEncoding.Rows {
 
     /** Ends all open pages, or those that are full. Returns the memory that the group then takes. */
     private long endPages(boolean all) throws IOException {
-        long memory = 0;
         for (ChunkWriter column : columns) {
-            if (all || column.pageIsFull()) {
-                column.endPage(groupRows);
-            }
+ if (all || column.pageIsFull()) { if (compressor.allowsThreads() && column.longest <= MAX_SHARED_VALUE) { ending.add(column); } else { column.endPage(groupRows); } } }
+ if (!ending.isEmpty()) { IdleCores.current().forEach(ending.size(), i -> ending.get(i).endPage(groupRows)); ending.clear(); }
+ long memory = 0; for (ChunkWriter column : columns) {
             memory += column.memory();
         }
         return memory;

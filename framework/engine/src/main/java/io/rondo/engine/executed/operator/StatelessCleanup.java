@@ -1,0 +1,40 @@
+package io.rondo.engine.executed.operator;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.rondo.api.Emitter;
+import io.rondo.api.IllegalPlan;
+import io.rondo.engine.recorded.graph.StateScope;
+
+import io.rondo.engine.recorded.graph.Step;
+import io.rondo.engine.recorded.graph.Form;
+
+/**
+ * Refuses records from the {@code cleanup} of a class that is declared stateless. It does so with and without lent cores,
+ * so that a test finds the fault.
+ */
+final class StatelessCleanup {
+    private StatelessCleanup() {}
+
+    interface Cleanup {
+        void run(Emitter<Object, Object> out) throws Exception;
+    }
+
+    /** A declaration also covers steps such as a combiner's, whose mapper is the engine's and emits at its end. */
+    static boolean appliesTo(Step step) {
+        return step.state() == StateScope.STATELESS
+                && step.form() instanceof Form.Opaque opaque
+                && (opaque.mapperClass().isPresent() || step.verb().equals("reduce"));
+    }
+
+    static void run(Step step, Cleanup cleanup, TaskHost host) throws Exception {
+        long named = host.namedRecords();
+        AtomicBoolean emitted = new AtomicBoolean();
+        cleanup.run((key, value) -> emitted.set(true));
+        if (emitted.get() || host.namedRecords() > named) {
+            Object given = step.functions().get(0);
+            throw new IllegalPlan("The cleanup of " + (given instanceof Class<?> type ? type : given.getClass()).getName()
+                    + " emits a record, but its step is declared stateless(). Each thread has its own instance, so the"
+                    + " result would depend on the number of cores. Remove the declaration, or emit from " + step.verb() + ".");
+        }
+    }
+}
