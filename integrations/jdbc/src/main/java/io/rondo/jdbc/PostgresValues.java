@@ -1,5 +1,7 @@
 package io.rondo.jdbc;
 
+import io.rondo.formats.row.TargetForm;
+
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
@@ -116,7 +118,7 @@ final class PostgresValues {
             case "smallint", "integer", "bigint" -> value -> ExactValues.whole(value, column);
             case "numeric" ->
                 value ->
-                        ExactValues.isInfiniteOrNaN(value) ? value : ExactValues.decimal(value, column.scale(), column);
+                        decimal(TargetForm.withWords(value), column);
             case "real" -> value -> ExactValues.single(value, column);
             case "double" -> value -> ExactValues.wide(value, column);
             case "money" -> money(column, server);
@@ -253,4 +255,6 @@ final class PostgresValues {
         }
         return smallest.equals("day") ? "P" + cut.toDays() + "D" : cut.toString();
     }
+
+private static Object decimal(Object value, SqlType column) { return ExactValues.isInfiniteOrNaN(value) ? value : ExactValues.decimal(value, column.scale(), column); }
 }

@@ -1,5 +1,7 @@
 package io.rondo.formats.row;
 
+import java.util.Locale;
+
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -15,7 +17,7 @@ import java.util.regex.Pattern;
  * of a pattern. It serves Rondo's own modules, and is no part of the API.
  *
  * @param asInSql whether leading zeros, offsets and nanoseconds pass too, as they do in a database's sink
- * @param infinite whether dates and timestamps may be "infinity" and "-infinity"
+ * @param infinite whether dates and timestamps may be "infinity" and "-infinity", and decimals also "NaN"
  */
 public record TargetForm(boolean asInSql, boolean infinite) {
     private static final String START = "<target";
@@ -26,7 +28,18 @@ public record TargetForm(boolean asInSql, boolean infinite) {
             LocalDateTime.class, List.of(LocalDateTime.MIN, LocalDateTime.MAX),
             Instant.class, List.of(Instant.MIN, Instant.MAX));
 
-    static Optional<TargetForm> of(String pattern) {
+    private static final Pattern NOT_FINITE = Pattern.compile("(?i)-?nan|[+-]?inf(inity)?");
+
+/** Decimals with this scale lie beyond PostgreSQL's range, so -1, 0 and 1 can stand for its three words. */
+private static final int SCALE_OF_WORDS = -1_000_000;
+
+/** The word for which a parsed decimal stands, or else the value itself. */
+public static Object withWords(Object value) {
+  return value instanceof BigDecimal number && number.scale() == SCALE_OF_WORDS && number.unscaledValue().abs().bitLength() <= 1
+     ? List.of("-Infinity", "NaN", "Infinity").get(number.signum() + 1) : value;
+}
+
+static Optional<TargetForm> of(String pattern) {
         return pattern.startsWith(START)
                 ? Optional.of(new TargetForm(pattern.contains(" sql"), pattern.contains(" infinite")))
                 : Optional.empty();
@@ -44,7 +57,9 @@ public record TargetForm(boolean asInSql, boolean infinite) {
                     && INFINITIES.containsKey(type)
                     && INFINITY.matcher(text).matches()) {
                 return INFINITIES.get(type).get(text.startsWith("-") ? 0 : 1);
-            }
+            } else if (infinite && type == BigDecimal.class && NOT_FINITE.matcher(text).matches()) {
+ boolean isNaN = text.toLowerCase(Locale.ROOT).endsWith("nan");
+ return BigDecimal.valueOf(isNaN ? 0 : text.startsWith("-") ? -1 : 1, SCALE_OF_WORDS); }
             Object value = plain.parse(text, style);
             UnfitText.require(!changes(text, style, value));
             return value;
