@@ -1,5 +1,6 @@
 package io.rondo.benchmarks;
 
+import io.rondo.benchmarks.owncode.OwnCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,8 +29,7 @@ final class BenchmarkTable {
             "small",
             "warm",
             "wordcount",
-            "wordcount-groups",
-            "sort",
+            "wordcount-groups", "simhash", "trigrams", "sort",
             "hadoop-wordcount",
             "hadoop-terasort",
             "hadoop-streaming",
@@ -89,7 +89,8 @@ final class BenchmarkTable {
             case "warm" -> warm();
             case "wordcount" -> wordCount();
             case "wordcount-groups" -> groups();
-            case "sort" -> sort(name);
+            case "simhash" -> ownCode(name, "Similar lines by their fingerprints", 12_000_000);
+case "trigrams" -> ownCode(name, "An index of trigrams, with a record for most bytes", 24_000_000); case "sort" -> sort(name);
             case "hadoop-wordcount" -> hadoop.wordCount(name, text());
             case "hadoop-terasort" -> hadoop.teraSort(name, scaled(GIGABYTE / ROW));
             case "hadoop-streaming" -> hadoop.streaming(name, inputs.orders(scaled(300_000_000), 2_000_000));
@@ -158,7 +159,14 @@ final class BenchmarkTable {
                         systems.hadoop("local", "wordcount-groups", input)));
     }
 
-    private BenchmarkRow sort(String name) throws IOException, InterruptedException {
+    private BenchmarkRow ownCode(String name, String work, long bytes) throws IOException {
+ Path input = inputs.text(scaled(bytes));
+ return new BenchmarkRow(name, work + "; " + megabytes(input) + " of input.", false, List.of(
+  systems.rondoProgram("Rondo", OwnCode.class, name, input.toString()), systems.streams(name, input),
+  systems.withBenchmarks(systems.spark(name, input)), systems.withBenchmarks(systems.hadoop("local", name, input))));
+}
+
+private BenchmarkRow sort(String name) throws IOException, InterruptedException {
         long scaled = scaled(10_000_000);
         refuseFullDisk(4 * ROW * scaled);
         Path input = rows(scaled);

@@ -15,7 +15,7 @@ import org.apache.hadoop.mapreduce.lib.reduce.LongSumReducer;
 import org.apache.hadoop.mapreduce.v2.MiniMRYarnCluster;
 import org.apache.hadoop.util.ToolRunner;
 
-/** Runs Hadoop's word count or TeraSort with two maps at once: {@code local|yarn PROGRAM INPUT OUTPUT}. */
+/** Runs a benchmark's job on Hadoop, with two maps at once: {@code local|yarn PROGRAM INPUT OUTPUT}. */
 public final class HadoopJobs {
     private HadoopJobs() {}
 
@@ -51,6 +51,9 @@ public final class HadoopJobs {
         job.setReducerClass(LongSumReducer.class);
         job.setOutputKeyClass(Text.class);
         job.setOutputValueClass(LongWritable.class);
+        if (!args[1].startsWith("wordcount")) {
+            HadoopOwnCode.configure(job);
+        }
         FileInputFormat.addInputPath(job, new Path(args[2]));
         FileOutputFormat.setOutputPath(job, new Path(args[3]));
         return job.waitForCompletion(false);

@@ -47,6 +47,7 @@ public final class SparkJobs {
             switch (args[0]) {
                 case "wordcount" -> save(sorted(words(spark, in).reduceByKey(Long::sum, REDUCERS)), out);
                 case "wordcount-groups" -> save(sorted(words(spark, in).groupByKey(REDUCERS).mapValues(SparkJobs::sum)), out);
+                case "simhash", "trigrams" -> save(SparkOwnCode.run(args[0], spark.textFile(in), REDUCERS), out);
                 case "sort" -> sort(spark, in, out);
                 case "secondarysort" -> secondarySort(spark, in, out);
                 case "join" -> join(spark, in, args[2], out);
