@@ -117,7 +117,10 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * change, and has no effect but its results, counters and log: {@code lines.map(Parse.class).stateless()}. Its class
      * may still hold a parser, or a table that {@code setup} has read.
      *
-     * <p>Rondo then fits the step's tasks to the machine. It needs no declaration where the bytecode proves all this, as
+     * <p>Rondo then fits the step's tasks to the machine, and runs it on idle cores. Each thread gets its own instance, for
+     * which {@code define} may run again. The job fails if {@code cleanup} emits.
+     *
+     * <p>A step needs no declaration where the bytecode proves all this, as
      * for a {@link Mapper} without fields, {@code setup} and {@code cleanup}. {@code bin/submit --explain} says which
      * steps need one. A wrong declaration makes the result depend on the machine.
      */

@@ -29,7 +29,7 @@ public record CompressedOutput<K, V>(OutputFormat<K, V> format, String compressi
         if (found.isEmpty()) {
             return format.open(file);
         }
-        OutputFile compressed = found.get().compress(file);
+        OutputFile compressed = new WriteBehind(found.get(), file);
         try {
             return format.open(compressed);
         } catch (IOException | RuntimeException | Error e) {

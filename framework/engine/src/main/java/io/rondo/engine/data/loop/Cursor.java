@@ -20,6 +20,9 @@ public final class Cursor {
         default long position(int row) {
             return BY_KEY;
         }
+
+/** A number that changes while a step takes the values of the row's group. For any thread, and any row. */
+default long progress(int row) { return 0; }
     }
 
     private final Origins single;

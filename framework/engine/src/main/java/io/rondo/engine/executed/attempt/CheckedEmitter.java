@@ -115,7 +115,7 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
     }
 
     /** Whether to report the exception as it is, and not as a fault of the record. */
-    private static boolean isEngineFailure(Throwable e) {
+    static boolean isEngineFailure(Throwable e) {
         return e instanceof UncheckedIOException
                 || e instanceof RondoException
                 || e instanceof ConnectorFailure

@@ -126,7 +126,9 @@ public final class TaskAttempt implements TaskHost, Closeable {
     Optional<Throwable> earlier = attempt.cancelled() ? Optional.empty() : driver.earlierFailure();
     if (earlier.isEmpty()) { throw later; }
     attempt.position().forgetFailure();
-    throw failure(earlier.get());
+    attempt.position().keepCursor();
+// Otherwise the checks would find the later failure again.
+throw CheckedEmitter.isEngineFailure(earlier.get()) ? failure(earlier.get()) : UserCode.failure(earlier.get());
   }
 }
 

@@ -141,7 +141,7 @@ public void forgetFailure() { kept = null; failedKey = null; }
 
 /** A number that changes with the position. */
     public long changes() {
-        return changes * Column.BATCH_ROWS + cursor.row;
+        return changes * Column.BATCH_ROWS + cursor.row + cursor.origins.progress(cursor.row);
     }
 
     /** Clears the position, since the attempt is outside of a record or group. */

@@ -26,7 +26,8 @@ final class Morsel implements Cursor.Origins {
     /** The row that runs, or at which the morsel has failed. The task's thread may read an old value until the end. */
     int row;
 
-    volatile Fork<MorselSizer.Cost> fork;
+    /** Null until the morsel is offered to lent threads, which one that is too large never is. */
+volatile Fork<MorselSizer.Cost> fork;
 
     /** The results that wait for the task's thread. {@link Backlog} guards them. */
     final Deque<ResultBlock> results = new ArrayDeque<>(2);
@@ -61,4 +62,6 @@ final class Morsel implements Cursor.Origins {
     public long position(int index) {
         return positions[index];
     }
+
+@Override public long progress(int index) { return index < values.length && values[index] instanceof Morsels.Group group ? group.taken() : 0; }
 }

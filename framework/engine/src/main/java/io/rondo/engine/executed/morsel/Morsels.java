@@ -64,7 +64,13 @@ public final class Morsels {
         void run(Object key, Object value) throws Exception;
     }
 
-    /** The steps, and the operators around them. As {@link Steps}, it runs the task's own copy. */
+    /** The values of a key, as the value of one record. */
+public interface Group {
+ /** How many values the reducer has taken. Another thread may get an old number. */
+ int taken();
+}
+
+/** The steps, and the operators around them. As {@link Steps}, it runs the task's own copy. */
     public interface Pipeline extends Steps {
         /** Makes and sets up the steps of the calling thread, which is lent. All other methods are for the task's thread. */
         Steps copy(ResultWriter results) throws Exception;
@@ -137,9 +143,7 @@ public final class Morsels {
     /** Adds a record, or a group of so many records. */
     public void add(Object key, Object value, long records, long bytes) throws Exception {
         if (bytes > maxBytes()) {
-            drain();
-            pipeline.run(key, value);
-            return;
+            drain(); Morsel alone = new Morsel(1); alone.add(key, value, cursor); window.add(alone); passOn(0); return;
         }
         Morsel morsel = filling;
         morsel.add(key, value, cursor);
@@ -194,7 +198,7 @@ public final class Morsels {
                 cursor.row = 0;
                 cursor.origins = oldest;
                 boolean mustWait = window.size() > left || !backlog.takesInput();
-                if (passOnReady(oldest) || (mustWait && runHere(oldest))) {
+                if ((oldest.fork != null && passOnReady(oldest)) || (mustWait && runHere(oldest))) {
                     backlog.remove(window.remove());
                 } else if (mustWait) {
                     await(oldest);
@@ -227,7 +231,7 @@ public final class Morsels {
 
     /** All threads may be waiting for this one in another pipeline, so it runs the oldest morsel if none has begun that. */
     private boolean runHere(Morsel morsel) throws Exception {
-        if (!morsel.fork.withdraw()) {
+        if (morsel.fork != null && !morsel.fork.withdraw()) {
             return false;
         }
         long began = cores.nanoTime();
@@ -252,8 +256,7 @@ public final class Morsels {
     }
 
     /** Stops the morsels that still run, so that their steps can be closed. It waits at most two seconds for them. */
-    public void close() {
-        if (window.isEmpty()) {
+    public void close() { if (window.isEmpty() || window.element().fork == null) {
             return;
         }
         backlog.cancel();

@@ -1,5 +1,9 @@
 package io.rondo.engine.executed.morsel;
 
+import java.util.BitSet;
+import java.nio.ByteBuffer;
+import io.rondo.engine.data.codec.ImmutableTypes;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -19,7 +23,7 @@ import java.lang.reflect.Field;
  */
 public final class ObjectWeights {
     private static final int OBJECT = 32;
-    private static final int SMALL = 1024;
+    private static final int SMALL = 1024; private static final int UNKNOWN = 1 << 20;
     private static final int SAMPLED_EVERY = 16;
     private static final int SAMPLED_ELEMENTS = 4;
 
@@ -81,8 +85,14 @@ public final class ObjectWeights {
         } else if (value instanceof Optional<?> optional) {
             return weigh(optional.orElse(null));
         }
-        return value instanceof Collection<?> elements ? weighAll(elements) : OBJECT;
-    }
+        return value instanceof Collection<?> elements ? weighAll(elements) : weighOpaque(value); }
+
+/** The fields of the JDK's objects cannot be read. An image or a document may have any size. */
+private static long weighOpaque(Object value) {
+ if (value instanceof CharSequence text) { return OBJECT + 2L * text.length(); }
+ else if (value instanceof BitSet bits) { return OBJECT + bits.size() / (long) Byte.SIZE; }
+ else if (value instanceof ByteBuffer buffer) { return OBJECT + (long) buffer.capacity(); }
+ return value instanceof Comparable || ImmutableTypes.isImmutable(value) ? OBJECT : UNKNOWN; }
 
     private long weighAll(Collection<?> elements) {
         long bytes = 0;

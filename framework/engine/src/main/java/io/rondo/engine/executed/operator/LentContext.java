@@ -12,7 +12,8 @@ import io.rondo.api.TaskContext;
 
 /**
  * The task as the mapper or reducer of a lent thread sees it. The task's own instance has counted and written in its
- * {@code setup}, so these calls of a further instance are ignored, as are its counts in {@code cleanup}.
+ * {@code setup}, so these calls of a further instance are ignored. Its {@code cleanup} runs on the task's thread, and may add
+ * what the instance has tallied.
  */
 record LentContext(TaskContext shared, ResultWriter results, Thread thread) implements TaskContext {
     @Override
@@ -30,8 +31,7 @@ record LentContext(TaskContext shared, ResultWriter results, Thread thread) impl
         return new Counter() {
             @Override
             public void add(long amount) {
-                if (results.isAtRecord()) {
-                    counter.add(amount);
+                if (results.isAtRecord() || Thread.currentThread() != thread) { counter.add(amount);
                 }
             }
 

@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.shuffle;
 
+import io.rondo.engine.executed.morsel.Morsels;
+
 import io.rondo.engine.data.shuffle.Groups;
 import java.util.Iterator;
 import java.util.List;
@@ -13,14 +15,14 @@ import io.rondo.plan.bytes.ByteInput;
  * their length. A group that was too large has only its first values, and takes the rest from the partition. It can be
  * iterated over once, by one thread.
  */
-public final class DetachedGroup implements Iterable<Object> {
+public final class DetachedGroup implements Iterable<Object>, Morsels.Group {
     private final byte[] encoded;
     private final List<Object> objects;
     private final int size;
     private final long bytes;
     private final Iterator<?> rest;
     private Codec<Object> codec;
-    private boolean iterated;
+    private boolean iterated; private int taken;
 
     /** Either {@code encoded} or {@code objects} is null. */
     DetachedGroup(byte[] encoded, Codec<Object> codec, List<Object> objects, int size, long bytes, Iterator<?> rest) {
@@ -36,7 +38,9 @@ public final class DetachedGroup implements Iterable<Object> {
 
     public long bytes() { return bytes; }
 
-    /** Replaces the codec of the task's thread. */
+    @Override public int taken() { return taken; }
+
+/** Replaces the codec of the task's thread. */
     public DetachedGroup decodedBy(Codec<Object> ofThread) {
         codec = ofThread;
         return this;
@@ -50,7 +54,7 @@ public final class DetachedGroup implements Iterable<Object> {
         iterated = true;
         return new Iterator<>() {
             private final ByteInput in = new ByteInput();
-            private int taken;
+            
             private int position;
 
             @Override

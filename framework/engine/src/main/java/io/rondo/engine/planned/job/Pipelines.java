@@ -103,8 +103,8 @@ final class Pipelines {
         }
         for (PlanNode other : nodesIn(tasksOf(node))) {
             Step beside = graph.step(other);
-            if (effects.of(beside).readsCounter() && beside.state() != StateScope.STATELESS) {
-                return Optional.of(beside.shown() + " reads a counter");
+            boolean mayRead = effects.of(beside).readsCounter() || !effects.of(beside).isCertain();
+ if (mayRead && effects.of(step).counts() && beside.state() != StateScope.STATELESS) { return Optional.of(beside.shown() + " may read its counter");
             } else if (needsDefinition(step) && state.containsKey(beside.id())) { // which define might reset
                 return Optional.of("it is given no class, and " + beside.shown() + " may keep state");
             }

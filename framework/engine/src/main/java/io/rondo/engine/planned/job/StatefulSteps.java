@@ -119,7 +119,7 @@ public final class StatefulSteps {
                 return state;
             }
         }
-        if (own.shared().isPresent() && sharedStateChanges) {
+        if (own.holdsBuffer()) { return Optional.of("it keeps a ByteView or a codec, which may change"); } else if (own.shared().isPresent() && sharedStateChanges) {
             return Optional.of(
                     "it uses " + own.shared().get() + (own.isCertain() ? "" : ", and Rondo cannot read all its code"));
         }

@@ -88,7 +88,7 @@ private boolean holdsColumnsForFile(Step step) {
   Step source = step;
   while (source.verb().equals(Step.AS_FILE)) { source = plan.input(source, 0); }
   return source.id() != step.id() && results[source.id()].stages().size() == 1
-     && layouts.after(source).filter(rows -> rows.values().isRecord()).isPresent();
+     && layouts.after(source).filter(rows -> rows.values().isRecord() && rows.values().type().isRecord()).isPresent();
 }
 
 /**

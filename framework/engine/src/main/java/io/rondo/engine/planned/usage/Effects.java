@@ -1,10 +1,13 @@
 package io.rondo.engine.planned.usage;
 
+import io.rondo.api.codec.ByteView;
+
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import io.rondo.engine.data.codec.Codec;
 import java.util.Optional;
 import java.util.Set;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -24,7 +27,7 @@ public final class Effects {
     private boolean changes;
     private boolean logs;
     private boolean counts;
-private boolean readsCounter;
+private boolean readsCounter; private boolean holdsBuffer;
     private boolean compares;
     private boolean asksForInput;
     private boolean seen = true;
@@ -143,7 +146,7 @@ private boolean readsCounter;
     }
 
     /** Whether they may use one of the job's counters. */
-    boolean counts() {
+    public boolean counts() {
         return counts;
     }
 
@@ -154,7 +157,13 @@ private boolean readsCounter;
 
     void count(boolean reads) { counts = true; readsCounter |= reads; }
 
-    void log() {
+    /** Whether they keep a view, a buffer or a codec of Rondo's, whose changes are not traced. */
+public boolean holdsBuffer() { return holdsBuffer; }
+
+void holds(Class<?> type) {
+ holdsBuffer |= type.getPackageName().equals(ByteView.class.getPackageName()) || Codec.class.isAssignableFrom(type); }
+
+void log() {
         logs = true;
     }
 

@@ -202,7 +202,7 @@ final class ReachableCode {
                 if (uses.operand(instruction, 0).stream().anyMatch(array -> array.getOpcode() != Opcodes.ANEWARRAY)) {
                     effects.change();
                 }
-            } else if ((opcode == Opcodes.PUTFIELD && !method.code().name.equals("<init>"))
+            } else if ((opcode == Opcodes.PUTFIELD && !initialises(method, (FieldInsnNode) instruction))
                     || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)) {
                 effects.change();
             }
@@ -210,7 +210,9 @@ final class ReachableCode {
         return takeCallees();
     }
 
-    void call(Class<?> caller, MethodInsnNode call) {
+    private static boolean initialises(Callee method, FieldInsnNode store) { return method.code().name.equals("<init>") && store.owner.equals(Type.getInternalName(method.owner())); }
+
+void call(Class<?> caller, MethodInsnNode call) {
         Class<?> named = Members.load(caller, call.owner);
         if (KnownClasses.isLibraryLogger(named)) {
             effects.log();
@@ -240,7 +242,7 @@ final class ReachableCode {
         } else if (!KnownClasses.isConfined(call)) {
             effects.shares("what " + call.owner.substring(call.owner.lastIndexOf('/') + 1) + " reaches");
             effects.change();
-        } else if (!KnownClasses.onlyReads(call)) {
+        } else if (!KnownClasses.onlyReads(call) || call.desc.contains("Ljava/util/Random;")) {
             effects.change();
         }
     }
@@ -279,7 +281,7 @@ final class ReachableCode {
         }
         if (!field.isSynthetic() && !(isFinal && KnownClasses.isConstant(field.getType()))) {
             effects.shares("the static field " + Members.nameOf(field));
-            addWhatIsInitialised(field.getDeclaringClass());
+            effects.holds(field.getType()); addWhatIsInitialised(field.getDeclaringClass());
             if (named != System.class && !onlyReads(method, access, field)) {
                 effects.mayChange(field);
             }

@@ -1,5 +1,9 @@
 package io.rondo.engine.executed.morsel;
 
+import java.math.BigInteger;
+import io.rondo.api.codec.ByteView;
+import java.nio.charset.StandardCharsets;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -284,4 +288,16 @@ class MorselsTest {
         input = Files.write(directory.resolve("cut.gz"), Arrays.copyOf(alone, alone.length - 500)).toString();
         assertContains("cut short", sameOnLentCores((plan, lines) -> lines.map(String::length)));
     }
+
+@Test
+void aCapturedViewOrRandomStaysOnOneThread() {
+  assertContains("\t2999\n", sameOnLentCores((plan, lines) -> {
+    ByteView reused = new ByteView();
+    return lines.map(line -> bottomOfStack() + "\t" + reused.set(line.getBytes(StandardCharsets.UTF_8), 0, line.length()));
+  }));
+  assertContains("\t2999\n", sameOnLentCores((plan, lines) -> {
+    Random seeded = new Random(1);
+    return lines.map(line -> new BigInteger(30, seeded) + bottomOfStack() + "\t" + line);
+  }));
+}
 }
