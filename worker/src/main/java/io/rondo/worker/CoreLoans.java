@@ -1,13 +1,13 @@
 package io.rondo.worker;
 
+import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.worker.attempt.RunningAttempt;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.rondo.worker.attempt.RunningAttempt;
 import java.util.Set;
-import io.rondo.jobmaster.client.protocol.StageKind;
 
 /**
  * Lends the cores of a worker's free slots to its running tasks, in equal parts, and takes them back when further tasks
@@ -45,7 +45,9 @@ final class CoreLoans {
         List<RunningAttempt> borrowers = new ArrayList<>();
         int idle = cores;
         for (RunningAttempt task : running.keySet()) {
-            boolean works = !task.cancelled() && (task.id().kind() == StageKind.MAP || !mapping.contains(task.id().job()));
+            boolean works = !task.cancelled()
+                    && (task.id().kind() == StageKind.MAP
+                            || !mapping.contains(task.id().job()));
             idle -= works ? 1 : 0;
             if (works && running.get(task)) {
                 borrowers.add(task);

@@ -94,7 +94,8 @@ public final class Worker implements AutoCloseable {
     /** Attempts that run, wait for a slot, or have ended without the master's acknowledgement. */
     private final Map<AttemptId, RunningAttempt> running = new ConcurrentHashMap<>();
 
-    private final TaskSlots slots; private final CoreLoans loans;
+    private final TaskSlots slots;
+    private final CoreLoans loans;
     private final WorkerMetrics metrics;
     private final KnownJobs jobs = new KnownJobs();
     private final OutputMigrator migrator;
@@ -122,7 +123,9 @@ public final class Worker implements AutoCloseable {
         this.settings = settings;
         this.scratch = scratch;
         this.metrics = new WorkerMetrics(settings.slots(), running::size);
-        this.slots = new TaskSlots(settings.slots(), threads); this.loans = new CoreLoans(Math.min(settings.slots(), Runtime.getRuntime().availableProcessors()));
+        this.slots = new TaskSlots(settings.slots(), threads);
+        this.loans =
+                new CoreLoans(Math.min(settings.slots(), Runtime.getRuntime().availableProcessors()));
         this.master = new JobMasterClient(masters, rpc);
         this.outputActions = new OutputActionRunner(
                 master,
@@ -385,11 +388,15 @@ public final class Worker implements AutoCloseable {
     }
 
     private Report runTask(Assignment assignment, JobSubmission submission, RunningAttempt attempt, AttemptLog log) {
-  loans.begin(attempt, assignment.mayBorrow());
-  try { return runner.run(assignment, submission, attempt, log); } finally { loans.end(attempt); }
-}
+        loans.begin(attempt, assignment.mayBorrow());
+        try {
+            return runner.run(assignment, submission, attempt, log);
+        } finally {
+            loans.end(attempt);
+        }
+    }
 
-private JobSubmission describe(String job) {
+    private JobSubmission describe(String job) {
         return master.call(WorkerProtocol.DESCRIBE_JOB, new WorkerProtocol.DescribeJob(job), TIMEOUT);
     }
 

@@ -1,13 +1,13 @@
 package io.rondo.worker;
 
-import io.rondo.jobmaster.client.protocol.StageKind;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.jobmaster.client.protocol.AttemptId;
-import java.util.List;
+import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.worker.attempt.RunningAttempt;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class CoreLoansTest {
     private final CoreLoans loans = new CoreLoans(8);
@@ -24,7 +24,11 @@ class CoreLoansTest {
         assertEquals(7, first.offeredCores());
         RunningAttempt second = begin("b", StageKind.MAP, true);
         RunningAttempt limited = begin("c", StageKind.MAP, false);
-        assertEquals(List.of(2, 3, 0), Stream.of(first, second, limited).map(RunningAttempt::offeredCores).toList());
+        assertEquals(
+                List.of(2, 3, 0),
+                Stream.of(first, second, limited)
+                        .map(RunningAttempt::offeredCores)
+                        .toList());
         loans.end(second);
         assertEquals(6, first.offeredCores());
     }

@@ -29,7 +29,10 @@ final class BenchmarkTable {
             "small",
             "warm",
             "wordcount",
-            "wordcount-groups", "simhash", "trigrams", "sort",
+            "wordcount-groups",
+            "simhash",
+            "trigrams",
+            "sort",
             "hadoop-wordcount",
             "hadoop-terasort",
             "hadoop-streaming",
@@ -90,7 +93,8 @@ final class BenchmarkTable {
             case "wordcount" -> wordCount();
             case "wordcount-groups" -> groups();
             case "simhash" -> ownCode(name, "Similar lines by their fingerprints", 12_000_000);
-case "trigrams" -> ownCode(name, "An index of trigrams, with a record for most bytes", 24_000_000); case "sort" -> sort(name);
+            case "trigrams" -> ownCode(name, "An index of trigrams, with a record for most bytes", 24_000_000);
+            case "sort" -> sort(name);
             case "hadoop-wordcount" -> hadoop.wordCount(name, text());
             case "hadoop-terasort" -> hadoop.teraSort(name, scaled(GIGABYTE / ROW));
             case "hadoop-streaming" -> hadoop.streaming(name, inputs.orders(scaled(300_000_000), 2_000_000));
@@ -160,13 +164,19 @@ case "trigrams" -> ownCode(name, "An index of trigrams, with a record for most b
     }
 
     private BenchmarkRow ownCode(String name, String work, long bytes) throws IOException {
- Path input = inputs.text(scaled(bytes));
- return new BenchmarkRow(name, work + "; " + megabytes(input) + " of input.", false, List.of(
-  systems.rondoProgram("Rondo", OwnCode.class, name, input.toString()), systems.streams(name, input),
-  systems.withBenchmarks(systems.spark(name, input)), systems.withBenchmarks(systems.hadoop("local", name, input))));
-}
+        Path input = inputs.text(scaled(bytes));
+        return new BenchmarkRow(
+                name,
+                work + "; " + megabytes(input) + " of input.",
+                false,
+                List.of(
+                        systems.rondoProgram("Rondo", OwnCode.class, name, input.toString()),
+                                systems.streams(name, input),
+                        systems.withBenchmarks(systems.spark(name, input)),
+                                systems.withBenchmarks(systems.hadoop("local", name, input))));
+    }
 
-private BenchmarkRow sort(String name) throws IOException, InterruptedException {
+    private BenchmarkRow sort(String name) throws IOException, InterruptedException {
         long scaled = scaled(10_000_000);
         refuseFullDisk(4 * ROW * scaled);
         Path input = rows(scaled);

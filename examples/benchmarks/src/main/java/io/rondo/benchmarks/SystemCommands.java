@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 final class SystemCommands {
     static final String SPARK_SQL = "Spark SQL 4.2.0";
 
-    private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-private static final String PEER_HEAP = "-Xmx2g";
+    private static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    private static final String PEER_HEAP = "-Xmx2g";
     private static final int SPARK_MEMORY_PERCENT = 33;
 
     /** Packages that Spark needs to access since Java 17, besides java.lang; see its JavaModuleOptions. */
@@ -187,26 +188,39 @@ private static final String PEER_HEAP = "-Xmx2g";
     Contender hdfsStore(String system, double scale) {
         Path output = output(system);
         List<String> command = new ArrayList<>(java("hadoop"));
-        
+
         command.addAll(List.of(
                 "io.rondo.peers.HdfsRun",
-                "io.rondo.benchmarks.store.StoreWork", Double.toString(scale), output.toString())); return withBenchmarks(new Contender(system, false, command, output)); }
+                "io.rondo.benchmarks.store.StoreWork",
+                Double.toString(scale),
+                output.toString()));
+        return withBenchmarks(new Contender(system, false, command, output));
+    }
 
-/** A peer's command with this module at the end of its class path. */
-Contender withBenchmarks(Contender peer) {
- List<String> command = new ArrayList<>(peer.command());
- int classPath = command.indexOf("-cp") + 1;
- command.set(classPath, command.get(classPath) + ":" + root.resolve(".rondo/benchmarks") + "/*");
- return new Contender(peer.system(), peer.slow(), command, peer.output());
-}
+    /** A peer's command with this module at the end of its class path. */
+    Contender withBenchmarks(Contender peer) {
+        List<String> command = new ArrayList<>(peer.command());
+        int classPath = command.indexOf("-cp") + 1;
+        command.set(classPath, command.get(classPath) + ":" + root.resolve(".rondo/benchmarks") + "/*");
+        return new Contender(peer.system(), peer.slow(), command, peer.output());
+    }
 
-/** Its heap holds all that a job emits. */
-Contender streams(String job, Path input) {
- String system = "Parallel streams";
- Path output = output(system);
- List<String> first = List.of(JAVA, "-XX:+UseParallelGC", "-XX:+UseTransparentHugePages", "-Xms6g", "-Xmx8g", "-cp", root.resolve(".rondo/benchmarks") + "/*", OnStreams.class.getName(), job);
- return new Contender(system, false, words(first, List.of(input), output), output);
-}
+    /** Its heap holds all that a job emits. */
+    Contender streams(String job, Path input) {
+        String system = "Parallel streams";
+        Path output = output(system);
+        List<String> first = List.of(
+                JAVA,
+                "-XX:+UseParallelGC",
+                "-XX:+UseTransparentHugePages",
+                "-Xms6g",
+                "-Xmx8g",
+                "-cp",
+                root.resolve(".rondo/benchmarks") + "/*",
+                OnStreams.class.getName(),
+                job);
+        return new Contender(system, false, words(first, List.of(input), output), output);
+    }
 
     Contender spark(String program, Path... inputs) {
         String system = "Spark 4.2.0 local[2]";
@@ -285,7 +299,8 @@ Contender streams(String job, Path input) {
 
     private List<String> java(String peer) {
         return List.of(
-                JAVA, PEER_HEAP,
+                JAVA,
+                PEER_HEAP,
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "-Djava.io.tmpdir=" + directory,
                 "-cp",

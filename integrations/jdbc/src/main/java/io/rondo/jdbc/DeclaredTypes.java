@@ -20,9 +20,9 @@ record DeclaredTypes(Map<String, String> types) {
     static final DeclaredTypes NONE = new DeclaredTypes(Map.of());
 
     /** The character set of MariaDB and MySQL that holds the text of all others. */
-static final String UNICODE = "utf8mb4";
+    static final String UNICODE = "utf8mb4";
 
-private static final String NO_CHARSET = "-";
+    private static final String NO_CHARSET = "-";
 
     /** A catalog's text goes into another server's statements. MySQL's has a question mark for a character that it lacks. */
     private static final Pattern SAFE = Pattern.compile(
@@ -127,9 +127,13 @@ private static final String NO_CHARSET = "-";
                 .orElse("");
     }
 
-    boolean isUnicode(Server server, String name) { return find(server, name).filter(declared -> declared.charset().equals(UNICODE)).isPresent(); }
+    boolean isUnicode(Server server, String name) {
+        return find(server, name)
+                .filter(declared -> declared.charset().equals(UNICODE))
+                .isPresent();
+    }
 
-/** Whether the target's column has the type of its source, and so holds all of its values. */
+    /** Whether the target's column has the type of its source, and so holds all of its values. */
     boolean isKept(Server server, String name, SqlType column) {
         return find(server, name)
                 .map(Declared::type)

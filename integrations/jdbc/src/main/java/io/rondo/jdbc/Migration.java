@@ -78,10 +78,13 @@ final class Migration {
     /** Returns whether the type that the source declares has settled what becomes of the column. */
     private boolean follows(DeclaredTypes source, String field, String name, SqlType column) throws SQLException {
         Optional<SqlType> grown = source.grown(server, field, column);
-if (server instanceof MariaDbServer mariaDb && source.isUnicode(server, field) && server.collation(table, name).matches(" COLLATE (?!utf8mb4|binary).*") && (grown.isPresent() || source.isKept(server, field, column))) {
-  widened.put(name, grown.orElse(column) + " COLLATE " + mariaDb.exactCollation(DeclaredTypes.UNICODE));
-  return true;
-}
+        if (server instanceof MariaDbServer mariaDb
+                && source.isUnicode(server, field)
+                && server.collation(table, name).matches(" COLLATE (?!utf8mb4|binary).*")
+                && (grown.isPresent() || source.isKept(server, field, column))) {
+            widened.put(name, grown.orElse(column) + " COLLATE " + mariaDb.exactCollation(DeclaredTypes.UNICODE));
+            return true;
+        }
         if (grown.isEmpty() && source.isKept(server, field, column)) {
             kept.add(name);
             return true;

@@ -1,11 +1,10 @@
 package io.rondo.jdbc;
 
-import io.rondo.formats.row.TargetForm;
-
 import io.rondo.formats.row.BadValue;
 import io.rondo.formats.row.ColumnType;
 import io.rondo.formats.row.ListType;
 import io.rondo.formats.row.ScalarType;
+import io.rondo.formats.row.TargetForm;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -116,9 +115,7 @@ final class PostgresValues {
         boolean zoned = column.name().endsWith("with time zone");
         return switch (column.kind()) {
             case "smallint", "integer", "bigint" -> value -> ExactValues.whole(value, column);
-            case "numeric" ->
-                value ->
-                        decimal(TargetForm.withWords(value), column);
+            case "numeric" -> value -> decimal(TargetForm.withWords(value), column);
             case "real" -> value -> ExactValues.single(value, column);
             case "double" -> value -> ExactValues.wide(value, column);
             case "money" -> money(column, server);
@@ -256,5 +253,7 @@ final class PostgresValues {
         return smallest.equals("day") ? "P" + cut.toDays() + "D" : cut.toString();
     }
 
-private static Object decimal(Object value, SqlType column) { return ExactValues.isInfiniteOrNaN(value) ? value : ExactValues.decimal(value, column.scale(), column); }
+    private static Object decimal(Object value, SqlType column) {
+        return ExactValues.isInfiniteOrNaN(value) ? value : ExactValues.decimal(value, column.scale(), column);
+    }
 }

@@ -348,14 +348,16 @@ class CopyCatalogTest extends ReadDatabases {
         assertAlike("SELECT sum(length(t.j) + length(u.j)) FROM t, unindexed u");
     }
 
-@ParameterizedTest
-@EnumSource(names = {"MARIADB", "MYSQL"})
-void aMirrorFollowsASourceThatIsConvertedToUnicode(Product chosen) throws Exception {
-  use(chosen);
-  run(from, "CREATE TABLE t (id int PRIMARY KEY, v int, name varchar(9)) CHARSET latin1; INSERT INTO t VALUES (1, 1, 'é')");
-  copy(0, MIRROR);
-  run(from, "ALTER TABLE t CONVERT TO CHARACTER SET utf8mb4; INSERT INTO t VALUES (2, 2, '東京')");
-  copy(0, MIRROR);
-  assertEquals(List.of("é", "東京"), run(to, "SELECT name FROM t ORDER BY id"));
-}
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB", "MYSQL"})
+    void aMirrorFollowsASourceThatIsConvertedToUnicode(Product chosen) throws Exception {
+        use(chosen);
+        run(
+                from,
+                "CREATE TABLE t (id int PRIMARY KEY, v int, name varchar(9)) CHARSET latin1; INSERT INTO t VALUES (1, 1, 'é')");
+        copy(0, MIRROR);
+        run(from, "ALTER TABLE t CONVERT TO CHARACTER SET utf8mb4; INSERT INTO t VALUES (2, 2, '東京')");
+        copy(0, MIRROR);
+        assertEquals(List.of("é", "東京"), run(to, "SELECT name FROM t ORDER BY id"));
+    }
 }

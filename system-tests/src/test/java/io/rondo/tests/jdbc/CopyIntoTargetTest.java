@@ -376,10 +376,15 @@ class CopyIntoTargetTest extends ReadDatabases {
         assertSaid("in each run: my_row_id of hiding.");
     }
 
-@Test
-void aNumericColumnTakesNaNAndInfinity() throws Exception {
-  sql(Kind.POSTGRES, "CREATE TABLE rates (id int, narrow numeric(5,2), wide numeric)");
-  load(0, "id,narrow,wide\n1,1.5,1.50\n2,NaN,nan\n3,0,-Infinity\n", databases.url(Kind.POSTGRES) + " --as rates --append");
-  assertEquals(List.of("1.50 1.50", "NaN NaN", "0.00 -Infinity"), postgres("SELECT narrow || ' ' || wide FROM rates ORDER BY id"));
-}
+    @Test
+    void aNumericColumnTakesNaNAndInfinity() throws Exception {
+        sql(Kind.POSTGRES, "CREATE TABLE rates (id int, narrow numeric(5,2), wide numeric)");
+        load(
+                0,
+                "id,narrow,wide\n1,1.5,1.50\n2,NaN,nan\n3,0,-Infinity\n",
+                databases.url(Kind.POSTGRES) + " --as rates --append");
+        assertEquals(
+                List.of("1.50 1.50", "NaN NaN", "0.00 -Infinity"),
+                postgres("SELECT narrow || ' ' || wide FROM rates ORDER BY id"));
+    }
 }

@@ -1,7 +1,5 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.plan.cores.IdleCores;
-
 import io.rondo.base.text.Excerpt;
 import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.recorded.CounterLimits;
@@ -10,6 +8,7 @@ import io.rondo.jobmaster.client.protocol.HeapUse;
 import io.rondo.jobmaster.client.protocol.StepRows;
 import io.rondo.jobmaster.client.protocol.TaskStack;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.plan.cores.IdleCores;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -72,7 +71,8 @@ final class AttemptProbe {
 
     /** Empty if the thread has ended. */
     Optional<TaskStack> stack(AttemptId attempt) {
-        return Optional.ofNullable(ManagementFactory.getThreadMXBean().getThreadInfo(idOf(IdleCores.workingFor(thread)), MAX_FRAMES))
+        return Optional.ofNullable(ManagementFactory.getThreadMXBean()
+                        .getThreadInfo(idOf(IdleCores.workingFor(thread)), MAX_FRAMES))
                 .map(info -> new TaskStack(
                         attempt,
                         Excerpt.shortened(state(info), MAX_FRAME_CHARS),

@@ -1,7 +1,5 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.plan.cores.IdleCores;
-
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.time.Clock;
 import io.rondo.engine.data.storage.JobStorages;
@@ -9,6 +7,7 @@ import io.rondo.engine.executed.attempt.UserCode;
 import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.plan.cores.IdleCores;
 import io.rondo.worker.log.AttemptOutput;
 import java.io.IOException;
 import java.time.Duration;
@@ -66,7 +65,9 @@ public final class Attempts implements AutoCloseable {
         if (attempt.id().stage() == Replanning.STAGE) {
             return EarlierJobs.replan(attempt.id(), code);
         }
-        IdleCores cores = IdleCores.open(attempt::lentCores, System::nanoTime); try (cores; TaskClasses.Lease classes = code.lease()) {
+        IdleCores cores = IdleCores.open(attempt::lentCores, System::nanoTime);
+        try (cores;
+                TaskClasses.Lease classes = code.lease()) {
             Report report = new WorkerAttempt(attempt, code, classes, environment).run();
             classes.succeeded();
             return attempt.measured(report);

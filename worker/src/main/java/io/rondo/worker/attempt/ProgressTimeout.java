@@ -1,7 +1,5 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.plan.cores.IdleCores;
-
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.lifecycle.BoundedWait;
@@ -10,6 +8,7 @@ import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.time.Clock;
 import io.rondo.engine.recorded.pipe.RunningCommand;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.plan.cores.IdleCores;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -91,7 +90,8 @@ final class ProgressTimeout implements AutoCloseable {
                         .orElseGet(
                                 () -> "it has read and written no record and has not called TaskContext.progress(). If"
                                         + " that is meant, raise rondo.task-timeout. It is"
-                                        + FailureReports.currentFrames(IdleCores.workingFor(watched.thread).getStackTrace()));
+                                        + FailureReports.currentFrames(IdleCores.workingFor(watched.thread)
+                                                .getStackTrace()));
         return new Report.Failed(
                 attempt.id(),
                 ErrorKind.RETRYABLE,

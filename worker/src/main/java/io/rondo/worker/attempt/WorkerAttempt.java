@@ -1,7 +1,5 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.engine.recorded.graph.JobPlan;
-
 import io.rondo.api.Emitter;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -23,6 +21,7 @@ import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Choice;
 import io.rondo.jobmaster.client.protocol.ShuffleCounters;
@@ -177,9 +176,12 @@ final class WorkerAttempt implements AttemptHost {
         return outputs.named(output);
     }
 
-    @Override public JobPlan defineAgain() { return code.plan(classes.loader()); }
+    @Override
+    public JobPlan defineAgain() {
+        return code.plan(classes.loader());
+    }
 
-@Override
+    @Override
     public void awaitTurn() throws InterruptedException {
         classes.awaitTurn(attempt::checkCancelled);
     }

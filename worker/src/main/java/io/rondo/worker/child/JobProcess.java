@@ -178,7 +178,12 @@ final class JobProcess {
             if (known != null) {
                 known.attempt.cancel();
             }
-        } else if (message instanceof ToChild.Lend lend) { Running known = running.get(lend.attempt()); if (known != null) { known.attempt.lend(lend.cores()); } } else if (message instanceof ToChild.AskStack ask) {
+        } else if (message instanceof ToChild.Lend lend) {
+            Running known = running.get(lend.attempt());
+            if (known != null) {
+                known.attempt.lend(lend.cores());
+            }
+        } else if (message instanceof ToChild.AskStack ask) {
             Running known = running.get(ask.attempt());
             if (known != null) {
                 send(new FromChild.Stack(known.attempt.stack().join()));

@@ -20,7 +20,8 @@ public sealed interface ToChild
                 ToChild.Cancel,
                 ToChild.Renew,
                 ToChild.Granted,
-                ToChild.AskStack, ToChild.Lend {
+                ToChild.AskStack,
+                ToChild.Lend {
     /**
      * The first message about a job. The token travels only here, since other users can read the arguments and the environment of a
      * process.
@@ -57,8 +58,8 @@ public sealed interface ToChild
 
     record AskStack(AttemptId attempt) implements ToChild {}
 
-/** The idle cores that an attempt may use from now on. */
-record Lend(AttemptId attempt, int cores) implements ToChild {}
+    /** The idle cores that an attempt may use from now on. */
+    record Lend(AttemptId attempt, int cores) implements ToChild {}
 
     /** Replaces the certificate that came with {@link Begin}. */
     record Renew(Bundle.Text certificate) implements ToChild {}

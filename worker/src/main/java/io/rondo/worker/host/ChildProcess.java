@@ -1,7 +1,5 @@
 package io.rondo.worker.host;
 
-import java.util.concurrent.CountDownLatch;
-
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.security.Bundle;
@@ -36,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -47,7 +46,7 @@ import org.slf4j.LoggerFactory;
 final class ChildProcess {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChildProcess.class);
-private static final long LOAN_MILLIS = 25;
+    private static final long LOAN_MILLIS = 25;
     private static final long GRACE_SECONDS = 2;
     private static final int MAX_INTERIM_BYTES = 64 << 10;
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(2);
@@ -282,7 +281,8 @@ private static final long LOAN_MILLIS = 25;
         if (known != null) {
             end.complete(known.of(id)); // settle() may have run before the attempt was pending
         }
-        passOnLoans(attempt, end); Report report = end.join();
+        passOnLoans(attempt, end);
+        Report report = end.join();
         pending.remove(id);
         attempt.end();
         Optional.ofNullable(askedStacks.remove(id)).ifPresent(asked -> asked.complete(TaskStack.notRunning(id)));
@@ -293,24 +293,24 @@ private static final long LOAN_MILLIS = 25;
     }
 
     /** The attempt's own thread does this until the attempt ends, so a process that reads nothing holds up no other. */
-private void passOnLoans(RunningAttempt attempt, CompletableFuture<Report> end) {
-  CountDownLatch ended = new CountDownLatch(1);
-  end.whenComplete((report, failure) -> ended.countDown());
-  try {
-    for (int told = 0; !ended.await(LOAN_MILLIS, TimeUnit.MILLISECONDS); ) {
-      if (attempt.offeredCores() != told) {
-        told = attempt.offeredCores();
-        pipe.write(new ToChild.Lend(attempt.id(), told));
-      }
+    private void passOnLoans(RunningAttempt attempt, CompletableFuture<Report> end) {
+        CountDownLatch ended = new CountDownLatch(1);
+        end.whenComplete((report, failure) -> ended.countDown());
+        try {
+            for (int told = 0; !ended.await(LOAN_MILLIS, TimeUnit.MILLISECONDS); ) {
+                if (attempt.offeredCores() != told) {
+                    told = attempt.offeredCores();
+                    pipe.write(new ToChild.Lend(attempt.id(), told));
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("the process of {} accepts no messages: {}", job(), e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
-  } catch (IOException e) {
-    LOG.debug("the process of {} accepts no messages: {}", job(), e.toString());
-  } catch (InterruptedException e) {
-    Thread.currentThread().interrupt();
-  }
-}
 
-/** Asks only once until the process answers. */
+    /** Asks only once until the process answers. */
     private CompletableFuture<TaskStack> askStack(AttemptId id) {
         CompletableFuture<TaskStack> answer = new CompletableFuture<>();
         CompletableFuture<TaskStack> earlier = askedStacks.putIfAbsent(id, answer);

@@ -1,24 +1,26 @@
 package io.rondo.benchmarks.owncode;
 
 import io.rondo.api.Args;
-import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import io.rondo.api.Emitter;
-import java.util.HashSet;
+import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
-import java.util.Set;
-import java.util.stream.StreamSupport;
-
-import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
 import io.rondo.api.Text;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.stream.StreamSupport;
 
 /** {@code JOB INPUT OUTPUT}: runs one of the jobs on lines of text. Their keys and values are strings, which all peers can shuffle. */
 public final class OwnCode implements Program {
     @Override
     public void define(Plan plan, Args args) {
-        plan.read(Text.lines(args.get(1))).map(mapperOf(args.get(0))).reduce(reducerOf(args.get(0))).write(Text.table(args.get(2)));
+        plan.read(Text.lines(args.get(1)))
+                .map(mapperOf(args.get(0)))
+                .reduce(reducerOf(args.get(0)))
+                .write(Text.table(args.get(2)));
     }
 
     private static Mapper<Long, String, String, String> mapperOf(String job) {
@@ -85,7 +87,10 @@ public final class OwnCode implements Program {
     static final class NearPairs implements Reducer<String, String, String, String> {
         @Override
         public void reduce(String bucket, Iterable<String> texts, Emitter<String, String> out) {
-            long[] prints = StreamSupport.stream(texts.spliterator(), false).mapToLong(Long::parseLong).distinct().toArray();
+            long[] prints = StreamSupport.stream(texts.spliterator(), false)
+                    .mapToLong(Long::parseLong)
+                    .distinct()
+                    .toArray();
             long near = 0;
             for (int i = 0; i < prints.length; i++) {
                 for (int j = 0; j < i; j++) {

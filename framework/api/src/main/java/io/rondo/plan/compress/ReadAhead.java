@@ -1,15 +1,15 @@
 package io.rondo.plan.compress;
 
+import io.rondo.plan.cores.Fork;
+import io.rondo.plan.cores.IdleCores;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.Deque;
-import io.rondo.plan.cores.Fork;
-import java.io.IOException;
-import io.rondo.plan.cores.IdleCores;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Decompresses on a lent core while the task's thread parses the bytes before. It makes the same calls of its source with

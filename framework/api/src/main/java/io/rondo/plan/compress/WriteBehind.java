@@ -1,11 +1,10 @@
 package io.rondo.plan.compress;
 
-import io.rondo.plan.cores.Fork;
-import java.io.IOException;
-import io.rondo.plan.cores.IdleCores;
-
-import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.api.io.OutputFile;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.cores.Fork;
+import io.rondo.plan.cores.IdleCores;
+import java.io.IOException;
 
 /**
  * Compresses a piece of a file on a lent core while the next piece is filled. Pieces have a fixed size, so the file has the
@@ -28,7 +27,9 @@ final class WriteBehind implements OutputFile {
         this.file = file;
         this.compressor = compression.compress(new OutputFile() {
             @Override
-            public void write(byte[] source, int offset, int length) { compressed.write(source, offset, length); }
+            public void write(byte[] source, int offset, int length) {
+                compressed.write(source, offset, length);
+            }
 
             @Override
             public void close() {}
@@ -40,7 +41,9 @@ final class WriteBehind implements OutputFile {
         for (int done = 0, count; done < length; done += count) {
             count = Math.min(length - done, PIECE_BYTES - filling.position);
             filling.write(source, offset + done, count);
-            if (filling.position == PIECE_BYTES) { compressPiece(); }
+            if (filling.position == PIECE_BYTES) {
+                compressPiece();
+            }
         }
     }
 
@@ -50,14 +53,22 @@ final class WriteBehind implements OutputFile {
         filling = full;
         filling.position = 0;
         full = piece;
-        compressing = IdleCores.current().fork(() -> { compressor.write(piece.bytes, 0, piece.position); return null; });
+        compressing = IdleCores.current().fork(() -> {
+            compressor.write(piece.bytes, 0, piece.position);
+            return null;
+        });
     }
 
     private void store() throws IOException {
         Fork<Void> begun = compressing;
         compressing = null;
-        if (begun != null) { begun.join(); }
-        if (compressed.position > 0) { file.write(compressed.bytes, 0, compressed.position); compressed.position = 0; }
+        if (begun != null) {
+            begun.join();
+        }
+        if (compressed.position > 0) {
+            file.write(compressed.bytes, 0, compressed.position);
+            compressed.position = 0;
+        }
     }
 
     /** Closes the file even if its end cannot be written. */
@@ -66,7 +77,10 @@ final class WriteBehind implements OutputFile {
         try (file) {
             try (compressor) {
                 store();
-                if (filling.position > 0) { compressor.write(filling.bytes, 0, filling.position); filling.position = 0; }
+                if (filling.position > 0) {
+                    compressor.write(filling.bytes, 0, filling.position);
+                    filling.position = 0;
+                }
             }
             store();
         }

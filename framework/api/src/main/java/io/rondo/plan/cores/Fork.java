@@ -12,6 +12,9 @@ import java.util.concurrent.TimeUnit;
  * </pre>
  */
 public final class Fork<T> {
+    /** Nobody tells the owner if offered work finds no thread after all. */
+    private static final long BEGINNING_NANOS = 1_000_000;
+
     private final IdleCores cores;
 
     // This object's monitor guards the following fields.
@@ -62,6 +65,11 @@ public final class Fork<T> {
         return true;
     }
 
+    /** The same, unless a free thread is about to begin it. */
+    public boolean withdrawIfStuck() {
+        return !cores.hasThreadFor(this) && withdraw();
+    }
+
     public synchronized boolean isDone() {
         return offered == null && runner == null;
     }
@@ -75,7 +83,10 @@ public final class Fork<T> {
         runUnlessTaken();
         awaitEnd();
         synchronized (this) {
-            if (failure != null) { throw rethrow(failure); } return result;
+            if (failure != null) {
+                throw rethrow(failure);
+            }
+            return result;
         }
     }
 
@@ -101,12 +112,12 @@ public final class Fork<T> {
         }
     }
 
-    /** Waits at most so long for running work to end, or to {@link #signal}. It may return earlier. */
+    /** Waits at most so long for the work to end, or to {@link #signal}. It may return earlier. */
     public synchronized void await(long nanos) throws InterruptedException {
         try {
-            if (runner != null && !signalled) {
+            if (!isDone() && !signalled) {
                 cores.awaited = runner;
-                TimeUnit.NANOSECONDS.timedWait(this, nanos);
+                TimeUnit.NANOSECONDS.timedWait(this, runner == null ? Math.min(nanos, BEGINNING_NANOS) : nanos);
             }
         } finally {
             signalled = false;

@@ -147,7 +147,9 @@ public final class IdleCores implements AutoCloseable {
             fork.join();
         }
         for (int i = 0; i < pieces; i++) {
-            if (failures.get(i) != null) { throw Fork.rethrow(failures.get(i)); }
+            if (failures.get(i) != null) {
+                throw Fork.rethrow(failures.get(i));
+            }
         }
     }
 
@@ -159,6 +161,10 @@ public final class IdleCores implements AutoCloseable {
             threads.add(thread);
         }
         notify();
+    }
+
+    synchronized boolean hasThreadFor(Fork<?> fork) {
+        return busy <= count() && busy < threads.size() && queue.contains(fork);
     }
 
     synchronized void dequeue(Fork<?> fork) {

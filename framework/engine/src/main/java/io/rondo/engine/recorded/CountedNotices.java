@@ -1,7 +1,6 @@
 package io.rondo.engine.recorded;
 
 import java.util.ArrayList;
-
 import java.util.List;
 import java.util.Map;
 
@@ -15,9 +14,13 @@ public final class CountedNotices {
     /** The notices among the counters of a task or a job. */
     public static List<String> of(Map<String, Long> counters) {
         List<String> notices = new ArrayList<>();
- if (counters.containsKey(EARLY_INPUT)) { notices.add("context.input() was empty in setup, since the task reads several files or a source."
-                        + " Call it in map, where it names the input of each record."); }
- for (IdleStep step : IdleStep.in(counters)) { notices.add(step.evidence() + " " + step.advice()); }
- return notices;
+        if (counters.containsKey(EARLY_INPUT)) {
+            notices.add("context.input() was empty in setup, since the task reads several files or a source."
+                    + " Call it in map, where it names the input of each record.");
+        }
+        for (IdleStep step : IdleStep.in(counters)) {
+            notices.add(step.evidence() + " " + step.advice());
+        }
+        return notices;
     }
 }

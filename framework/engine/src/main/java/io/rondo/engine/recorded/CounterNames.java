@@ -35,9 +35,9 @@ public final class CounterNames {
     public static final String KEY_FILTERS = "rondo.key-filters";
 
     /** The counter of the milliseconds for which lent threads have worked. */
-public static final String LENT_MILLIS = "rondo.lent-ms";
+    public static final String LENT_MILLIS = "rondo.lent-ms";
 
-/** Is 1 for a run that has started no job, since its incremental inputs had nothing new. */
+    /** Is 1 for a run that has started no job, since its incremental inputs had nothing new. */
     public static final String NOTHING_NEW = "rondo.nothing-new";
 
     /** The group of the engine's counters. */

@@ -1,13 +1,12 @@
 package io.rondo.engine.recorded;
 
-import io.rondo.engine.data.codec.DataType;
-
 import io.rondo.api.Combiner;
 import io.rondo.api.Dataset;
 import io.rondo.api.Function1;
 import io.rondo.api.Reducer;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.IgnoredCode;
 import io.rondo.engine.recorded.Flow.Keys;
 import io.rondo.engine.recorded.aggregate.AdjacentAggregation;
@@ -76,7 +75,9 @@ record GroupSteps(Flow input, LastShuffle last, Grouping grouping) {
     }
 
     private ShuffleFormat format() {
-        DataType keys = input.keyType(); DataType values = input.valueType(); return ShuffleFormat.madeBy(() -> grouping.format(keys, Codecs.value(values)));
+        DataType keys = input.keyType();
+        DataType values = input.valueType();
+        return ShuffleFormat.madeBy(() -> grouping.format(keys, Codecs.value(values)));
     }
 
     /** The format for a step that takes groups. The user's reducer gets their keys in the order of a sort. */

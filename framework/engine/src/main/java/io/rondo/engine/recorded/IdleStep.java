@@ -1,7 +1,7 @@
 package io.rondo.engine.recorded;
 
-import java.util.ArrayList;
 import io.rondo.base.text.Excerpt;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +23,8 @@ public record IdleStep(String text, boolean undeclared, long millis) {
         for (Map.Entry<String, Long> counter : new TreeMap<>(counters).entrySet()) {
             String name = counter.getKey();
             if (name.startsWith(OF_STATE) || name.startsWith(OF_OTHERS)) {
-                steps.add(new IdleStep(name.substring(name.indexOf(' ') + 1), name.startsWith(OF_STATE), counter.getValue()));
+                steps.add(new IdleStep(
+                        name.substring(name.indexOf(' ') + 1), name.startsWith(OF_STATE), counter.getValue()));
             }
         }
         return steps;

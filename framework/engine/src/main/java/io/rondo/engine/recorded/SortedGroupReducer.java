@@ -1,8 +1,5 @@
 package io.rondo.engine.recorded;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-
 import io.rondo.api.Emitter;
 import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
@@ -10,7 +7,9 @@ import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.shuffle.Groups;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /** Gives a reducer sorted groups as the program described them: under their own key, and cut where it says. */
@@ -19,8 +18,8 @@ final class SortedGroupReducer implements Reducer<Object, Object, Object, Object
     private final Grouping grouping;
     private final DataType valueType;
 
-/** Lent threads share this object if the reducer is stateless. */
-private final Map<Thread, UnaryOperator<Object>> copiers = new ConcurrentHashMap<>();
+    /** Lent threads share this object if the reducer is stateless. */
+    private final Map<Thread, UnaryOperator<Object>> copiers = new ConcurrentHashMap<>();
 
     SortedGroupReducer(Reducer<Object, Object, Object, Object> reducer, Grouping grouping, DataType values) {
         this.reducer = reducer;
@@ -54,8 +53,9 @@ private final Map<Thread, UnaryOperator<Object>> copiers = new ConcurrentHashMap
     /** Iterates over the values of a group's current part. */
     private final class Parts implements Iterator<Object> {
         private final Iterator<Object> values;
-        private final UnaryOperator<Object> copy = copiers.computeIfAbsent(Thread.currentThread(), thread -> Copies.of(valueType));
-private Object previous;
+        private final UnaryOperator<Object> copy =
+                copiers.computeIfAbsent(Thread.currentThread(), thread -> Copies.of(valueType));
+        private Object previous;
         private Object ahead;
         private boolean hasAhead = true;
         /** Whether the value ahead begins the next part. */

@@ -44,7 +44,8 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
             Path scratch,
             WorkerMemory memory) {
         this.attempt = new RunningAttempt(id, this::reported);
-        attempt.lend(context.cpus() - 1); this.work = work;
+        attempt.lend(context.cpus() - 1);
+        this.work = work;
         this.inputs = inputs;
         this.context = context;
         this.storages = SparkStorages.of(() -> work.hadoop().value().value());

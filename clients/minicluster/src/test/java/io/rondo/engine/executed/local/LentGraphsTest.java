@@ -1,28 +1,28 @@
 package io.rondo.engine.executed.local;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.CancellationException;
-import io.rondo.engine.recorded.FailedAt;
-import io.rondo.testing.graph.Habit;
-import io.rondo.plan.cores.IdleCores;
-import java.util.List;
-import io.rondo.plan.spi.LocalEngine;
-import io.rondo.engine.data.disk.LocalStorage;
-import java.util.function.LongSupplier;
-import java.util.Random;
-import io.rondo.testing.graph.RandomGraph;
-import io.rondo.testing.Rounds;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
-import java.util.function.UnaryOperator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.nio.file.Path;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.recorded.FailedAt;
+import io.rondo.plan.cores.IdleCores;
+import io.rondo.plan.spi.LocalEngine;
+import io.rondo.testing.Rounds;
+import io.rondo.testing.graph.Habit;
+import io.rondo.testing.graph.RandomGraph;
 import io.rondo.testing.graph.Trial;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Random programs give the same files, map outputs, counters and failures with no, one and seven lent cores. The cores come
@@ -65,7 +65,13 @@ class LentGraphsTest {
             Path in = directory.resolve(seed + "-in");
             RandomGraph.Scale scale = RandomGraph.Scale.SEVERAL_BATCHES;
             if (graph.prepare(in, scale).isPresent()) {
-                LocalEngine.Job job = new LocalEngine.Job(RandomGraph.Job::new, graph.arguments(in, directory.resolve("out")), List.of(), Trial.settings(graph, scale, 0), false, false);
+                LocalEngine.Job job = new LocalEngine.Job(
+                        RandomGraph.Job::new,
+                        graph.arguments(in, directory.resolve("out")),
+                        List.of(),
+                        Trial.settings(graph, scale, 0),
+                        false,
+                        false);
                 List<String> alone = outcome(job, 0, ENOUGH_MEMORY, new JumpingClock(seed, 0));
                 assertEquals(alone, outcome(job, 1, NO_MEMORY, new JumpingClock(seed, 0)), graph::toString);
                 outcome(job, 7, ENOUGH_MEMORY, new JumpingClock(seed, 1L + Math.floorMod(31 * seed, 500)));
@@ -80,9 +86,14 @@ class LentGraphsTest {
             return LocalJobEngine.withRun(job, UnaryOperator.identity(), new LocalStorage(), planned -> {
                 try (LocalRun run = new LocalRun(job, planned.planned(), uri -> new LocalStorage(), memory)) {
                     LocalEngine.Outcome outcome = run.run();
-                    List<String> found = new ArrayList<>(List.of(outcome.counters().toString()));
-                    outcome.files().forEach((output, files) -> files.forEach((name, bytes) -> found.add(output + "/" + name + " " + Arrays.hashCode(bytes))));
-                    run.mapOutputs().forEach((stage, outputs) -> outputs.forEach(output -> found.add(stage + " " + output.in(Path.of("map")).digest())));
+                    List<String> found =
+                            new ArrayList<>(List.of(outcome.counters().toString()));
+                    outcome.files()
+                            .forEach((output, files) -> files.forEach(
+                                    (name, bytes) -> found.add(output + "/" + name + " " + Arrays.hashCode(bytes))));
+                    run.mapOutputs()
+                            .forEach((stage, outputs) -> outputs.forEach(output -> found.add(
+                                    stage + " " + output.in(Path.of("map")).digest())));
                     return found;
                 }
             });

@@ -21,8 +21,10 @@ public final class Cursor {
             return BY_KEY;
         }
 
-/** A number that changes while a step takes the values of the row's group. For any thread, and any row. */
-default long progress(int row) { return 0; }
+        /** A number that changes while a step takes the values of the row's group. For any thread, and any row. */
+        default long progress(int row) {
+            return 0;
+        }
     }
 
     private final Origins single;

@@ -14,9 +14,14 @@ public final class EncodedKey {
         this.codec = codec;
     }
 
-    public EncodedKey set(byte[] array, int start, int end) { bytes = array; offset = start; length = end - start; return this; }
+    public EncodedKey set(byte[] array, int start, int end) {
+        bytes = array;
+        offset = start;
+        length = end - start;
+        return this;
+    }
 
-public Object decode() {
+    public Object decode() {
         return codec.decode(Arrays.copyOfRange(bytes, offset, offset + length));
     }
 }

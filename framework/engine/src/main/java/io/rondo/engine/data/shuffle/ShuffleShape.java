@@ -48,10 +48,14 @@ public record ShuffleShape<K, V>(
 
     /** The same for a value. */
     public void writeValue(V value, ByteOutput out) {
-        if (value instanceof EncodedKey encoded) { out.write(encoded.bytes, encoded.offset, encoded.length); } else { values.write(value, out); }
+        if (value instanceof EncodedKey encoded) {
+            out.write(encoded.bytes, encoded.offset, encoded.length);
+        } else {
+            values.write(value, out);
+        }
     }
 
-/** The partition of an encoded key. */
+    /** The partition of an encoded key. */
     public int partition(byte[] bytes, int offset, int length) {
         if (partitions == 1) {
             return 0;

@@ -1,9 +1,5 @@
 package io.rondo.engine.executed.attempt;
 
-import java.util.concurrent.ConcurrentHashMap;
-import io.rondo.plan.cores.IdleCores;
-import java.util.concurrent.atomic.LongAdder;
-
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
 import io.rondo.api.Input;
@@ -15,12 +11,15 @@ import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.engine.recorded.CounterLimits;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.InputSplit;
+import io.rondo.plan.cores.IdleCores;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /** The attempt as user code sees it. For the attempt's thread; lent threads may count, and ask for what never changes. */
@@ -36,9 +35,9 @@ public final class AttemptContext implements WorkerContext {
     private String input = "";
 
     /** What {@link #input} has answered before the first record. */
-private String inputInSetup = "";
+    private String inputInSetup = "";
 
-private boolean askedEarly;
+    private boolean askedEarly;
     private long inputOffset;
     private final Thread thread = Thread.currentThread();
 
@@ -56,19 +55,34 @@ private boolean askedEarly;
         }
     }
 
-    private void requireThreadOfTask() { if (!IdleCores.isLentTo(thread)) { requireOwnThread(); } }
+    private void requireThreadOfTask() {
+        if (!IdleCores.isLentTo(thread)) {
+            requireOwnThread();
+        }
+    }
 
-private final class Count implements Counter {
+    private final class Count implements Counter {
         private final LongAdder ofLentThreads = new LongAdder();
-private long value; private boolean used;
+        private long value;
+        private boolean used;
 
-@Override public void add(long amount) {
- if (Thread.currentThread() == thread) { value += amount; } else { requireThreadOfTask(); ofLentThreads.add(amount); }
- if (!used) { // a write for each record would move the field between cores
- used = true; }
-}
+        @Override
+        public void add(long amount) {
+            if (Thread.currentThread() == thread) {
+                value += amount;
+            } else {
+                requireThreadOfTask();
+                ofLentThreads.add(amount);
+            }
+            if (!used) { // a write for each record would move the field between cores
+                used = true;
+            }
+        }
 
-@Override public long value() { return value + ofLentThreads.sum(); }
+        @Override
+        public long value() {
+            return value + ofLentThreads.sum();
+        }
     }
 
     @Override
@@ -87,10 +101,20 @@ private long value; private boolean used;
     }
 
     @Override
-    public Counter counter(String group, String name) { requireThreadOfTask(); String joined = CounterNames.of(group, name); Count known = counters.get(joined); return known != null ? known : newCounter(joined);
+    public Counter counter(String group, String name) {
+        requireThreadOfTask();
+        String joined = CounterNames.of(group, name);
+        Count known = counters.get(joined);
+        return known != null ? known : newCounter(joined);
     }
 
-    private synchronized Count newCounter(String name) { if (!counters.containsKey(name)) { CounterLimits.check(name, counters.size()); counters.put(name, new Count()); } return counters.get(name); }
+    private synchronized Count newCounter(String name) {
+        if (!counters.containsKey(name)) {
+            CounterLimits.check(name, counters.size());
+            counters.put(name, new Count());
+        }
+        return counters.get(name);
+    }
 
     @Override
     public Map<String, String> settings() {
@@ -168,12 +192,15 @@ private long value; private boolean used;
         named.values().forEach(CheckedEmitter::check);
     }
 
-    long namedRecords() { return named.values().stream().mapToLong(CheckedEmitter::records).sum(); }
+    long namedRecords() {
+        return named.values().stream().mapToLong(CheckedEmitter::records).sum();
+    }
 
-/** Names the file of a split before its first record, if it has only one. */
+    /** Names the file of a split before its first record, if it has only one. */
     void willRead(InputSplit split) {
         boolean isEmpty = split.slices().isEmpty() && split.ofSource().isEmpty();
-        input = isEmpty ? "" : split.onlyFile().orElse(null); inputInSetup = input == null ? "" : input;
+        input = isEmpty ? "" : split.onlyFile().orElse(null);
+        inputInSetup = input == null ? "" : input;
     }
 
     /** Whether {@link #input} was asked for when it had no answer. */
@@ -188,7 +215,10 @@ private long value; private boolean used;
     }
 
     @Override
-    public String input() { if (IdleCores.isLentTo(thread)) { return inputInSetup; } else if (input == null) {
+    public String input() {
+        if (IdleCores.isLentTo(thread)) {
+            return inputInSetup;
+        } else if (input == null) {
             askedEarly = true;
             return "";
         }

@@ -1,7 +1,5 @@
 package io.rondo.engine.executed.attempt;
 
-import io.rondo.engine.recorded.graph.JobPlan;
-
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.executed.io.TaskOutputs;
@@ -9,6 +7,7 @@ import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.physical.Stage;
+import io.rondo.engine.recorded.graph.JobPlan;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -50,9 +49,9 @@ public interface AttemptHost {
     Emitter<Object, Object> named(String output);
 
     /** Defines the program once more. For any thread. */
-JobPlan defineAgain();
+    JobPlan defineAgain();
 
-/** Called once the attempt has its input, before any mapper or reducer is made. Returns when it may go on. */
+    /** Called once the attempt has its input, before any mapper or reducer is made. Returns when it may go on. */
     default void awaitTurn() throws InterruptedException {}
 
     /** Called when the operators have been made. */

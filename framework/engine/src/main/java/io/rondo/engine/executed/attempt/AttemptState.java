@@ -17,9 +17,9 @@ public class AttemptState {
     public static final double FETCHING = 0.4;
 
     /** A core counts as idle after this time. A shorter gap lies between two tasks of its slot. */
-private static final long SETTLING_NANOS = 50_000_000;
+    private static final long SETTLING_NANOS = 50_000_000;
 
-private final InputPosition position = new InputPosition();
+    private final InputPosition position = new InputPosition();
     private final AttemptTimer timer = new AttemptTimer();
     private volatile boolean cancelled;
     /** The first refusal of a call by another thread than the attempt's. */
@@ -28,7 +28,7 @@ private final InputPosition position = new InputPosition();
     private volatile LongSupplier read = () -> 0;
     private volatile Loan loan = new Loan(0, 0, System.nanoTime(), 0);
 
-/** Not volatile, since it changes for every record; other threads may read an old value. */
+    /** Not volatile, since it changes for every record; other threads may read an old value. */
     private long steps;
 
     /**
@@ -44,33 +44,39 @@ private final InputPosition position = new InputPosition();
     }
 
     /**
- * The idle cores that the attempt may use.
- *
- * @param before the cores that it had until {@code since}
- * @param nanosBefore how long it had any until then
- */
-private record Loan(int cores, int before, long since, long nanosBefore) {}
+     * The idle cores that the attempt may use.
+     *
+     * @param before the cores that it had until {@code since}
+     * @param nanosBefore how long it had any until then
+     */
+    private record Loan(int cores, int before, long since, long nanosBefore) {}
 
-/** Sets the number of idle cores that the attempt may use besides its own. For one thread at a time. */
-public final void lend(int cores) {
-  if (cores != loan.cores()) { loan = new Loan(cores, lentCores(), System.nanoTime(), nanosWithIdleCores()); }
-}
+    /** Sets the number of idle cores that the attempt may use besides its own. For one thread at a time. */
+    public final void lend(int cores) {
+        if (cores != loan.cores()) {
+            loan = new Loan(cores, lentCores(), System.nanoTime(), nanosWithIdleCores());
+        }
+    }
 
-/** The last argument of {@link #lend}. For any thread. */
-public final int offeredCores() { return loan.cores(); }
+    /** The last argument of {@link #lend}. For any thread. */
+    public final int offeredCores() {
+        return loan.cores();
+    }
 
-/** The cores that the attempt may use now. For any thread. */
-public final int lentCores() {
-  Loan now = loan;
-  return now.cores() > now.before() && System.nanoTime() - now.since() < SETTLING_NANOS ? now.before() : now.cores();
-}
+    /** The cores that the attempt may use now. For any thread. */
+    public final int lentCores() {
+        Loan now = loan;
+        return now.cores() > now.before() && System.nanoTime() - now.since() < SETTLING_NANOS
+                ? now.before()
+                : now.cores();
+    }
 
-final long nanosWithIdleCores() {
-  Loan now = loan;
-  return now.nanosBefore() + (now.cores() > 0 ? System.nanoTime() - now.since() : 0);
-}
+    final long nanosWithIdleCores() {
+        Loan now = loan;
+        return now.nanosBefore() + (now.cores() > 0 ? System.nanoTime() - now.since() : 0);
+    }
 
-/** Cancels the attempt; its results are ignored from now on. Repeatable, and for any thread. */
+    /** Cancels the attempt; its results are ignored from now on. Repeatable, and for any thread. */
     public void cancel() {
         cancelled = true;
     }

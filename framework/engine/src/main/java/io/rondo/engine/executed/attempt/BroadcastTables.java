@@ -1,12 +1,11 @@
 package io.rondo.engine.executed.attempt;
 
-import java.io.IOException;
-import io.rondo.plan.cores.IdleCores;
-import java.io.UncheckedIOException;
-
 import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
 import io.rondo.engine.executed.table.ParallelWork;
+import io.rondo.plan.cores.IdleCores;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.ref.SoftReference;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -72,7 +71,13 @@ final class BroadcastTables {
         @Override
         public void forRanges(int count, int step, Work work) {
             Ranges all = new Ranges(count, step, work);
-            offer(all); IdleCores cores = IdleCores.current(); try { cores.forEach(Math.min(all.pieces, cores.count() + 1), thread -> all.work()); } catch (IOException e) { throw new UncheckedIOException(e); }
+            offer(all);
+            IdleCores cores = IdleCores.current();
+            try {
+                cores.forEach(Math.min(all.pieces, cores.count() + 1), thread -> all.work());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
             offer(Ranges.NONE);
             all.await();
         }

@@ -75,9 +75,11 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
         records++;
     }
 
-    private static Object decoded(Object emitted) { return emitted instanceof EncodedKey encoded ? encoded.decode() : emitted; }
+    private static Object decoded(Object emitted) {
+        return emitted instanceof EncodedKey encoded ? encoded.decode() : emitted;
+    }
 
-/** Takes batches for the place to which this emitter writes, with the same checks, count and first failure. */
+    /** Takes batches for the place to which this emitter writes, with the same checks, count and first failure. */
     public BatchWriter batches(BatchWriter writer, StepTypes types) {
         return new BatchWriter() {
             @Override

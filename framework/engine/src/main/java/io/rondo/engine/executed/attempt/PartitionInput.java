@@ -69,7 +69,10 @@ final class PartitionInput implements TaskInput {
                     attempt.position().group(input.key());
                     shape.requirePartition(task.index(), input.key());
                 }
-                if (first.lend(input)) { continue; } else if (overwritesViews) { giveBorrowedViews(first);
+                if (first.lend(input)) {
+                    continue;
+                } else if (overwritesViews) {
+                    giveBorrowedViews(first);
                 } else {
                     first.receive(input.key(), input.value());
                 }

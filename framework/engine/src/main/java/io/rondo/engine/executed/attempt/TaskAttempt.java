@@ -1,13 +1,12 @@
 package io.rondo.engine.executed.attempt;
 
-import io.rondo.engine.data.storage.JobStorages;
-
 import io.rondo.api.Emitter;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.shuffle.LookupTable;
+import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.operator.TaskHost;
@@ -67,7 +66,8 @@ public final class TaskAttempt implements TaskHost, Closeable {
     private final List<CheckedEmitter<Object, Object>> written = new ArrayList<>();
     private final Map<Integer, CheckedEmitter<Object, Object>> emitterOfOutput = new HashMap<>();
     private final Map<String, Long> countedBySteps = new HashMap<>();
-    private TaskInput input; private IdleTime idle;
+    private TaskInput input;
+    private IdleTime idle;
     private byte[] chosen;
     private MapOutputBuilder mapOutput;
 
@@ -106,7 +106,8 @@ public final class TaskAttempt implements TaskHost, Closeable {
         mapOutput = new MapOutputBuilder(plan(), stage.sends(), settings(sorts), host.outputMemory());
         try (MapOutputBuilder output = mapOutput;
                 Driver driver = new Driver(graph, stage, task.index(), this)) {
-            host.running(driver); idle = new IdleTime(attempt, graph.physical().obstacles(), driver::rowsOf);
+            host.running(driver);
+            idle = new IdleTime(attempt, graph.physical().obstacles(), driver::rowsOf);
             UserCode.call(this::check, driver::open);
             runRecords(driver);
             if (LOG.isDebugEnabled()) {
@@ -118,27 +119,32 @@ public final class TaskAttempt implements TaskHost, Closeable {
     }
 
     private void runRecords(Driver driver) throws Exception {
-  try {
-    input.feed(driver.source());
-    attempt.position().clear();
-    UserCode.call(this::checkAfterSteps, driver::finish);
-  } catch (Exception later) {
-    Optional<Throwable> earlier = attempt.cancelled() ? Optional.empty() : driver.earlierFailure();
-    if (earlier.isEmpty()) { throw later; }
-    attempt.position().forgetFailure();
-    attempt.position().keepCursor();
-// Otherwise the checks would find the later failure again.
-throw CheckedEmitter.isEngineFailure(earlier.get()) ? failure(earlier.get()) : UserCode.failure(earlier.get());
-  }
-}
+        try {
+            input.feed(driver.source());
+            attempt.position().clear();
+            UserCode.call(this::checkAfterSteps, driver::finish);
+        } catch (Exception later) {
+            Optional<Throwable> earlier = attempt.cancelled() ? Optional.empty() : driver.earlierFailure();
+            if (earlier.isEmpty()) {
+                throw later;
+            }
+            attempt.position().forgetFailure();
+            attempt.position().keepCursor();
+            // Otherwise the checks would find the later failure again.
+            throw CheckedEmitter.isEngineFailure(earlier.get())
+                    ? failure(earlier.get())
+                    : UserCode.failure(earlier.get());
+        }
+    }
 
-/** Adds the task's warnings and notices to its otherwise complete counters. Throws if the attempt must not succeed after all. */
+    /** Adds the task's warnings and notices to its otherwise complete counters. Throws if the attempt must not succeed after all. */
     public void conclude(Map<String, Long> counters) {
         warnings.check(CountedWarnings.of(counters));
         if (context.wasAskedEarly() && CounterLimits.roomOfEngine(counters.keySet()) > 0) {
             counters.put(CountedNotices.EARLY_INPUT, 1L);
         }
-        CountedNotices.of(counters).forEach(Warnings::notice); idle.count(counters);
+        CountedNotices.of(counters).forEach(Warnings::notice);
+        idle.count(counters);
         CountedWarnings.count(warnings.given(), counters);
         attempt.checkThreads(); // a thread that a mapper has left behind may have emitted late
     }
@@ -274,16 +280,29 @@ throw CheckedEmitter.isEngineFailure(earlier.get()) ? failure(earlier.get()) : U
     }
 
     /** An earlier attempt may have run out of memory because its calls ran at the same time. */
-@Override public boolean lendsSteps() { return task.attempt() == 0; }
+    @Override
+    public boolean lendsSteps() {
+        return task.attempt() == 0;
+    }
 
-@Override public JobPlan defineAgain() { return host.defineAgain(); }
+    @Override
+    public JobPlan defineAgain() {
+        return host.defineAgain();
+    }
 
-/** A lent thread ends with the attempt, so nothing needs to be undone. */
-@Override public void prepareLentThread() { RecordLimits.use(job.settings()); JobStorages.use(job.storages()); }
+    /** A lent thread ends with the attempt, so nothing needs to be undone. */
+    @Override
+    public void prepareLentThread() {
+        RecordLimits.use(job.settings());
+        JobStorages.use(job.storages());
+    }
 
-@Override public long namedRecords() { return context.namedRecords(); }
+    @Override
+    public long namedRecords() {
+        return context.namedRecords();
+    }
 
-@Override
+    @Override
     public Map<String, Path> files() {
         return job.files();
     }

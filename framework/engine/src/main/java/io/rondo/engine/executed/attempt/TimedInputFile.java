@@ -8,7 +8,9 @@ import java.util.List;
 
 /** An input file that measures the time of its reads. Its monitor guards the file, since a lent thread may read ahead. */
 record TimedInputFile(InputFile file, AttemptTimer timer, Thread owner) implements InputFile {
-TimedInputFile(InputFile file, AttemptTimer timer) { this(file, timer, Thread.currentThread()); }
+    TimedInputFile(InputFile file, AttemptTimer timer) {
+        this(file, timer, Thread.currentThread());
+    }
 
     @Override
     public long length() {
@@ -16,7 +18,10 @@ TimedInputFile(InputFile file, AttemptTimer timer) { this(file, timer, Thread.cu
     }
 
     @Override
-    public synchronized int read(long position, byte[] target, int offset, int length) throws IOException { if (Thread.currentThread() != owner) { return file.read(position, target, offset, length); }
+    public synchronized int read(long position, byte[] target, int offset, int length) throws IOException {
+        if (Thread.currentThread() != owner) {
+            return file.read(position, target, offset, length);
+        }
         AttemptTimer.Work before = timer.switchTo(AttemptTimer.Work.READING);
         int read = file.read(position, target, offset, length);
         timer.switchTo(before);

@@ -137,9 +137,12 @@ public final class InputPosition implements Cursor.Origins {
     }
 
     /** Forgets where a record has failed, since an earlier record has failed too. */
-public void forgetFailure() { kept = null; failedKey = null; }
+    public void forgetFailure() {
+        kept = null;
+        failedKey = null;
+    }
 
-/** A number that changes with the position. */
+    /** A number that changes with the position. */
     public long changes() {
         return changes * Column.BATCH_ROWS + cursor.row + cursor.origins.progress(cursor.row);
     }

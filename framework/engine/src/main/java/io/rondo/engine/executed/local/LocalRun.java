@@ -81,9 +81,12 @@ final class LocalRun implements AutoCloseable {
         void saw(OutputPlan<?, ?> output, Object key, Object value);
     }
 
-    LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages) { this(job, planned, storages, (long) (Runtime.getRuntime().maxMemory() * JobLimits.DATA_SHARE_OF_HEAP)); }
+    LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages) {
+        this(job, planned, storages, (long) (Runtime.getRuntime().maxMemory() * JobLimits.DATA_SHARE_OF_HEAP));
+    }
 
-LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages, long memory) { this.job = job;
+    LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, Storage> storages, long memory) {
+        this.job = job;
         this.planned = planned;
         Map<String, Path> sideFiles = new HashMap<>();
         job.files().forEach(file -> sideFiles.put(String.valueOf(file.getFileName()), file));
@@ -103,9 +106,11 @@ LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, St
         return planned;
     }
 
-    Map<Integer, List<MapOutputBuilder.Finished>> mapOutputs() { return mapOutputs; }
+    Map<Integer, List<MapOutputBuilder.Finished>> mapOutputs() {
+        return mapOutputs;
+    }
 
-/** Runs and commits the job. Exceptions of the user's code pass unchanged but for a {@link FailedAt}. */
+    /** Runs and commits the job. Exceptions of the user's code pass unchanged but for a {@link FailedAt}. */
     LocalEngine.Outcome run() throws Exception {
         withSinks(sinks -> {
             runTasks(0, null);
@@ -153,9 +158,11 @@ LocalRun(LocalEngine.Job job, JobPlanner.PlannedJob planned, Function<String, St
     private JobPlan define() {
         JobPlan plan = Plans.define(job.program().get(), job.arguments(), planned.settings());
         JobPlanner.requireSame(planned.plan().fingerprint(), plan);
-        return plan; }
+        return plan;
+    }
 
-private AttemptTask defined(Stage stage, int task, int attempt) { return new AttemptTask(new StageGraph(define(), planned.graph().physical()), stage, task, attempt);
+    private AttemptTask defined(Stage stage, int task, int attempt) {
+        return new AttemptTask(new StageGraph(define(), planned.graph().physical()), stage, task, attempt);
     }
 
     /** What a test gets in place of a task's failure: the program's own exception, if there is one. */
@@ -287,9 +294,12 @@ private AttemptTask defined(Stage stage, int task, int attempt) { return new Att
             };
         }
 
-        @Override public JobPlan defineAgain() { return define(); }
+        @Override
+        public JobPlan defineAgain() {
+            return define();
+        }
 
-@Override
+        @Override
         public boolean overwritesViews() {
             return true;
         }

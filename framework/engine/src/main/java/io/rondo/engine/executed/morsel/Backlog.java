@@ -1,7 +1,7 @@
 package io.rondo.engine.executed.morsel;
 
-import java.util.concurrent.CancellationException;
 import io.rondo.plan.cores.Fork;
+import java.util.concurrent.CancellationException;
 
 /**
  * Bounds the memory of the morsels and results that wait. A thread that adds results beyond the limit waits until there

@@ -1,9 +1,9 @@
 package io.rondo.engine.executed.morsel;
 
-import java.util.ArrayDeque;
 import io.rondo.engine.data.loop.Cursor;
-import java.util.Deque;
 import io.rondo.plan.cores.Fork;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /**
  * A run of records, or of whole groups, with the places that they came from. The task's thread fills it, and then one
@@ -27,7 +27,7 @@ final class Morsel implements Cursor.Origins {
     int row;
 
     /** Null until the morsel is offered to lent threads, which one that is too large never is. */
-volatile Fork<MorselSizer.Cost> fork;
+    volatile Fork<MorselSizer.Cost> fork;
 
     /** The results that wait for the task's thread. {@link Backlog} guards them. */
     final Deque<ResultBlock> results = new ArrayDeque<>(2);
@@ -63,5 +63,8 @@ volatile Fork<MorselSizer.Cost> fork;
         return positions[index];
     }
 
-@Override public long progress(int index) { return index < values.length && values[index] instanceof Morsels.Group group ? group.taken() : 0; }
+    @Override
+    public long progress(int index) {
+        return index < values.length && values[index] instanceof Morsels.Group group ? group.taken() : 0;
+    }
 }

@@ -24,7 +24,7 @@ final class MorselSizer {
     private static final int MORSELS_PER_VERDICT = 128;
     private static final long PAUSE_NANOS = 2_000_000_000;
     private static final int MAX_STRIDE = 1024;
-private static final int CHEAP_STRIDE = 32;
+    private static final int CHEAP_STRIDE = 32;
 
     private final IdleCores cores;
     private long notBefore;
@@ -59,7 +59,7 @@ private static final int CHEAP_STRIDE = 32;
         long now = cores.nanoTime();
         stride = now - lastLook < MORSEL_NANOS ? Math.min(MAX_STRIDE, 2 * stride) : 1;
         isCheap |= stride >= CHEAP_STRIDE;
-lastLook = now;
+        lastLook = now;
         return stride;
     }
 
@@ -71,10 +71,12 @@ lastLook = now;
         long fitting = morsel.records * MORSEL_NANOS / Math.max(1, cost.nanos());
         // A handover stops its thread, so the morsel's further records could not run beside those of others.
         records = cost.handovers() > 0 ? 1 : Math.max(1, Math.min(Math.min(fitting, MAX_RECORDS), 4 * morsel.records));
-        gainedNanos += cost.nanos() - NANOS_PER_RECORD * (morsel.records + cost.results()) - NANOS_PER_HANDOVER * cost.handovers();
+        gainedNanos += cost.nanos()
+                - NANOS_PER_RECORD * (morsel.records + cost.results())
+                - NANOS_PER_HANDOVER * cost.handovers();
         if (++morsels == MORSELS_PER_VERDICT) {
             if (gainedNanos < 0) {
-                
+
                 notBefore = cores.nanoTime() + PAUSE_NANOS;
             }
             morsels = 0;

@@ -1,14 +1,14 @@
 package io.rondo.engine.executed.morsel;
 
-import java.util.ArrayDeque;
-import java.util.concurrent.ConcurrentHashMap;
-import io.rondo.engine.data.loop.Cursor;
-import java.util.Deque;
 import io.rondo.api.Emitter;
+import io.rondo.engine.data.loop.Cursor;
 import io.rondo.plan.cores.Fork;
-import java.io.IOException;
 import io.rondo.plan.cores.IdleCores;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Runs a pipeline of stateless steps on lent cores, as in "Morsel-Driven Parallelism" (Leis et al., 2014), and keeps the
@@ -65,12 +65,12 @@ public final class Morsels {
     }
 
     /** The values of a key, as the value of one record. */
-public interface Group {
- /** How many values the reducer has taken. Another thread may get an old number. */
- int taken();
-}
+    public interface Group {
+        /** How many values the reducer has taken. Another thread may get an old number. */
+        int taken();
+    }
 
-/** The steps, and the operators around them. As {@link Steps}, it runs the task's own copy. */
+    /** The steps, and the operators around them. As {@link Steps}, it runs the task's own copy. */
     public interface Pipeline extends Steps {
         /** Makes and sets up the steps of the calling thread, which is lent. All other methods are for the task's thread. */
         Steps copy(ResultWriter results) throws Exception;
@@ -115,7 +115,8 @@ public interface Group {
             untilLook = sizer.nextStride() - 1;
             return false;
         } else if (backlog == null) {
-            backlog = new Backlog(Math.min(Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP, BYTES_PER_THREAD * (cores.count() + 1)));
+            backlog = new Backlog(
+                    Math.min(Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP, BYTES_PER_THREAD * (cores.count() + 1)));
             pipeline.reserve(backlog.limit());
         }
         filling = new Morsel((int) Math.min(MAX_ROWS, sizer.records()));
@@ -143,13 +144,20 @@ public interface Group {
     /** Adds a record, or a group of so many records. */
     public void add(Object key, Object value, long records, long bytes) throws Exception {
         if (bytes > maxBytes()) {
-            drain(); Morsel alone = new Morsel(1); alone.add(key, value, cursor); window.add(alone); passOn(0); return;
+            drain();
+            Morsel alone = new Morsel(1);
+            alone.add(key, value, cursor);
+            window.add(alone);
+            passOn(0);
+            return;
         }
         Morsel morsel = filling;
         morsel.add(key, value, cursor);
         morsel.records += records;
         morsel.bytes += bytes;
-        if (morsel.size == morsel.keys.length || morsel.records >= sizer.records() || morsel.bytes >= MAX_MORSEL_BYTES) {
+        if (morsel.size == morsel.keys.length
+                || morsel.records >= sizer.records()
+                || morsel.bytes >= MAX_MORSEL_BYTES) {
             submit();
             passOn(begin() ? MORSELS_PER_THREAD * (cores.count() + 1) : 0);
         }
@@ -229,9 +237,9 @@ public interface Group {
         return done;
     }
 
-    /** All threads may be waiting for this one in another pipeline, so it runs the oldest morsel if none has begun that. */
+    /** All threads may be waiting for this one in another pipeline, so it runs the oldest morsel if none is free for that. */
     private boolean runHere(Morsel morsel) throws Exception {
-        if (morsel.fork != null && !morsel.fork.withdraw()) {
+        if (morsel.fork != null && !morsel.fork.withdrawIfStuck()) {
             return false;
         }
         long began = cores.nanoTime();
@@ -256,7 +264,8 @@ public interface Group {
     }
 
     /** Stops the morsels that still run, so that their steps can be closed. It waits at most two seconds for them. */
-    public void close() { if (window.isEmpty() || window.element().fork == null) {
+    public void close() {
+        if (window.isEmpty() || window.element().fork == null) {
             return;
         }
         backlog.cancel();

@@ -1,21 +1,19 @@
 package io.rondo.engine.executed.morsel;
 
-import java.util.BitSet;
-import java.nio.ByteBuffer;
 import io.rondo.engine.data.codec.ImmutableTypes;
-
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.Iterator;
 import io.rondo.engine.planned.usage.code.KnownClasses;
-import java.util.List;
-import java.util.Map;
-import java.lang.reflect.Modifier;
-import java.util.Optional;
-
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Estimates the memory of records of any class, and runs none of the user's code for that. While records are small, one in
@@ -23,7 +21,8 @@ import java.lang.reflect.Field;
  */
 public final class ObjectWeights {
     private static final int OBJECT = 32;
-    private static final int SMALL = 1024; private static final int UNKNOWN = 1 << 20;
+    private static final int SMALL = 1024;
+    private static final int UNKNOWN = 1 << 20;
     private static final int SAMPLED_EVERY = 16;
     private static final int SAMPLED_ELEMENTS = 4;
 
@@ -36,7 +35,9 @@ public final class ObjectWeights {
             List<Field> fields = new ArrayList<>();
             for (Class<?> owner = type; !KnownClasses.isOfJdk(owner); owner = owner.getSuperclass()) {
                 for (Field field : owner.getDeclaredFields()) {
-                    if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive() && field.trySetAccessible()) {
+                    if (!Modifier.isStatic(field.getModifiers())
+                            && !field.getType().isPrimitive()
+                            && field.trySetAccessible()) {
                         fields.add(field);
                     }
                 }
@@ -66,7 +67,8 @@ public final class ObjectWeights {
     }
 
     private static long ofScalar(Object value) {
-        return (long) OBJECT + (value instanceof String text ? text.length() : value instanceof byte[] bytes ? bytes.length : 0);
+        return (long) OBJECT
+                + (value instanceof String text ? text.length() : value instanceof byte[] bytes ? bytes.length : 0);
     }
 
     private long weigh(Object value) {
@@ -85,14 +87,20 @@ public final class ObjectWeights {
         } else if (value instanceof Optional<?> optional) {
             return weigh(optional.orElse(null));
         }
-        return value instanceof Collection<?> elements ? weighAll(elements) : weighOpaque(value); }
+        return value instanceof Collection<?> elements ? weighAll(elements) : weighOpaque(value);
+    }
 
-/** The fields of the JDK's objects cannot be read. An image or a document may have any size. */
-private static long weighOpaque(Object value) {
- if (value instanceof CharSequence text) { return OBJECT + 2L * text.length(); }
- else if (value instanceof BitSet bits) { return OBJECT + bits.size() / (long) Byte.SIZE; }
- else if (value instanceof ByteBuffer buffer) { return OBJECT + (long) buffer.capacity(); }
- return value instanceof Comparable || ImmutableTypes.isImmutable(value) ? OBJECT : UNKNOWN; }
+    /** The fields of the JDK's objects cannot be read. An image or a document may have any size. */
+    private static long weighOpaque(Object value) {
+        if (value instanceof CharSequence text) {
+            return OBJECT + 2L * text.length();
+        } else if (value instanceof BitSet bits) {
+            return OBJECT + bits.size() / (long) Byte.SIZE;
+        } else if (value instanceof ByteBuffer buffer) {
+            return OBJECT + (long) buffer.capacity();
+        }
+        return value instanceof Comparable || ImmutableTypes.isImmutable(value) ? OBJECT : UNKNOWN;
+    }
 
     private long weighAll(Collection<?> elements) {
         long bytes = 0;

@@ -1,12 +1,12 @@
 package io.rondo.engine.executed.morsel;
 
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.recorded.graph.ShuffleFormat;
+import io.rondo.plan.bytes.ByteOutput;
 import java.util.ArrayList;
 import java.util.Arrays;
-import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.engine.data.loop.Cursor;
 import java.util.Iterator;
 import java.util.List;
-import io.rondo.engine.recorded.graph.ShuffleFormat;
 
 /** Some results of a morsel, in their order: each as objects, or as the encodings of its key and value. */
 final class ResultBlock {
@@ -26,13 +26,14 @@ final class ResultBlock {
     /** Stands in the place of a key that goes to a named output. */
     record Named(String output, Object key) {}
 
-/** Stands in the place of a key where a step has only asked for a named output. */
-record Opened(String output) {}
+    /** Stands in the place of a key where a step has only asked for a named output. */
+    record Opened(String output) {}
 
     /** @param before the thread's last block, by which this one is sized; null for its first */
     ResultBlock(ResultBlock before) {
         entries = new int[3 * (before == null ? 16 : before.size + before.size / 8 + 1)];
-        encoded = new ByteOutput(before == null ? 0 : Math.min(before.encoded.position, ResultWriter.BLOCK_BYTES) / 8 * 9);
+        encoded = new ByteOutput(
+                before == null ? 0 : Math.min(before.encoded.position, ResultWriter.BLOCK_BYTES) / 8 * 9);
     }
 
     int size() {
@@ -79,7 +80,13 @@ record Opened(String output) {}
                 continue;
             }
             Object key = next.next();
-            Object value = next.next(); if (key instanceof Named named) { pipeline.output(named.output()).emit(named.key(), value); } else if (key instanceof Opened opened) { pipeline.output(opened.output()); } else { pipeline.passOn(key, value);
+            Object value = next.next();
+            if (key instanceof Named named) {
+                pipeline.output(named.output()).emit(named.key(), value);
+            } else if (key instanceof Opened opened) {
+                pipeline.output(opened.output());
+            } else {
+                pipeline.passOn(key, value);
             }
         }
     }

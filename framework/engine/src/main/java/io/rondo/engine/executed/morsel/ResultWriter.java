@@ -1,10 +1,10 @@
 package io.rondo.engine.executed.morsel;
 
 import io.rondo.engine.data.loop.Cursor;
-import java.util.HashSet;
-import io.rondo.plan.cores.IdleCores;
-import java.util.Set;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
+import io.rondo.plan.cores.IdleCores;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Collects what the steps of one lent thread emit, and hands it to the task's thread in blocks. For that lent thread. */
 public final class ResultWriter {
@@ -14,7 +14,7 @@ public final class ResultWriter {
     private final IdleCores cores;
     private final ObjectWeights weights = new ObjectWeights();
     private final Set<String> opened = new HashSet<>();
-private ResultBlock block = new ResultBlock(null);
+    private ResultBlock block = new ResultBlock(null);
 
     /** Null between morsels. */
     private Morsel morsel;
@@ -95,7 +95,7 @@ private ResultBlock block = new ResultBlock(null);
         }
     }
 
-/** Takes a record for a shuffle. If it cannot be encoded, the task's thread tries again, and words the failure. */
+    /** Takes a record for a shuffle. If it cannot be encoded, the task's thread tries again, and words the failure. */
     public void addEncoded(Object key, Object value, ShuffleFormat format) {
         try {
             block.addEncoded(morsel.row, key, value, format);

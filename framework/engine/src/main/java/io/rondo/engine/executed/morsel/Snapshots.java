@@ -1,18 +1,17 @@
 package io.rondo.engine.executed.morsel;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import io.rondo.api.codec.ByteView;
-import java.util.Collection;
+import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.ImmutableTypes;
+import io.rondo.engine.data.codec.Properties;
+import java.lang.reflect.Array;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.rondo.engine.data.bytecode.PlainRecords;
-
-import io.rondo.engine.data.codec.Properties;
-import java.lang.reflect.Array;
 
 /**
  * Copies objects so exactly that no later step or format can tell the copy from the original. A codec cannot promise that:

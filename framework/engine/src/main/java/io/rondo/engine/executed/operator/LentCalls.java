@@ -1,19 +1,18 @@
 package io.rondo.engine.executed.operator;
 
-import java.util.Arrays;
-import java.util.concurrent.ConcurrentHashMap;
-import io.rondo.engine.data.loop.Cursor;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
-import java.io.IOException;
-import io.rondo.plan.cores.IdleCores;
-import io.rondo.engine.recorded.graph.JobPlan;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.Map;
-import io.rondo.engine.planned.physical.Pipeline;
-import io.rondo.engine.data.loop.RowGetter;
-
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.data.loop.RowGetter;
+import io.rondo.engine.planned.physical.Pipeline;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.plan.cores.IdleCores;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Shares the calls of a costly, stateless function for one batch with lent cores. The task's thread builds the arguments
@@ -65,7 +64,8 @@ final class LentCalls {
     void run(Batch batch, RowGetter keys, RowGetter values, Loop loop, Results results) throws Exception {
         for (int from = 0, count; from < batch.count(); from += count) {
             boolean lends = nanosPerCall >= COSTLY_NANOS && spentNanos >= WARM_UP_NANOS && cores.count() > 0;
-            count = (int) Math.min(batch.count() - from, lends ? Column.BATCH_ROWS : Math.max(1, WARM_UP_NANOS / 4 / nanosPerCall));
+            count = (int) Math.min(
+                    batch.count() - from, lends ? Column.BATCH_ROWS : Math.max(1, WARM_UP_NANOS / 4 / nanosPerCall));
             int[] rows = from == 0 ? batch.rows() : Arrays.copyOfRange(batch.rows(), from, from + count);
             long nanos = lends ? share(rows, count, keys, values, results) : timed(loop, rows, count);
             spentNanos += nanos;
@@ -119,7 +119,9 @@ final class LentCalls {
         Object function = functions.computeIfAbsent(Thread.currentThread(), thread -> functionOfLentThread());
         for (int i = from; i < to; i++) {
             try {
-                slots[i] = keys == null ? ((Function1<Object, Object>) function).apply(slots[i]) : ((Function2<Object, Object, Object>) function).apply(keys[i], slots[i]);
+                slots[i] = keys == null
+                        ? ((Function1<Object, Object>) function).apply(slots[i])
+                        : ((Function2<Object, Object, Object>) function).apply(keys[i], slots[i]);
             } catch (Exception | Error e) {
                 throw new Stopped(i, e);
             }
@@ -137,7 +139,12 @@ final class LentCalls {
     }
 
     private Object functionIn(JobPlan definition) {
-        return definition.steps().get(context.node().step()).form().ofEachRecord().orElseThrow();
+        return definition
+                .steps()
+                .get(context.node().step())
+                .form()
+                .ofEachRecord()
+                .orElseThrow();
     }
 
     /** Carries the function's failure, and the place of its row among the shared ones. */

@@ -2,13 +2,13 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
-import java.io.IOException;
 import io.rondo.api.Input;
-import java.util.Map;
-import java.nio.file.Path;
+import io.rondo.api.TaskContext;
 import io.rondo.api.io.RecordReader;
 import io.rondo.engine.executed.morsel.ResultWriter;
-import io.rondo.api.TaskContext;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
 
 /**
  * The task as the mapper or reducer of a lent thread sees it. The task's own instance has counted and written in its
@@ -17,13 +17,19 @@ import io.rondo.api.TaskContext;
  */
 record LentContext(TaskContext shared, ResultWriter results, Thread thread) implements TaskContext {
     @Override
-    public String job() { return shared.job(); }
+    public String job() {
+        return shared.job();
+    }
 
     @Override
-    public String attempt() { return shared.attempt(); }
+    public String attempt() {
+        return shared.attempt();
+    }
 
     @Override
-    public int task() { return shared.task(); }
+    public int task() {
+        return shared.task();
+    }
 
     @Override
     public Counter counter(String group, String name) {
@@ -31,26 +37,37 @@ record LentContext(TaskContext shared, ResultWriter results, Thread thread) impl
         return new Counter() {
             @Override
             public void add(long amount) {
-                if (results.isAtRecord() || Thread.currentThread() != thread) { counter.add(amount);
+                if (results.isAtRecord() || Thread.currentThread() != thread) {
+                    counter.add(amount);
                 }
             }
 
             @Override
-            public long value() { return counter.value(); }
+            public long value() {
+                return counter.value();
+            }
         };
     }
 
     @Override
-    public void progress() { shared.progress(); }
+    public void progress() {
+        shared.progress();
+    }
 
     @Override
-    public Map<String, String> settings() { return shared.settings(); }
+    public Map<String, String> settings() {
+        return shared.settings();
+    }
 
     @Override
-    public Path file(String name) { return shared.file(name); }
+    public Path file(String name) {
+        return shared.file(name);
+    }
 
     @Override
-    public <K, V> RecordReader<K, V> read(Input<K, V> files) throws IOException { return shared.read(files); }
+    public <K, V> RecordReader<K, V> read(Input<K, V> files) throws IOException {
+        return shared.read(files);
+    }
 
     @Override
     public <K, V> Emitter<K, V> output(String name) {
@@ -67,8 +84,12 @@ record LentContext(TaskContext shared, ResultWriter results, Thread thread) impl
     }
 
     @Override
-    public String input() { return results.isAtRecordOfInput() ? results.input() : shared.input(); }
+    public String input() {
+        return results.isAtRecordOfInput() ? results.input() : shared.input();
+    }
 
     @Override
-    public long inputOffset() { return results.isAtRecordOfInput() ? results.offset() : 0; }
+    public long inputOffset() {
+        return results.isAtRecordOfInput() ? results.offset() : 0;
+    }
 }

@@ -1,27 +1,25 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.engine.recorded.graph.Action;
-import java.util.ArrayList;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import io.rondo.engine.executed.shuffle.DetachedGroup;
 import io.rondo.api.Emitter;
-import io.rondo.engine.data.shuffle.EncodedKey;
-import io.rondo.plan.cores.IdleCores;
-import io.rondo.engine.recorded.graph.JobPlan;
-import java.util.List;
 import io.rondo.api.Mapper;
+import io.rondo.api.Reducer;
+import io.rondo.api.TaskContext;
+import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.morsel.Morsels;
+import io.rondo.engine.executed.morsel.ResultWriter;
+import io.rondo.engine.executed.shuffle.DetachedGroup;
 import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.Pipeline;
-import java.util.Queue;
-import io.rondo.api.Reducer;
-import io.rondo.engine.executed.morsel.ResultWriter;
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 import io.rondo.engine.recorded.graph.StateScope;
-import io.rondo.api.TaskContext;
-
-import io.rondo.engine.recorded.graph.Step;
-import io.rondo.engine.data.codec.Codec;
+import io.rondo.plan.cores.IdleCores;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * A line of stateless operators on single records, with a copy for each lent thread. Code that provably keeps nothing is
@@ -52,18 +50,26 @@ final class LentLine implements Morsels.Pipeline {
             last = last.consumer();
         }
         this.out = last.objects();
-        this.format = plan.results() == Pipeline.Results.ENCODED ? last.consumer().shuffle().format(last.plan()) : null;
+        this.format = plan.results() == Pipeline.Results.ENCODED
+                ? last.consumer().shuffle().format(last.plan())
+                : null;
         this.encodedKey = format == null ? null : new EncodedKey(format.keys());
         this.encodedValue = format == null ? null : new EncodedKey(format.values());
         this.morsels = new Morsels(this, IdleCores.current(), first.cursor(), setupNanos);
     }
 
-    Pipeline plan() { return plan; }
+    Pipeline plan() {
+        return plan;
+    }
 
-    Morsels morsels() { return morsels; }
+    Morsels morsels() {
+        return morsels;
+    }
 
     @Override
-    public void run(Object key, Object value) throws Exception { own.run(key, value); }
+    public void run(Object key, Object value) throws Exception {
+        own.run(key, value);
+    }
 
     @Override
     public Morsels.Steps copy(ResultWriter results) throws Exception {
@@ -74,7 +80,9 @@ final class LentLine implements Morsels.Pipeline {
     }
 
     @Override
-    public void passOn(Object key, Object value) { out.emit(key, value); }
+    public void passOn(Object key, Object value) {
+        out.emit(key, value);
+    }
 
     @Override
     public void passOnEncoded(byte[] bytes, int start, int endOfKey, int end) {
@@ -82,16 +90,24 @@ final class LentLine implements Morsels.Pipeline {
     }
 
     @Override
-    public Emitter<Object, Object> output(String name) { return host.context().output(name); }
+    public Emitter<Object, Object> output(String name) {
+        return host.context().output(name);
+    }
 
     @Override
-    public void reserve(long bytes) { host.reserve(bytes); }
+    public void reserve(long bytes) {
+        host.reserve(bytes);
+    }
 
     @Override
-    public void progress() { host.batchHost().progress(); }
+    public void progress() {
+        host.batchHost().progress();
+    }
 
     @Override
-    public void failed() { host.batchHost().failed(); }
+    public void failed() {
+        host.batchHost().failed();
+    }
 
     /** Passes on the last results, and cleans up the instances of the lent threads. */
     void finish() throws Exception {
@@ -117,7 +133,8 @@ final class LentLine implements Morsels.Pipeline {
         Copy(ResultWriter results) {
             this.results = results;
             this.context = new LentContext(host.context(), results, Thread.currentThread());
-            this.definition = plan.redefines() ? host.defineAgain() : line.get(0).plan();
+            this.definition =
+                    plan.redefines() ? host.defineAgain() : line.get(0).plan();
             if (plan.redefines()) {
                 definition.binding().bindLike(line.get(0).plan().binding(), context);
             }
@@ -152,10 +169,22 @@ final class LentLine implements Morsels.Pipeline {
             Action action = definition.steps().get(operator.node().step()).action();
             if (operator.operator() instanceof SourceOperator source) {
                 return new GroupMapper(
-                        hasOwnInstance(operator) ? ((Action.Gather) action).reducer().orElseThrow().get() : source.reducer(),
-                        plan.decodes() ? operator.shuffle().format(operator.plan()).copy().values() : null);
+                        hasOwnInstance(operator)
+                                ? ((Action.Gather) action)
+                                        .reducer()
+                                        .orElseThrow()
+                                        .get()
+                                : source.reducer(),
+                        plan.decodes()
+                                ? operator.shuffle()
+                                        .format(operator.plan())
+                                        .copy()
+                                        .values()
+                                : null);
             } else if (operator.operator() instanceof MapperOperator mapping) {
-                return hasOwnInstance(operator) ? ((Action.Each) action).mapper().get() : mapping.mapper();
+                return hasOwnInstance(operator)
+                        ? ((Action.Each) action).mapper().get()
+                        : mapping.mapper();
             }
             return null;
         }
@@ -180,7 +209,8 @@ final class LentLine implements Morsels.Pipeline {
     }
 
     private static boolean hasOwnInstance(OperatorContext operator) {
-        return operator.step().state() == StateScope.STATELESS && operator.node().operator() != OperatorKind.COPY;
+        return operator.step().state() == StateScope.STATELESS
+                && operator.node().operator() != OperatorKind.COPY;
     }
 
     /** One operator on a lent thread. It fails if a later one has, even if its mapper has caught that failure. */
@@ -193,7 +223,8 @@ final class LentLine implements Morsels.Pipeline {
         Link(OperatorContext operator, Mapper<Object, Object, Object, Object> mapper, Emitter<Object, Object> next) {
             this.operator = operator;
             this.mapper = mapper != null ? mapper : (key, value, copying) -> copying.emit(key, value);
-            this.next = new StrictEmitter<>(mapper != null ? next : Emitters.copying(operator.step().types(), next));
+            this.next = new StrictEmitter<>(
+                    mapper != null ? next : Emitters.copying(operator.step().types(), next));
         }
 
         @Override
@@ -209,9 +240,12 @@ final class LentLine implements Morsels.Pipeline {
     }
 
     /** Gives a reducer the groups of a morsel. */
-    private record GroupMapper(Reducer<Object, Object, Object, Object> reducer, Codec<Object> values) implements Mapper<Object, Object, Object, Object> {
+    private record GroupMapper(Reducer<Object, Object, Object, Object> reducer, Codec<Object> values)
+            implements Mapper<Object, Object, Object, Object> {
         @Override
-        public void setup(TaskContext context) throws Exception { reducer.setup(context); }
+        public void setup(TaskContext context) throws Exception {
+            reducer.setup(context);
+        }
 
         @Override
         public void map(Object key, Object group, Emitter<Object, Object> out) throws Exception {
@@ -219,6 +253,8 @@ final class LentLine implements Morsels.Pipeline {
         }
 
         @Override
-        public void cleanup(Emitter<Object, Object> out) throws Exception { reducer.cleanup(out); }
+        public void cleanup(Emitter<Object, Object> out) throws Exception {
+            reducer.cleanup(out);
+        }
     }
 }

@@ -1,11 +1,9 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.engine.planned.physical.OperatorKind;
-
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
-import io.rondo.api.TaskContext;
 import io.rondo.engine.planned.physical.Layout;
+import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.pipe.PipeMapper;
@@ -17,8 +15,8 @@ class MapperOperator extends ObjectOperator {
     private final Mapper<Object, Object, Object, Object> mapper;
     private final Emitter<Object, Object> out;
 
-/** Null unless a pipeline begins here. */
-private LentLine line;
+    /** Null unless a pipeline begins here. */
+    private LentLine line;
 
     MapperOperator(OperatorContext context, Mapper<Object, Object, Object, Object> mapper, Action.Code code) {
         this.context = context;
@@ -55,15 +53,29 @@ private LentLine line;
         };
     }
 
-    final Mapper<Object, Object, Object, Object> mapper() { return mapper; }
+    final Mapper<Object, Object, Object, Object> mapper() {
+        return mapper;
+    }
 
-@Override public void open() throws Exception { long began = System.nanoTime(); mapper.setup(context.host().context());
- line = context.pipeline().map(pipeline -> new LentLine(context, pipeline, (key, value) -> mapper.map(key, value, out), System.nanoTime() - began)).orElse(null); }
+    @Override
+    public void open() throws Exception {
+        long began = System.nanoTime();
+        mapper.setup(context.host().context());
+        line = context.pipeline()
+                .map(pipeline -> new LentLine(
+                        context, pipeline, (key, value) -> mapper.map(key, value, out), System.nanoTime() - began))
+                .orElse(null);
+    }
 
     @Override
     public final void emit(Object key, Object value) {
         rows++;
-        try { if (line != null && line.morsels().isLending()) { line.morsels().add(key, value, line.plan().inputMayChange()); } else { mapper.map(key, value, out); }
+        try {
+            if (line != null && line.morsels().isLending()) {
+                line.morsels().add(key, value, line.plan().inputMayChange());
+            } else {
+                mapper.map(key, value, out);
+            }
         } catch (Exception e) {
             throw Unchecked.rethrow(e);
         }
@@ -74,13 +86,39 @@ private LentLine line;
     final BatchOperator inputOf(Layout layout, NarrowSteps loops) {
         BatchOperator loop = loops.through(mapper, layout, out);
         BatchOperator singly = context.pipeline().isPresent() ? loops.into(layout, this) : null;
- return batch -> { if (line != null && line.morsels().mayLend()) { singly.accept(batch); } else { rows += batch.count(); loop.accept(batch); } };
+        return batch -> {
+            if (line != null && line.morsels().mayLend()) {
+                singly.accept(batch);
+            } else {
+                rows += batch.count();
+                loop.accept(batch);
+            }
+        };
     }
 
-    @Override public void drain() throws Exception { if (line != null) { line.morsels().drain(); } }
+    @Override
+    public void drain() throws Exception {
+        if (line != null) {
+            line.morsels().drain();
+        }
+    }
 
-@Override public void finish() throws Exception { if (line != null) { line.finish(); }
- if (context.node().operator() == OperatorKind.MAPPER) { context.cleanUp(mapper::cleanup, out); } else { mapper.cleanup(out); } }
+    @Override
+    public void finish() throws Exception {
+        if (line != null) {
+            line.finish();
+        }
+        if (context.node().operator() == OperatorKind.MAPPER) {
+            context.cleanUp(mapper::cleanup, out);
+        } else {
+            mapper.cleanup(out);
+        }
+    }
 
-@Override public void close() { if (line != null) { line.close(); } }
+    @Override
+    public void close() {
+        if (line != null) {
+            line.close();
+        }
+    }
 }

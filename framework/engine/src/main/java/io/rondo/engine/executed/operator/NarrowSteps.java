@@ -24,27 +24,40 @@ import java.util.List;
  * @param lent null unless the step's function may borrow cores
  */
 record NarrowSteps(Cursor cursor, LentCalls lent) {
-NarrowSteps(Cursor cursor) { this(cursor, null); }
+    NarrowSteps(Cursor cursor) {
+        this(cursor, null);
+    }
 
-private void run(Batch batch, RowGetter keys, RowGetter values, LentCalls.Loop loop, LentCalls.Results results) throws Exception {
-  batch.enter(cursor);
-  if (lent == null) { loop.run(batch.rows(), batch.count()); } else { lent.run(batch, keys, values, loop, results); }
-}
+    private void run(Batch batch, RowGetter keys, RowGetter values, LentCalls.Loop loop, LentCalls.Results results)
+            throws Exception {
+        batch.enter(cursor);
+        if (lent == null) {
+            loop.run(batch.rows(), batch.count());
+        } else {
+            lent.run(batch, keys, values, loop, results);
+        }
+    }
 
-/** The rows of a batch that have passed a filter so far. */
-private static final class Kept implements LentCalls.Results {
-  final int[] rows = new int[Column.BATCH_ROWS];
-  int count;
+    /** The rows of a batch that have passed a filter so far. */
+    private static final class Kept implements LentCalls.Results {
+        final int[] rows = new int[Column.BATCH_ROWS];
+        int count;
 
-  @Override public void set(int row, Object passes) { rows[count] = row; count += (Boolean) passes ? 1 : 0; }
+        @Override
+        public void set(int row, Object passes) {
+            rows[count] = row;
+            count += (Boolean) passes ? 1 : 0;
+        }
 
-  void addPassing(FilterLoop loop, int[] tested, int number, Cursor cursor) throws Exception {
-    int[] target = count == 0 ? rows : new int[number];
-    int passed = loop.run(tested, number, target, cursor);
-    if (count > 0) { System.arraycopy(target, 0, rows, count, passed); }
-    count += passed;
-  }
-}
+        void addPassing(FilterLoop loop, int[] tested, int number, Cursor cursor) throws Exception {
+            int[] target = count == 0 ? rows : new int[number];
+            int passed = loop.run(tested, number, target, cursor);
+            if (count > 0) {
+                System.arraycopy(target, 0, rows, count, passed);
+            }
+            count += passed;
+        }
+    }
 
     /** Columns for a batch of results, with their setter. */
     record Results(Column[] columns, RowSetter setter) {
@@ -64,15 +77,19 @@ private static final class Kept implements LentCalls.Results {
         Shape read = readUnlessThrown(test, values);
         RowGetter getter = read.getter();
         FilterLoop loop = FilterLoop.of(test, getter, stops);
-        Kept kept = new Kept(); LentCalls.Loop compiled = (rows, count) -> kept.addPassing(loop, rows, count, cursor);
+        Kept kept = new Kept();
+        LentCalls.Loop compiled = (rows, count) -> kept.addPassing(loop, rows, count, cursor);
         return batch -> {
             getter.bind(batch.values(read));
-            kept.count = 0; try { run(batch, null, getter, compiled, kept);
+            kept.count = 0;
+            try {
+                run(batch, null, getter, compiled, kept);
             } catch (Exception | Error e) {
                 repeatWithWholeRow(test, values, batch);
                 throw e;
             }
-            if (kept.count > 0) { next.accept(batch.withRows(kept.rows, kept.count));
+            if (kept.count > 0) {
+                next.accept(batch.withRows(kept.rows, kept.count));
             }
         };
     }
@@ -136,7 +153,8 @@ private static final class Kept implements LentCalls.Results {
         MapLoop loop = MapLoop.of(function, getter, results.setter);
         return batch -> {
             getter.bind(batch.values(read));
-            try { run(batch, null, getter, (rows, count) -> loop.run(rows, count, cursor), results.setter::set);
+            try {
+                run(batch, null, getter, (rows, count) -> loop.run(rows, count, cursor), results.setter::set);
             } catch (Exception | Error e) {
                 repeatWithWholeRow(function, values, batch);
                 throw e;

@@ -20,9 +20,9 @@ public interface Operator extends Closeable {
     default void open() throws Exception {}
 
     /** Waits for the rows that it has given to lent cores, and passes their results on. */
- default void drain() throws Exception {}
+    default void drain() throws Exception {}
 
-/** Passes on all that the operator still holds. */
+    /** Passes on all that the operator still holds. */
     default void finish() throws Exception {}
 
     /** Ends commands and threads, and deletes temporary files. */

@@ -1,8 +1,5 @@
 package io.rondo.engine.executed.operator;
 
-import java.util.Optional;
-import io.rondo.engine.planned.physical.Pipeline;
-
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.loop.Cursor;
@@ -10,6 +7,7 @@ import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.physical.JoinStrategy;
 import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.physical.Pipeline;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
@@ -20,6 +18,7 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** What an operator is made from: its node, bound to the attempt's program, and the operators that take its rows. */
@@ -92,7 +91,9 @@ public final class OperatorContext {
 
     /** The loops for the node's own function, which may borrow cores. */
     NarrowSteps loopsOfFunction() {
-        return new NarrowSteps(cursor(), pipeline().map(pipeline -> new LentCalls(this, pipeline)).orElse(null));
+        return new NarrowSteps(
+                cursor(),
+                pipeline().map(pipeline -> new LentCalls(this, pipeline)).orElse(null));
     }
 
     /** The pipeline that begins with this node, if the attempt may run it on lent cores. */

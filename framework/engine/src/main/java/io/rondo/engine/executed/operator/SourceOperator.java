@@ -1,13 +1,12 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.engine.executed.shuffle.DetachedGroup;
-import io.rondo.engine.executed.morsel.Morsels;
-import io.rondo.engine.executed.shuffle.ReduceInput;
-
 import io.rondo.api.Emitter;
 import io.rondo.api.Reducer;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.morsel.Morsels;
+import io.rondo.engine.executed.shuffle.DetachedGroup;
 import io.rondo.engine.executed.shuffle.Received;
+import io.rondo.engine.executed.shuffle.ReduceInput;
 import io.rondo.engine.recorded.graph.Action;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,8 +21,8 @@ public final class SourceOperator extends ObjectOperator {
     /** Null if groups are passed on as their records. */
     private final Reducer<Object, Object, Object, Object> reducer;
 
-/** Null unless a pipeline begins with the reducer. */
-private LentLine line;
+    /** Null unless a pipeline begins with the reducer. */
+    private LentLine line;
 
     SourceOperator(OperatorContext context, Optional<Supplier<Reducer<Object, Object, Object, Object>>> reducer) {
         this.context = context;
@@ -48,20 +47,30 @@ private LentLine line;
     @Override
     public void open() throws Exception {
         if (reducer != null) {
-            long began = System.nanoTime(); reducer.setup(context.host().context());
- Morsels.Steps own = (key, group) -> reducer.reduce(key, (DetachedGroup) group, out);
- line = context.pipeline().map(pipeline -> new LentLine(context, pipeline, own, System.nanoTime() - began)).orElse(null); } }
+            long began = System.nanoTime();
+            reducer.setup(context.host().context());
+            Morsels.Steps own = (key, group) -> reducer.reduce(key, (DetachedGroup) group, out);
+            line = context.pipeline()
+                    .map(pipeline -> new LentLine(context, pipeline, own, System.nanoTime() - began))
+                    .orElse(null);
+        }
+    }
 
- Reducer<Object, Object, Object, Object> reducer() { return reducer; }
+    Reducer<Object, Object, Object, Object> reducer() {
+        return reducer;
+    }
 
- /** Takes the present group of a partition for a lent core. Returns false if the caller must give it to {@link #receive}. */
- public boolean lend(Received partition) throws Exception {
-   if (line == null || !line.morsels().isLending() ) { return false; }
-   rows++;
-   DetachedGroup group = ((ReduceInput<?, ?>) partition).detach(line.morsels().maxBytes(), line.plan().decodes());
-   line.morsels().add(partition.key(), group, 1L + group.size(), group.bytes());
-   return true;
- }
+    /** Takes the present group of a partition for a lent core. Returns false if the caller must give it to {@link #receive}. */
+    public boolean lend(Received partition) throws Exception {
+        if (line == null || !line.morsels().isLending()) {
+            return false;
+        }
+        rows++;
+        DetachedGroup group = ((ReduceInput<?, ?>) partition)
+                .detach(line.morsels().maxBytes(), line.plan().decodes());
+        line.morsels().add(partition.key(), group, 1L + group.size(), group.bytes());
+        return true;
+    }
 
     /** Takes the batches of a split whose reader has them. Empty if the task takes single records only. */
     public Optional<BatchSource> batches() {
@@ -91,9 +100,27 @@ private LentLine line;
         }
     }
 
-    @Override public void drain() throws Exception { if (line != null) { line.morsels().drain(); } }
+    @Override
+    public void drain() throws Exception {
+        if (line != null) {
+            line.morsels().drain();
+        }
+    }
 
-@Override public void finish() throws Exception { if (line != null) { line.finish(); } if (reducer != null) { context.cleanUp(reducer::cleanup, out); } }
+    @Override
+    public void finish() throws Exception {
+        if (line != null) {
+            line.finish();
+        }
+        if (reducer != null) {
+            context.cleanUp(reducer::cleanup, out);
+        }
+    }
 
-@Override public void close() { if (line != null) { line.close(); } }
+    @Override
+    public void close() {
+        if (line != null) {
+            line.close();
+        }
+    }
 }

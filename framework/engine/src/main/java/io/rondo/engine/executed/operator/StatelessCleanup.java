@@ -1,12 +1,11 @@
 package io.rondo.engine.executed.operator;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.rondo.api.Emitter;
 import io.rondo.api.IllegalPlan;
-import io.rondo.engine.recorded.graph.StateScope;
-
-import io.rondo.engine.recorded.graph.Step;
 import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.StateScope;
+import io.rondo.engine.recorded.graph.Step;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Refuses records from the {@code cleanup} of a class that is declared stateless. It does so with and without lent cores,
@@ -32,9 +31,11 @@ final class StatelessCleanup {
         cleanup.run((key, value) -> emitted.set(true));
         if (emitted.get() || host.namedRecords() > named) {
             Object given = step.functions().get(0);
-            throw new IllegalPlan("The cleanup of " + (given instanceof Class<?> type ? type : given.getClass()).getName()
-                    + " emits a record, but its step is declared stateless(). Each thread has its own instance, so the"
-                    + " result would depend on the number of cores. Remove the declaration, or emit from " + step.verb() + ".");
+            throw new IllegalPlan(
+                    "The cleanup of " + (given instanceof Class<?> type ? type : given.getClass()).getName()
+                            + " emits a record, but its step is declared stateless(). Each thread has its own instance, so the"
+                            + " result would depend on the number of cores. Remove the declaration, or emit from "
+                            + step.verb() + ".");
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.engine.recorded.graph.JobPlan;
-
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.batch.BatchWriter;
@@ -10,6 +8,7 @@ import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
+import io.rondo.engine.recorded.graph.JobPlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -64,18 +63,24 @@ public interface TaskHost {
     Path scratch() throws IOException;
 
     /** Whether stateless steps may run on lent cores. */
-    default boolean lendsSteps() { return false; }
+    default boolean lendsSteps() {
+        return false;
+    }
 
     /** Defines the program once more, for the lent thread that calls this. */
-    default JobPlan defineAgain() { throw new UnsupportedOperationException("this host lends no steps"); }
+    default JobPlan defineAgain() {
+        throw new UnsupportedOperationException("this host lends no steps");
+    }
 
     /** Gives the lent thread that calls this the job's storages and limits. */
     default void prepareLentThread() {}
 
     /** The records that mappers and reducers have written to named outputs. */
-    default long namedRecords() { return 0; }
+    default long namedRecords() {
+        return 0;
+    }
 
-/** Takes memory until the attempt ends. */
+    /** Takes memory until the attempt ends. */
     default void reserve(long bytes) {}
 
     /** Adds to one of the engine's counters. */

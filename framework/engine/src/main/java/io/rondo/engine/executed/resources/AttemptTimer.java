@@ -79,9 +79,12 @@ public final class AttemptTimer {
     }
 
     /** The nanoseconds that were counted as a kind of work so far. */
-public long nanosOf(Work work) { lap(); return nanos[work.ordinal()]; }
+    public long nanosOf(Work work) {
+        lap();
+        return nanos[work.ordinal()];
+    }
 
-/** Counts a scratch file that was written because memory was too small. */
+    /** Counts a scratch file that was written because memory was too small. */
     public void spilled(long bytes) {
         spills++;
         spilledBytes += bytes;

@@ -1,14 +1,12 @@
 package io.rondo.engine.executed.shuffle;
 
-import io.rondo.engine.executed.morsel.Morsels;
-
+import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.shuffle.Groups;
+import io.rondo.engine.executed.morsel.Morsels;
+import io.rondo.plan.bytes.ByteInput;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
-
-import io.rondo.engine.data.codec.Codec;
-import io.rondo.plan.bytes.ByteInput;
 
 /**
  * The values of a group, which stay valid when the partition moves on. They are objects, or encodings that each follow
@@ -22,7 +20,8 @@ public final class DetachedGroup implements Iterable<Object>, Morsels.Group {
     private final long bytes;
     private final Iterator<?> rest;
     private Codec<Object> codec;
-    private boolean iterated; private int taken;
+    private boolean iterated;
+    private int taken;
 
     /** Either {@code encoded} or {@code objects} is null. */
     DetachedGroup(byte[] encoded, Codec<Object> codec, List<Object> objects, int size, long bytes, Iterator<?> rest) {
@@ -34,13 +33,20 @@ public final class DetachedGroup implements Iterable<Object>, Morsels.Group {
         this.rest = rest;
     }
 
-    public int size() { return size; }
+    public int size() {
+        return size;
+    }
 
-    public long bytes() { return bytes; }
+    public long bytes() {
+        return bytes;
+    }
 
-    @Override public int taken() { return taken; }
+    @Override
+    public int taken() {
+        return taken;
+    }
 
-/** Replaces the codec of the task's thread. */
+    /** Replaces the codec of the task's thread. */
     public DetachedGroup decodedBy(Codec<Object> ofThread) {
         codec = ofThread;
         return this;
@@ -54,11 +60,13 @@ public final class DetachedGroup implements Iterable<Object>, Morsels.Group {
         iterated = true;
         return new Iterator<>() {
             private final ByteInput in = new ByteInput();
-            
+
             private int position;
 
             @Override
-            public boolean hasNext() { return taken < size || rest.hasNext(); }
+            public boolean hasNext() {
+                return taken < size || rest.hasNext();
+            }
 
             @Override
             public Object next() {
@@ -70,7 +78,8 @@ public final class DetachedGroup implements Iterable<Object>, Morsels.Group {
                     return objects.get(taken++);
                 }
                 taken++;
-                int length = in.reset(encoded, position, encoded.length - position).readLength();
+                int length =
+                        in.reset(encoded, position, encoded.length - position).readLength();
                 position = in.position + length;
                 return codec.read(in.reset(encoded, in.position, length));
             }

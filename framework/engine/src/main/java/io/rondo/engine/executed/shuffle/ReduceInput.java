@@ -1,18 +1,17 @@
 package io.rondo.engine.executed.shuffle;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.engine.data.codec.Codec;
-import java.util.Collections;
-import java.util.List;
-import io.rondo.engine.executed.morsel.ObjectWeights;
-
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.morsel.ObjectWeights;
+import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
@@ -23,12 +22,13 @@ import java.util.NoSuchElementException;
  */
 public final class ReduceInput<K, V> implements Groups<K, V>, Received {
     /** What a detached group takes besides its values. */
-private static final int GROUP_BYTES = 128;
+    private static final int GROUP_BYTES = 128;
 
-private final RowCursor<K, V> rows;
-private final Codec<V> codec;
-private final ByteOutput encoded = new ByteOutput(64);
-private final ObjectWeights keyWeights = new ObjectWeights(); private final ObjectWeights valueWeights = new ObjectWeights();
+    private final RowCursor<K, V> rows;
+    private final Codec<V> codec;
+    private final ByteOutput encoded = new ByteOutput(64);
+    private final ObjectWeights keyWeights = new ObjectWeights();
+    private final ObjectWeights valueWeights = new ObjectWeights();
     private K key;
 
     /** Whether the cursor still stands at the group's first row. */
@@ -38,7 +38,8 @@ private final ObjectWeights keyWeights = new ObjectWeights(); private final Obje
     private long taken;
 
     public ReduceInput(Partition partition, ShuffleShape<K, V> shape) {
-        this.rows = new RowCursor<>(partition, shape); this.codec = shape.values();
+        this.rows = new RowCursor<>(partition, shape);
+        this.codec = shape.values();
     }
 
     @Override
@@ -86,31 +87,37 @@ private final ObjectWeights keyWeights = new ObjectWeights(); private final Obje
     }
 
     /**
- * Takes the group's values out of the partition, until they exceed a number of bytes.
- *
- * @param mayStayEncoded whether another thread may decode them
- */
-@SuppressWarnings("unchecked") // the codec is only given what it has written
-public DetachedGroup detach(long maxBytes, boolean mayStayEncoded) throws IOException {
-    List<Object> objects = mayStayEncoded && rows.hasEncodedValues() ? null : new ArrayList<>();
-    long ofKey = GROUP_BYTES + keyWeights.of(key, null);
-    long bytes = ofKey;
-    int size = 0;
-    encoded.position = 0;
-    for (; bytes <= maxBytes && isInGroup(); atFirst = false) {
-        if (objects == null) {
-            size += rows.copyValuesOfGroup(encoded);
-            bytes = ofKey + encoded.position;
-        } else {
-            objects.add(rows.hasEncodedValues() ? rows.takeDetached() : rows.take());
-            bytes += valueWeights.of(null, objects.get(size++));
+     * Takes the group's values out of the partition, until they exceed a number of bytes.
+     *
+     * @param mayStayEncoded whether another thread may decode them
+     */
+    @SuppressWarnings("unchecked") // the codec is only given what it has written
+    public DetachedGroup detach(long maxBytes, boolean mayStayEncoded) throws IOException {
+        List<Object> objects = mayStayEncoded && rows.hasEncodedValues() ? null : new ArrayList<>();
+        long ofKey = GROUP_BYTES + keyWeights.of(key, null);
+        long bytes = ofKey;
+        int size = 0;
+        encoded.position = 0;
+        for (; bytes <= maxBytes && isInGroup(); atFirst = false) {
+            if (objects == null) {
+                size += rows.copyValuesOfGroup(encoded);
+                bytes = ofKey + encoded.position;
+            } else {
+                objects.add(rows.hasEncodedValues() ? rows.takeDetached() : rows.take());
+                bytes += valueWeights.of(null, objects.get(size++));
+            }
         }
+        taken += size;
+        return new DetachedGroup(
+                objects == null ? Arrays.copyOf(encoded.bytes, encoded.position) : null,
+                (Codec<Object>) codec,
+                objects,
+                size,
+                bytes,
+                bytes > maxBytes ? new Values() : Collections.emptyIterator());
     }
-    taken += size;
-    return new DetachedGroup(objects == null ? Arrays.copyOf(encoded.bytes, encoded.position) : null, (Codec<Object>) codec, objects, size, bytes, bytes > maxBytes ? new Values() : Collections.emptyIterator());
-}
 
-@Override
+    @Override
     public boolean next() throws IOException {
         return nextGroup();
     }

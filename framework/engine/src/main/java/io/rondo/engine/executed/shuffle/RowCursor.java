@@ -1,7 +1,5 @@
 package io.rondo.engine.executed.shuffle;
 
-import io.rondo.plan.bytes.ByteOutput;
-
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
@@ -11,6 +9,7 @@ import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 
 /** Goes through the batches of a partition row by row, and makes objects on request. For one thread. */
@@ -85,23 +84,25 @@ public final class RowCursor<K, V> {
     }
 
     /** Whether each row has the encoding of one value that {@link #take} would return. */
-boolean hasEncodedValues() { return components == null && shape.fold().isEmpty(); }
+    boolean hasEncodedValues() {
+        return components == null && shape.fold().isEmpty();
+    }
 
-/** Moves past the rows of this group in this batch, and writes each value after its length. Returns their number. */
-int copyValuesOfGroup(ByteOutput out) {
-    Column values = batch.columns()[FlatRows.VALUES];
-    byte[] changes = batch.changes();
-    int first = row;
-    int at = first;
-    do {
-        out.writeLength(values.length(at));
-        out.write(values.packed.bytes, values.start(at), values.length(at));
-    } while (++at < count && changes[at] != SortedBatch.NEW_GROUP);
-    row = at;
-    return at - first;
-}
+    /** Moves past the rows of this group in this batch, and writes each value after its length. Returns their number. */
+    int copyValuesOfGroup(ByteOutput out) {
+        Column values = batch.columns()[FlatRows.VALUES];
+        byte[] changes = batch.changes();
+        int first = row;
+        int at = first;
+        do {
+            out.writeLength(values.length(at));
+            out.write(values.packed.bytes, values.start(at), values.length(at));
+        } while (++at < count && changes[at] != SortedBatch.NEW_GROUP);
+        row = at;
+        return at - first;
+    }
 
-<T> T takeAs(Codec<T> codec) {
+    <T> T takeAs(Codec<T> codec) {
         Column values = batch.columns()[FlatRows.VALUES];
         in.reset(values.packed.bytes, values.start(row), values.length(row));
         row++;

@@ -1,7 +1,5 @@
 package io.rondo.engine.executed.task;
 
-import java.util.Optional;
-
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.engine.data.shuffle.LookupTable;
@@ -22,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -100,8 +99,9 @@ public final class Driver implements Closeable {
             }
         }
         task.graph().plan().binding().bind(lookup, reader, () -> {
- ShuffleFormat own = format.copy();
- return table.reader(own.keys(), own.values()); });
+            ShuffleFormat own = format.copy();
+            return table.reader(own.keys(), own.values());
+        });
     }
 
     public void open() throws Exception {
@@ -140,7 +140,7 @@ public final class Driver implements Closeable {
         return Optional.ofNullable(earliest);
     }
 
-private void check() {
+    private void check() {
         for (Runnable check : task.checks()) {
             check.run();
         }

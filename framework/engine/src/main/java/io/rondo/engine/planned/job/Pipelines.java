@@ -1,28 +1,27 @@
 package io.rondo.engine.planned.job;
 
+import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.physical.Pipeline;
+import io.rondo.engine.planned.physical.PlanNode;
+import io.rondo.engine.planned.physical.StageGraph;
+import io.rondo.engine.planned.usage.PlainData;
+import io.rondo.engine.planned.usage.PlanEffects;
+import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.recorded.graph.Form;
+import io.rondo.engine.recorded.graph.ShuffleFormat;
+import io.rondo.engine.recorded.graph.StateScope;
+import io.rondo.engine.recorded.graph.Step;
+import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.HashMap;
-import io.rondo.engine.planned.usage.code.KnownClasses;
 import java.util.List;
 import java.util.Map;
-import io.rondo.engine.planned.physical.OperatorKind;
 import java.util.Optional;
-import io.rondo.engine.planned.physical.Pipeline;
-import io.rondo.engine.planned.usage.PlainData;
-import io.rondo.engine.planned.usage.PlanEffects;
-import io.rondo.engine.planned.physical.PlanNode;
 import java.util.Set;
-import io.rondo.engine.recorded.graph.ShuffleFormat;
-import io.rondo.engine.planned.physical.StageGraph;
-import io.rondo.engine.recorded.graph.StateScope;
-import io.rondo.engine.recorded.graph.StepTypes;
 import java.util.stream.Stream;
-
-import io.rondo.engine.recorded.graph.Step;
-import io.rondo.engine.recorded.graph.Form;
 
 /**
  * Finds the {@linkplain Pipeline pipelines} of a physical plan, and says why the user's other steps run on one thread.
@@ -32,7 +31,8 @@ import io.rondo.engine.recorded.graph.Form;
  * the line may be able to see those operators.
  */
 final class Pipelines {
-    private static final Set<OperatorKind> LOOPS = EnumSet.of(OperatorKind.FILTER, OperatorKind.KEY_BY, OperatorKind.MAP, OperatorKind.MAP_WITH_KEY);
+    private static final Set<OperatorKind> LOOPS =
+            EnumSet.of(OperatorKind.FILTER, OperatorKind.KEY_BY, OperatorKind.MAP, OperatorKind.MAP_WITH_KEY);
 
     private final StageGraph graph;
     private final List<PlanNode> nodes;
@@ -74,21 +74,33 @@ final class Pipelines {
         boolean loops = LOOPS.contains(node.operator());
         Optional<String> reason = obstacleOf(node).or(() -> loops ? Optional.empty() : obstacleToWaiting(node));
         if (reason.isEmpty()) {
-            found.add(loops ? new Pipeline(List.of(node.id()), false, false, Pipeline.Results.OBJECTS, needsDefinition(step)) : lineFrom(node));
+            found.add(
+                    loops
+                            ? new Pipeline(
+                                    List.of(node.id()), false, false, Pipeline.Results.OBJECTS, needsDefinition(step))
+                            : lineFrom(node));
         } else if (step.state() == StateScope.UNDECLARED || step.state() == StateScope.STATELESS) {
-            obstacles.add(new Pipeline.Obstacle(node.id(), step.shown() + ", since " + reason.get(), state.containsKey(step.id())));
+            obstacles.add(new Pipeline.Obstacle(
+                    node.id(), step.shown() + ", since " + reason.get(), state.containsKey(step.id())));
         }
     }
 
     /** Whether the operator only calls a mapper, a reducer or a function of the user, and keeps nothing itself. */
     private boolean callsUser(PlanNode node) {
         Step step = graph.step(node);
-        if (node.operator() != OperatorKind.MAPPER && node.operator() != OperatorKind.REDUCE && !LOOPS.contains(node.operator())) {
+        if (node.operator() != OperatorKind.MAPPER
+                && node.operator() != OperatorKind.REDUCE
+                && !LOOPS.contains(node.operator())) {
             return false;
         } else if (step.form() instanceof Form.Opaque opaque) {
-            return opaque.mapperClass().isPresent() || step.verb().equals("reduce") || step.verb().equals("mapGroups");
+            return opaque.mapperClass().isPresent()
+                    || step.verb().equals("reduce")
+                    || step.verb().equals("mapGroups");
         }
-        return step.form().ofEachRecord().filter(function -> KnownClasses.isOfUser(function.getClass())).isPresent();
+        return step.form()
+                .ofEachRecord()
+                .filter(function -> KnownClasses.isOfUser(function.getClass()))
+                .isPresent();
     }
 
     private Optional<String> obstacleOf(PlanNode node) {
@@ -103,8 +115,10 @@ final class Pipelines {
         }
         for (PlanNode other : nodesIn(tasksOf(node))) {
             Step beside = graph.step(other);
-            boolean mayRead = effects.of(beside).readsCounter() || !effects.of(beside).isCertain();
- if (mayRead && effects.of(step).counts() && beside.state() != StateScope.STATELESS) { return Optional.of(beside.shown() + " may read its counter");
+            boolean mayRead =
+                    effects.of(beside).readsCounter() || !effects.of(beside).isCertain();
+            if (mayRead && effects.of(step).counts() && beside.state() != StateScope.STATELESS) {
+                return Optional.of(beside.shown() + " may read its counter");
             } else if (needsDefinition(step) && state.containsKey(beside.id())) { // which define might reset
                 return Optional.of("it is given no class, and " + beside.shown() + " may keep state");
             }
@@ -128,10 +142,12 @@ final class Pipelines {
                 return Optional.of("only its first records are shown");
             } else if (node.consumers().stream().anyMatch(id -> id != first.id() && behind.get(id))) {
                 return Optional.of("its records meet those of another branch");
-            } else if (inLines.get(node.id()) && !reachedFrom(node.id()).get(first.id())) { // which of two failures came first would be unknown
+            } else if (inLines.get(node.id())
+                    && !reachedFrom(node.id()).get(first.id())) { // which of two failures came first would be unknown
                 return Optional.of("another branch has the idle cores");
             } else if (seesOrder && mayHaveEffects(node)) {
-                return Optional.of("it must keep in step with " + graph.step(node).shown());
+                return Optional.of(
+                        "it must keep in step with " + graph.step(node).shown());
             }
         }
         return Optional.empty();
@@ -140,14 +156,20 @@ final class Pipelines {
     /** A mapper that is declared stateless may still write to a named output. */
     private boolean mayHaveEffects(PlanNode node) {
         Step step = graph.step(node);
-        return state.containsKey(step.id()) || (step.state() == StateScope.STATELESS && graph.plan().outputs().size() > 1);
+        return state.containsKey(step.id())
+                || (step.state() == StateScope.STATELESS
+                        && graph.plan().outputs().size() > 1);
     }
 
     private Pipeline lineFrom(PlanNode first) {
         List<PlanNode> line = new ArrayList<>(List.of(first));
         for (PlanNode next = onlyConsumer(first); next != null; ) {
-            boolean copies = next.operator() == OperatorKind.COPY && isPlain(graph.step(next).types());
-            if (!copies && !(next.operator() == OperatorKind.MAPPER && callsUser(next) && obstacleOf(next).isEmpty())) {
+            boolean copies = next.operator() == OperatorKind.COPY
+                    && isPlain(graph.step(next).types());
+            if (!copies
+                    && !(next.operator() == OperatorKind.MAPPER
+                            && callsUser(next)
+                            && obstacleOf(next).isEmpty())) {
                 break;
             }
             line.add(next);
@@ -158,8 +180,12 @@ final class Pipelines {
         boolean reduces = first.operator() == OperatorKind.REDUCE;
         return new Pipeline(
                 line.stream().map(PlanNode::id).toList(),
-                !reduces && graph.plan().input(step, 0).types().mayChange() && !producersOf(first).allMatch(this::leavesFreshObjects),
-                reduces && formatOf(first).copies().isPresent() && PlainData.is(beforeShuffle(step).types().values()),
+                !reduces
+                        && graph.plan().input(step, 0).types().mayChange()
+                        && !producersOf(first).allMatch(this::leavesFreshObjects),
+                reduces
+                        && formatOf(first).copies().isPresent()
+                        && PlainData.is(beforeShuffle(step).types().values()),
                 resultsOf(line),
                 line.stream().map(graph::step).anyMatch(this::needsDefinition));
     }
@@ -172,31 +198,46 @@ final class Pipelines {
     private Pipeline.Results resultsOf(List<PlanNode> line) {
         PlanNode last = line.get(line.size() - 1);
         StepTypes types = graph.step(last).types();
-        PlanNode next = last.consumers().size() == 1 ? nodes.get(last.consumers().get(0)) : null;
-        if (next != null && next.operator() == OperatorKind.ENCODE && formatOf(next).copies().isPresent() && isPlain(types)) {
+        PlanNode next =
+                last.consumers().size() == 1 ? nodes.get(last.consumers().get(0)) : null;
+        if (next != null
+                && next.operator() == OperatorKind.ENCODE
+                && formatOf(next).copies().isPresent()
+                && isPlain(types)) {
             return Pipeline.Results.ENCODED;
-        } else if (!types.mayChange() || last.operator() == OperatorKind.COPY || line.stream().allMatch(this::returnsOneResult)) {
+        } else if (!types.mayChange()
+                || last.operator() == OperatorKind.COPY
+                || line.stream().allMatch(this::returnsOneResult)) {
             return Pipeline.Results.OBJECTS;
         }
-        boolean folds = next != null && next.operator() == OperatorKind.TO_COLUMNS && graph.step(next).action() instanceof Action.Gather gather && gather.format().fold().isPresent();
+        boolean folds = next != null
+                && next.operator() == OperatorKind.TO_COLUMNS
+                && graph.step(next).action() instanceof Action.Gather gather
+                && gather.format().fold().isPresent();
         return folds && isPlain(types) ? Pipeline.Results.COPIED : Pipeline.Results.SNAPSHOTS;
     }
 
     /** A function that provably keeps nothing cannot change its result after it has returned. */
     private boolean returnsOneResult(PlanNode node) {
         Step step = graph.step(node);
-        return step.state() == StateScope.UNDECLARED && ((step.form().ofEachRecord().isPresent() && !(step.form() instanceof Form.FlatMap)) || step.verb().equals("mapGroups"));
+        return step.state() == StateScope.UNDECLARED
+                && ((step.form().ofEachRecord().isPresent() && !(step.form() instanceof Form.FlatMap))
+                        || step.verb().equals("mapGroups"));
     }
 
     private boolean leavesFreshObjects(PlanNode node) {
         return node.operator() == OperatorKind.TO_OBJECTS
-                || (node.operator() == OperatorKind.SCAN && graph.step(node).action() instanceof Action.Read read && graph.plan().inputs().get(read.input()).makesFreshRows());
+                || (node.operator() == OperatorKind.SCAN
+                        && graph.step(node).action() instanceof Action.Read read
+                        && graph.plan().inputs().get(read.input()).makesFreshRows());
     }
 
     /** The fields of a declared instance or lambda may hold a parser, and only {@code define} can make another. */
     private boolean needsDefinition(Step step) {
         return step.state() == StateScope.STATELESS
-                && effects.of(step).functions().stream().map(Object::getClass).anyMatch(type -> !type.isHidden() || type.getDeclaredFields().length > 0);
+                && effects.of(step).functions().stream()
+                        .map(Object::getClass)
+                        .anyMatch(type -> !type.isHidden() || type.getDeclaredFields().length > 0);
     }
 
     private static boolean isPlain(StepTypes types) {
@@ -209,12 +250,14 @@ final class Pipelines {
 
     /** Null unless the node has one consumer, which always runs and has no other producer. */
     private PlanNode onlyConsumer(PlanNode node) {
-        PlanNode next = node.consumers().size() == 1 ? nodes.get(node.consumers().get(0)) : null;
+        PlanNode next =
+                node.consumers().size() == 1 ? nodes.get(node.consumers().get(0)) : null;
         return next != null && next.branch().isEmpty() && producersOf(next).count() == 1 ? next : null;
     }
 
     private Stream<PlanNode> producersOf(PlanNode node) {
-        return nodes.subList(0, node.id()).stream().filter(other -> other.consumers().contains(node.id()));
+        return nodes.subList(0, node.id()).stream()
+                .filter(other -> other.consumers().contains(node.id()));
     }
 
     /** The nodes of all tasks that run this one. */

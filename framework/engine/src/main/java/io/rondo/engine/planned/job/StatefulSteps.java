@@ -104,7 +104,9 @@ public final class StatefulSteps {
         Effects own = effects.of(step);
         if (step.state() != StateScope.UNDECLARED) {
             return Optional.of("it is declared " + step.state().method());
-        } else if (own.readsCounter()) { return Optional.of("it reads a counter of its task"); } else if (step.form() instanceof Form.Pipe) {
+        } else if (own.readsCounter()) {
+            return Optional.of("it reads a counter of its task");
+        } else if (step.form() instanceof Form.Pipe) {
             return Optional.of("each task starts its command once");
         } else if (step.action() instanceof Action.Gather gather
                 && gather.format().partitions() == 0
@@ -119,7 +121,9 @@ public final class StatefulSteps {
                 return state;
             }
         }
-        if (own.holdsBuffer()) { return Optional.of("it keeps a ByteView or a codec, which may change"); } else if (own.shared().isPresent() && sharedStateChanges) {
+        if (own.holdsBuffer()) {
+            return Optional.of("it keeps a ByteView or a codec, which may change");
+        } else if (own.shared().isPresent() && sharedStateChanges) {
             return Optional.of(
                     "it uses " + own.shared().get() + (own.isCertain() ? "" : ", and Rondo cannot read all its code"));
         }

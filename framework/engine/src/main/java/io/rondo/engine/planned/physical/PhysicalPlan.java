@@ -1,11 +1,10 @@
 package io.rondo.engine.planned.physical;
 
-import java.util.Optional;
-
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -24,7 +23,9 @@ public record PhysicalPlan(
         List<PlanNode> nodes,
         List<Integer> splits,
         Map<Integer, Integer> lookups,
-        Buffers buffers, List<Pipeline> pipelines, List<Pipeline.Obstacle> obstacles) {
+        Buffers buffers,
+        List<Pipeline> pipelines,
+        List<Pipeline.Obstacle> obstacles) {
     public PhysicalPlan with(List<Pipeline> found, List<Pipeline.Obstacle> ofOthers) {
         return new PhysicalPlan(version, stages, nodes, splits, lookups, buffers, found, ofOthers);
     }

@@ -10,7 +10,8 @@ import java.util.List;
  * @param decodes whether each thread decodes the values of its groups
  * @param redefines whether each thread defines the program again, to get its own instances
  */
-public record Pipeline(List<Integer> nodes, boolean inputMayChange, boolean decodes, Results results, boolean redefines) {
+public record Pipeline(
+        List<Integer> nodes, boolean inputMayChange, boolean decodes, Results results, boolean redefines) {
     /** The form in which results wait for their turn. Stored by ordinal. */
     public enum Results {
         /** As they are, since nothing changes them. */

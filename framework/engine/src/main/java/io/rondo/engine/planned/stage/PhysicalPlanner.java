@@ -77,6 +77,8 @@ public final class PhysicalPlanner {
                         nodes,
                         sizes.splits(),
                         lookups,
-                        sizes.buffers(), List.of(), List.of()));
+                        sizes.buffers(),
+                        List.of(),
+                        List.of()));
     }
 }

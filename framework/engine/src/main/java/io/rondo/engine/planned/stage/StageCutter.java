@@ -55,7 +55,9 @@ final class StageCutter {
                     new Operation.Read(read.input()),
                     Stage.Kind.MAP,
                     sizes.splits().get(read.input()));
-        } else if (holdsColumnsForFile(step)) { return input(step, 0); } else if (layouts.isPartOfSort(step)) {
+        } else if (holdsColumnsForFile(step)) {
+            return input(step, 0);
+        } else if (layouts.isPartOfSort(step)) {
             return graph.add(step, new Operation.Union(), withLookups(step));
         } else if (action instanceof Action.Each each) {
             PlacedNode input = withLookups(step);
@@ -72,7 +74,10 @@ final class StageCutter {
             graph.lookups.put(step.id(), graph.send(step, 0, input(step, 0), 1));
             return null;
         } else if (action instanceof Action.Write write) {
-            PlacedNode rows = holdsColumnsForFile(plan.input(step, 0)) ? graph.receive(step, graph.sendInChunks(step, 0, input(step, 0), 1)) : withLookups(step); graph.add(step, new Operation.Write(write.output()), rows)
+            PlacedNode rows = holdsColumnsForFile(plan.input(step, 0))
+                    ? graph.receive(step, graph.sendInChunks(step, 0, input(step, 0), 1))
+                    : withLookups(step);
+            graph.add(step, new Operation.Write(write.output()), rows)
                     .stages()
                     .forEach(stage -> stage.outputs.add(write.output()));
             return null;
@@ -81,17 +86,23 @@ final class StageCutter {
     }
 
     /**
- * Whether a step is one of those that bring all records to the task of a single file, and need not run. Batches that are
- * held for one partition arrive in the order of their tasks, without a sort and without becoming objects.
- */
-private boolean holdsColumnsForFile(Step step) {
-  Step source = step;
-  while (source.verb().equals(Step.AS_FILE)) { source = plan.input(source, 0); }
-  return source.id() != step.id() && results[source.id()].stages().size() == 1
-     && layouts.after(source).filter(rows -> rows.values().isRecord() && rows.values().type().isRecord()).isPresent();
-}
+     * Whether a step is one of those that bring all records to the task of a single file, and need not run. Batches that are
+     * held for one partition arrive in the order of their tasks, without a sort and without becoming objects.
+     */
+    private boolean holdsColumnsForFile(Step step) {
+        Step source = step;
+        while (source.verb().equals(Step.AS_FILE)) {
+            source = plan.input(source, 0);
+        }
+        return source.id() != step.id()
+                && results[source.id()].stages().size() == 1
+                && layouts.after(source)
+                        .filter(rows ->
+                                rows.values().isRecord() && rows.values().type().isRecord())
+                        .isPresent();
+    }
 
-/**
+    /**
      * The unions that only one other union takes. Placing each link of such a chain would take quadratic time and
      * memory.
      */

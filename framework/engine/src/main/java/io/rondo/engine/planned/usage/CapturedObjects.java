@@ -72,7 +72,10 @@ final class CapturedObjects {
                 effects.callsMapperOrReducer(type);
             }
         }
-        if (!inEngine) { effects.holds(type); } depth++;
+        if (!inEngine) {
+            effects.holds(type);
+        }
+        depth++;
         if (type.isArray() || KnownClasses.isOfJdk(type)) {
             visitOfJdk(object, inEngine);
         } else if (KnownClasses.isOfRondo(type)) {

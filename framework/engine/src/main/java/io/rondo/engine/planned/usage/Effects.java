@@ -1,13 +1,12 @@
 package io.rondo.engine.planned.usage;
 
 import io.rondo.api.codec.ByteView;
-
+import io.rondo.engine.data.codec.Codec;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import io.rondo.engine.data.codec.Codec;
 import java.util.Optional;
 import java.util.Set;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -27,7 +26,8 @@ public final class Effects {
     private boolean changes;
     private boolean logs;
     private boolean counts;
-private boolean readsCounter; private boolean holdsBuffer;
+    private boolean readsCounter;
+    private boolean holdsBuffer;
     private boolean compares;
     private boolean asksForInput;
     private boolean seen = true;
@@ -155,15 +155,22 @@ private boolean readsCounter; private boolean holdsBuffer;
         return readsCounter;
     }
 
-    void count(boolean reads) { counts = true; readsCounter |= reads; }
+    void count(boolean reads) {
+        counts = true;
+        readsCounter |= reads;
+    }
 
     /** Whether they keep a view, a buffer or a codec of Rondo's, whose changes are not traced. */
-public boolean holdsBuffer() { return holdsBuffer; }
+    public boolean holdsBuffer() {
+        return holdsBuffer;
+    }
 
-void holds(Class<?> type) {
- holdsBuffer |= type.getPackageName().equals(ByteView.class.getPackageName()) || Codec.class.isAssignableFrom(type); }
+    void holds(Class<?> type) {
+        holdsBuffer |=
+                type.getPackageName().equals(ByteView.class.getPackageName()) || Codec.class.isAssignableFrom(type);
+    }
 
-void log() {
+    void log() {
         logs = true;
     }
 

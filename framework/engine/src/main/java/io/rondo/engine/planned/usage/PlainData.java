@@ -1,25 +1,24 @@
 package io.rondo.engine.planned.usage;
 
 import io.rondo.api.codec.ByteView;
+import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.Copies;
 import io.rondo.engine.data.codec.DataType;
-import java.util.HashSet;
-import io.rondo.engine.planned.usage.code.KnownClasses;
-import java.util.List;
-import org.objectweb.asm.tree.MethodInsnNode;
-import java.lang.reflect.Modifier;
-import org.objectweb.asm.Opcodes;
-import io.rondo.engine.data.bytecode.PlainRecords;
 import io.rondo.engine.data.codec.RegisteredCodec;
+import io.rondo.engine.planned.usage.code.KnownClasses;
 import java.io.Serializable;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-
-import java.lang.reflect.Field;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.Date;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Tells the types that any thread may encode and decode, since their codecs call no code of the user that shares state. */
 public final class PlainData {
@@ -48,40 +47,51 @@ public final class PlainData {
         } else if (type.isArray()) {
             return holds(DataType.of(type.componentType()));
         } else if (KnownClasses.isOfJdk(type)) {
-            return KnownClasses.isConstant(type) ? !hasRegisteredCodec(declared) : type == Date.class || holdsElements(declared);
+            return KnownClasses.isConstant(type)
+                    ? !hasRegisteredCodec(declared)
+                    : type == Date.class || holdsElements(declared);
         } else if (type.isInterface()) {
             return type.isSealed() && Stream.of(type.getPermittedSubclasses()).allMatch(one -> holds(DataType.of(one)));
         }
         return (type.isRecord() ? PlainRecords.hasPlainAccessors(type) : isWrittenByFields(declared))
-                && (PlainRecords.isPlain(type) || Stream.of(type.getDeclaredConstructors()).allMatch(PlainData::sharesNothing))
+                && (PlainRecords.isPlain(type)
+                        || Stream.of(type.getDeclaredConstructors()).allMatch(PlainData::sharesNothing))
                 && holdsFields(declared);
     }
 
     private boolean holdsElements(DataType container) {
-        return !container.arguments().isEmpty() && container.arguments().stream().allMatch(this::holds);
+        return !container.arguments().isEmpty()
+                && container.arguments().stream().allMatch(this::holds);
     }
 
     /** An interface of a library, such as Hadoop's {@code Writable}, may let a class write itself. */
     private static boolean isWrittenByFields(DataType declared) {
         Class<?> type = declared.type();
         return type.getSuperclass() == Object.class
-                && Set.of(Serializable.class, Comparable.class, Cloneable.class).containsAll(List.of(type.getInterfaces()))
+                && Set.of(Serializable.class, Comparable.class, Cloneable.class)
+                        .containsAll(List.of(type.getInterfaces()))
                 && !hasRegisteredCodec(declared);
     }
 
     private static boolean hasRegisteredCodec(DataType type) {
-        return Copies.needed(type) && RegisteredCodec.of(type.type(), RegisteredCodec.jobLoader()).isPresent();
+        return Copies.needed(type)
+                && RegisteredCodec.of(type.type(), RegisteredCodec.jobLoader()).isPresent();
     }
 
     private static boolean sharesNothing(Constructor<?> constructor) {
         Class<?> type = constructor.getDeclaringClass();
-        MethodInsnNode call = new MethodInsnNode(Opcodes.INVOKESPECIAL, Type.getInternalName(type), "<init>", Type.getConstructorDescriptor(constructor));
+        MethodInsnNode call = new MethodInsnNode(
+                Opcodes.INVOKESPECIAL,
+                Type.getInternalName(type),
+                "<init>",
+                Type.getConstructorDescriptor(constructor));
         return Effects.ofCall(type, call).shared().isEmpty();
     }
 
     private boolean holdsFields(DataType owner) {
         for (Field field : owner.type().getDeclaredFields()) {
-            if (!Modifier.isStatic(field.getModifiers()) && !holds(DataType.of(field.getGenericType(), owner.bindings()))) {
+            if (!Modifier.isStatic(field.getModifiers())
+                    && !holds(DataType.of(field.getGenericType(), owner.bindings()))) {
                 return false;
             }
         }

@@ -210,9 +210,11 @@ final class ReachableCode {
         return takeCallees();
     }
 
-    private static boolean initialises(Callee method, FieldInsnNode store) { return method.code().name.equals("<init>") && store.owner.equals(Type.getInternalName(method.owner())); }
+    private static boolean initialises(Callee method, FieldInsnNode store) {
+        return method.code().name.equals("<init>") && store.owner.equals(Type.getInternalName(method.owner()));
+    }
 
-void call(Class<?> caller, MethodInsnNode call) {
+    void call(Class<?> caller, MethodInsnNode call) {
         Class<?> named = Members.load(caller, call.owner);
         if (KnownClasses.isLibraryLogger(named)) {
             effects.log();
@@ -281,7 +283,8 @@ void call(Class<?> caller, MethodInsnNode call) {
         }
         if (!field.isSynthetic() && !(isFinal && KnownClasses.isConstant(field.getType()))) {
             effects.shares("the static field " + Members.nameOf(field));
-            effects.holds(field.getType()); addWhatIsInitialised(field.getDeclaringClass());
+            effects.holds(field.getType());
+            addWhatIsInitialised(field.getDeclaringClass());
             if (named != System.class && !onlyReads(method, access, field)) {
                 effects.mayChange(field);
             }

@@ -1,7 +1,5 @@
 package io.rondo.engine.recorded.graph;
 
-import java.util.function.Supplier;
-
 import static java.util.Optional.empty;
 
 import io.rondo.api.Combiner;
@@ -12,6 +10,7 @@ import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Pair;
 import io.rondo.engine.data.shuffle.RawKeys;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * How the records of a shuffle are encoded, folded and partitioned.
@@ -27,22 +26,37 @@ public record ShuffleFormat(
         Optional<Partitioner<Object>> partitioner,
         boolean totalOrder,
         int partitions,
-        Optional<Codec<Object>> receivedKeys, Optional<Supplier<ShuffleFormat>> copies) {
-    public ShuffleFormat(Codec<Object> keys, Codec<Object> values, Optional<Combiner<Object>> fold, Optional<Partitioner<Object>> partitioner, boolean totalOrder, int partitions, Optional<Codec<Object>> receivedKeys) {
+        Optional<Codec<Object>> receivedKeys,
+        Optional<Supplier<ShuffleFormat>> copies) {
+    public ShuffleFormat(
+            Codec<Object> keys,
+            Codec<Object> values,
+            Optional<Combiner<Object>> fold,
+            Optional<Partitioner<Object>> partitioner,
+            boolean totalOrder,
+            int partitions,
+            Optional<Codec<Object>> receivedKeys) {
         this(keys, values, fold, partitioner, totalOrder, partitions, receivedKeys, empty());
     }
 
     /** The format that a supplier makes, which any thread may ask for another. */
     public static ShuffleFormat madeBy(Supplier<ShuffleFormat> maker) {
         ShuffleFormat first = maker.get();
-        return new ShuffleFormat(first.keys, first.values, first.fold, first.partitioner, first.totalOrder, first.partitions, first.receivedKeys, Optional.of(maker));
+        return new ShuffleFormat(
+                first.keys,
+                first.values,
+                first.fold,
+                first.partitioner,
+                first.totalOrder,
+                first.partitions,
+                first.receivedKeys,
+                Optional.of(maker));
     }
 
     /** The same format with codecs for the calling thread. It must have {@link #copies}. */
     public ShuffleFormat copy() {
         return copies.orElseThrow().get();
     }
-
 
     /** Partitioned by the hash of the keys, without a fold. */
     public static ShuffleFormat hashed(Codec<Object> keys, Codec<Object> values, int partitions) {
@@ -77,7 +91,8 @@ public record ShuffleFormat(
 
     /** The same bytes and partitions, but the receiver sorts the keys in this encoding. */
     public ShuffleFormat receivedAs(Codec<Object> sortedKeys) {
-        return new ShuffleFormat(keys, values, fold, partitioner, totalOrder, partitions, Optional.of(sortedKeys), copies);
+        return new ShuffleFormat(
+                keys, values, fold, partitioner, totalOrder, partitions, Optional.of(sortedKeys), copies);
     }
 
     /** Whether the hash of a key chooses its partition. */

@@ -25,9 +25,9 @@ public record Step(
         List<Call> calls,
         StateScope state) {
     /** The verb of the steps that bring all records to the task which writes a single file. */
-public static final String AS_FILE = "asFile";
+    public static final String AS_FILE = "asFile";
 
-public Step with(List<Call> shownAs, StateScope declared) {
+    public Step with(List<Call> shownAs, StateScope declared) {
         return new Step(id, verb, inputs, lookups, action, types, functions, shownAs, declared);
     }
 

@@ -1,8 +1,5 @@
 package io.rondo.engine.recorded.graph;
 
-import io.rondo.plan.cores.IdleCores;
-import java.util.function.Supplier;
-
 import io.rondo.api.Counter;
 import io.rondo.api.Lookup;
 import io.rondo.api.Mapper;
@@ -12,10 +9,12 @@ import io.rondo.base.lifecycle.Closer;
 import io.rondo.engine.data.bytecode.FieldCode;
 import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.recorded.reject.RefusingSink;
+import io.rondo.plan.cores.IdleCores;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Connects the counters and lookups that a program's lambdas have captured with the task that runs them. */
 public final class TaskBinding {
@@ -47,7 +46,7 @@ public final class TaskBinding {
         tables.putAll(ofTask.tables);
     }
 
-/** Notes a mapper, reducer or combiner for {@link #end}. One that serves several steps is closed once. */
+    /** Notes a mapper, reducer or combiner for {@link #end}. One that serves several steps is closed once. */
     public synchronized void closeAtEnd(AutoCloseable code) {
         if (open.stream().noneMatch(other -> other == code)) {
             open.add(code);
@@ -75,7 +74,9 @@ public final class TaskBinding {
     }
 
     /** Gives the lookup of a step its table. */
-    public void bind(int step, LookupTable.Reader ofTask, Supplier<LookupTable.Reader> forLentThreads) { tables.put(step, new BoundTable(ofTask, ThreadLocal.withInitial(forLentThreads))); }
+    public void bind(int step, LookupTable.Reader ofTask, Supplier<LookupTable.Reader> forLentThreads) {
+        tables.put(step, new BoundTable(ofTask, ThreadLocal.withInitial(forLentThreads)));
+    }
 
     private record BoundTable(LookupTable.Reader ofTask, ThreadLocal<LookupTable.Reader> ofLentThread) {}
 
@@ -100,7 +101,9 @@ public final class TaskBinding {
     public <K, V> Lookup<K, V> lookup(int step) {
         used = true;
         return key -> {
-            BoundTable table = tables.get(step); boolean own = Thread.currentThread() == thread; if (table == null || !(own || IdleCores.isLentTo(thread))) {
+            BoundTable table = tables.get(step);
+            boolean own = Thread.currentThread() == thread;
+            if (table == null || !(own || IdleCores.isLentTo(thread))) {
                 throw new IllegalStateException("A lookup can be asked only within a later step, on the task's thread."
                         + " Let the step's lambda capture it, or give it to the mapper's constructor.");
             }

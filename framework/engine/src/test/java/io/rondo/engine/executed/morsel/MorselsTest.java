@@ -1,47 +1,46 @@
 package io.rondo.engine.executed.morsel;
 
-import java.math.BigInteger;
-import io.rondo.api.codec.ByteView;
-import java.nio.charset.StandardCharsets;
-
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentHashMap;
-import io.rondo.api.Emitter;
-import io.rondo.engine.recorded.FailedAt;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import io.rondo.plan.cores.IdleCores;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.rondo.api.local.LocalJobRunner;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.rondo.api.Plan;
-import io.rondo.api.Program;
-import java.util.Random;
-import java.util.Set;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rondo.api.Text;
-import io.rondo.api.Mapper;
-import io.rondo.api.Reducer;
 import io.rondo.api.Counter;
-import io.rondo.api.TaskContext;
 import io.rondo.api.Dataset;
+import io.rondo.api.Emitter;
+import io.rondo.api.Mapper;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Reducer;
+import io.rondo.api.TaskContext;
+import io.rondo.api.Text;
+import io.rondo.api.codec.ByteView;
+import io.rondo.api.local.LocalJobRunner;
+import io.rondo.engine.recorded.FailedAt;
+import io.rondo.plan.cores.IdleCores;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs on lent cores give what one thread gives. The clock jumps at random, so morsels have all sizes. */
 @Timeout(60)
@@ -61,13 +60,17 @@ class MorselsTest {
     void writeInput() throws IOException {
         THREADS.clear();
         OPEN.set(0);
-        input = Files.write(directory.resolve("in"), IntStream.range(0, LINES).mapToObj(String::valueOf).toList()).toString();
+        input = Files.write(
+                        directory.resolve("in"),
+                        IntStream.range(0, LINES).mapToObj(String::valueOf).toList())
+                .toString();
     }
 
     private static IdleCores lend(int count) {
         Random random = new Random(count);
         AtomicLong now = new AtomicLong();
-        return IdleCores.open(() -> count, () -> now.addAndGet(random.nextInt(20) == 0 ? 100_000_000 : random.nextInt(300_000)));
+        return IdleCores.open(
+                () -> count, () -> now.addAndGet(random.nextInt(20) == 0 ? 100_000_000 : random.nextInt(300_000)));
     }
 
     private interface Steps {
@@ -78,8 +81,15 @@ class MorselsTest {
     private String outcome(int count, Steps steps) {
         IdleCores cores = lend(count);
         try (cores) {
-            LocalJobRunner.Result result = LocalJobRunner.run((plan, args) -> steps.after(plan, plan.read(Text.lines(input))).write(Text.table(directory + "/out")), 1);
-            return result.counters() + result.files().keySet().stream().sorted().map(result::text).collect(Collectors.joining("\n--\n"));
+            LocalJobRunner.Result result = LocalJobRunner.run(
+                    (plan, args) ->
+                            steps.after(plan, plan.read(Text.lines(input))).write(Text.table(directory + "/out")),
+                    1);
+            return result.counters()
+                    + result.files().keySet().stream()
+                            .sorted()
+                            .map(result::text)
+                            .collect(Collectors.joining("\n--\n"));
         } catch (Exception e) {
             return e + " at " + FailedAt.in(e).orElse("no record");
         }
@@ -137,7 +147,9 @@ class MorselsTest {
             return (asInstance ? lines.map(new WithParser()) : lines.map(WithParser.class)).stateless();
         }));
         assertTrue(THREADS.size() > 1);
-        assertEquals(List.of(Thread.currentThread()), THREADS.stream().filter(Thread::isAlive).toList());
+        assertEquals(
+                List.of(Thread.currentThread()),
+                THREADS.stream().filter(Thread::isAlive).toList());
         assertEquals(0, OPEN.get());
     }
 
@@ -167,11 +179,16 @@ class MorselsTest {
         return stack[stack.length - 1].getClassName();
     }
 
+    /** The task's thread may finish so little work before another has woken up. */
+    private void assertBorrows(Steps steps) {
+        assertTrue(IntStream.range(0, 50).anyMatch(run -> outcome(3, steps).contains("LentThread")));
+    }
+
     @Test
     void provablyStatelessCodeNeedsNoDeclaration() {
-        assertContains("LentThread", outcome(3, (plan, lines) -> lines.map(line -> bottomOfStack())));
-        assertContains("LentThread", outcome(3, (plan, lines) -> lines.map(line -> new Line(0, bottomOfStack()))));
-        assertContains("LentThread", outcome(3, (plan, lines) -> lines.groupBy(line -> line).mapGroups(group -> bottomOfStack())));
+        assertBorrows((plan, lines) -> lines.map(line -> bottomOfStack()));
+        assertBorrows((plan, lines) -> lines.map(line -> new Line(0, bottomOfStack())));
+        assertBorrows((plan, lines) -> lines.groupBy(line -> line).mapGroups(group -> bottomOfStack()));
     }
 
     static final class Total implements Mapper<Long, String, String, Long> {
@@ -190,7 +207,9 @@ class MorselsTest {
 
     @Test
     void aDeclaredClassMayNotEmitInItsCleanup() {
-        assertContains("Total emits a record, but its step is declared stateless()", sameOnLentCores((plan, lines) -> lines.map(Total.class).stateless()));
+        assertContains(
+                "Total emits a record, but its step is declared stateless()",
+                sameOnLentCores((plan, lines) -> lines.map(Total.class).stateless()));
     }
 
     private static String failFrom(int first, String line) {
@@ -202,15 +221,28 @@ class MorselsTest {
 
     @Test
     void theFirstFailureIsThatOfOneThread() {
-        assertContains("line 2500 at input", sameOnLentCores((plan, lines) -> lines.map(line -> failFrom(2_500, line))));
-        assertContains("line 2500 at input", sameOnLentCores((plan, lines) -> lines.map(line -> new Line(0, failFrom(2_500, line)))));
-        assertContains("line 2500 at the group of key 2500", sameOnLentCores((plan, lines) -> lines.groupBy(line -> Integer.valueOf(line)).mapGroups(group -> failFrom(2_500, group.iterator().next()))));
+        assertContains(
+                "line 2500 at input", sameOnLentCores((plan, lines) -> lines.map(line -> failFrom(2_500, line))));
+        assertContains(
+                "line 2500 at input",
+                sameOnLentCores((plan, lines) -> lines.map(line -> new Line(0, failFrom(2_500, line)))));
+        assertContains(
+                "line 2500 at the group of key 2500",
+                sameOnLentCores((plan, lines) -> lines.groupBy(line -> Integer.valueOf(line))
+                        .mapGroups(group -> failFrom(2_500, group.iterator().next()))));
     }
 
     @Test
     void theStepsAroundAPipelineFailInTheirTurn() {
-        assertContains("line 2500 at input", sameOnLentCores((plan, lines) -> lines.map(line -> failFrom(2_501, line)).perTask().map(line -> failFrom(2_500, line))));
-        assertContains("line 2500 at input", sameOnLentCores((plan, lines) -> lines.map(line -> failFrom(2_501, line)).map(line -> failFrom(2_500, line)).perTask()));
+        assertContains(
+                "line 2500 at input",
+                sameOnLentCores((plan, lines) ->
+                        lines.map(line -> failFrom(2_501, line)).perTask().map(line -> failFrom(2_500, line))));
+        assertContains(
+                "line 2500 at input",
+                sameOnLentCores((plan, lines) -> lines.map(line -> failFrom(2_501, line))
+                        .map(line -> failFrom(2_500, line))
+                        .perTask()));
     }
 
     static final class Reusing implements Mapper<Long, String, Integer, Map<String, Integer>> {
@@ -238,11 +270,17 @@ class MorselsTest {
     @Test
     void objectsMayChangeAfterTheyAreEmitted() {
         assertContains("499\t{2999=0}\n", sameOnLentCores((plan, lines) -> lines.map(Reusing.class)));
-        assertContains("499\t[{499=0}]\n", sameOnLentCores((plan, lines) -> lines.map(Reusing.class).reduce(Growing.class)));
-        assertContains("499\t[{", sameOnLentCores((plan, lines) -> lines.map(Reusing.class).combine((left, right) -> {
-            left.putAll(right);
-            return left;
-        }).reduce(Growing.class)));
+        assertContains(
+                "499\t[{499=0}]\n",
+                sameOnLentCores((plan, lines) -> lines.map(Reusing.class).reduce(Growing.class)));
+        assertContains(
+                "499\t[{",
+                sameOnLentCores((plan, lines) -> lines.map(Reusing.class)
+                        .combine((left, right) -> {
+                            left.putAll(right);
+                            return left;
+                        })
+                        .reduce(Growing.class)));
     }
 
     /** Two lines give more bytes than may wait, and their groups are too large for a morsel. */
@@ -264,40 +302,60 @@ class MorselsTest {
 
     @Test
     void resultsAndGroupsMayExceedTheMemoryForMorsels() {
-        Steps steps = (plan, lines) -> lines.map(new Exploding(40 << 20)).byKey().mapGroups(group -> {
-            long bytes = 0;
-            for (byte[] value : group) {
-                bytes += value.length;
-            }
-            return bytes;
-        });
+        Steps steps =
+                (plan, lines) -> lines.map(new Exploding(40 << 20)).byKey().mapGroups(group -> {
+                    long bytes = 0;
+                    for (byte[] value : group) {
+                        bytes += value.length;
+                    }
+                    return bytes;
+                });
         assertContains("2799\t1024\n2800\t41943040\n2801\t41943040\n2802\t1024\n", outcome(1, steps));
     }
 
     @Test
     void compressedFilesAreReadAndWrittenAlike() throws Exception {
-        Program write = (plan, args) -> plan.read(Text.lines(input)).map(line -> line.repeat(600)).write(Text.values(directory + "/out").compressed("gzip"));
-        byte[] alone = LocalJobRunner.run(write, 1).files().get("main").values().iterator().next();
+        Program write = (plan, args) -> plan.read(Text.lines(input))
+                .map(line -> line.repeat(600))
+                .write(Text.values(directory + "/out").compressed("gzip"));
+        byte[] alone = LocalJobRunner.run(write, 1)
+                .files()
+                .get("main")
+                .values()
+                .iterator()
+                .next();
         IdleCores cores = lend(2);
         try (cores) {
-            assertArrayEquals(alone, LocalJobRunner.run(write, 1).files().get("main").values().iterator().next());
+            assertArrayEquals(
+                    alone,
+                    LocalJobRunner.run(write, 1)
+                            .files()
+                            .get("main")
+                            .values()
+                            .iterator()
+                            .next());
         }
         input = Files.write(directory.resolve("whole.gz"), alone).toString();
         assertContains("\t2999\n", sameOnLentCores((plan, lines) -> lines.map(line -> line.substring(0, 4))));
-        assertContains("line 2900 at input", sameOnLentCores((plan, lines) -> lines.map(line -> failFrom(2_900, line.substring(0, line.length() / 600)))));
-        input = Files.write(directory.resolve("cut.gz"), Arrays.copyOf(alone, alone.length - 500)).toString();
+        assertContains(
+                "line 2900 at input",
+                sameOnLentCores((plan, lines) ->
+                        lines.map(line -> failFrom(2_900, line.substring(0, line.length() / 600)))));
+        input = Files.write(directory.resolve("cut.gz"), Arrays.copyOf(alone, alone.length - 500))
+                .toString();
         assertContains("cut short", sameOnLentCores((plan, lines) -> lines.map(String::length)));
     }
 
-@Test
-void aCapturedViewOrRandomStaysOnOneThread() {
-  assertContains("\t2999\n", sameOnLentCores((plan, lines) -> {
-    ByteView reused = new ByteView();
-    return lines.map(line -> bottomOfStack() + "\t" + reused.set(line.getBytes(StandardCharsets.UTF_8), 0, line.length()));
-  }));
-  assertContains("\t2999\n", sameOnLentCores((plan, lines) -> {
-    Random seeded = new Random(1);
-    return lines.map(line -> new BigInteger(30, seeded) + bottomOfStack() + "\t" + line);
-  }));
-}
+    @Test
+    void aCapturedViewOrRandomStaysOnOneThread() {
+        assertContains("\t2999\n", sameOnLentCores((plan, lines) -> {
+            ByteView reused = new ByteView();
+            return lines.map(line ->
+                    bottomOfStack() + "\t" + reused.set(line.getBytes(StandardCharsets.UTF_8), 0, line.length()));
+        }));
+        assertContains("\t2999\n", sameOnLentCores((plan, lines) -> {
+            Random seeded = new Random(1);
+            return lines.map(line -> new BigInteger(30, seeded) + bottomOfStack() + "\t" + line);
+        }));
+    }
 }

@@ -1,12 +1,11 @@
 package io.rondo.formats.row;
 
-import java.util.Locale;
-
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -30,16 +29,19 @@ public record TargetForm(boolean asInSql, boolean infinite) {
 
     private static final Pattern NOT_FINITE = Pattern.compile("(?i)-?nan|[+-]?inf(inity)?");
 
-/** Decimals with this scale lie beyond PostgreSQL's range, so -1, 0 and 1 can stand for its three words. */
-private static final int SCALE_OF_WORDS = -1_000_000;
+    /** Decimals with this scale lie beyond PostgreSQL's range, so -1, 0 and 1 can stand for its three words. */
+    private static final int SCALE_OF_WORDS = -1_000_000;
 
-/** The word for which a parsed decimal stands, or else the value itself. */
-public static Object withWords(Object value) {
-  return value instanceof BigDecimal number && number.scale() == SCALE_OF_WORDS && number.unscaledValue().abs().bitLength() <= 1
-     ? List.of("-Infinity", "NaN", "Infinity").get(number.signum() + 1) : value;
-}
+    /** The word for which a parsed decimal stands, or else the value itself. */
+    public static Object withWords(Object value) {
+        return value instanceof BigDecimal number
+                        && number.scale() == SCALE_OF_WORDS
+                        && number.unscaledValue().abs().bitLength() <= 1
+                ? List.of("-Infinity", "NaN", "Infinity").get(number.signum() + 1)
+                : value;
+    }
 
-static Optional<TargetForm> of(String pattern) {
+    static Optional<TargetForm> of(String pattern) {
         return pattern.startsWith(START)
                 ? Optional.of(new TargetForm(pattern.contains(" sql"), pattern.contains(" infinite")))
                 : Optional.empty();
@@ -57,9 +59,12 @@ static Optional<TargetForm> of(String pattern) {
                     && INFINITIES.containsKey(type)
                     && INFINITY.matcher(text).matches()) {
                 return INFINITIES.get(type).get(text.startsWith("-") ? 0 : 1);
-            } else if (infinite && type == BigDecimal.class && NOT_FINITE.matcher(text).matches()) {
- boolean isNaN = text.toLowerCase(Locale.ROOT).endsWith("nan");
- return BigDecimal.valueOf(isNaN ? 0 : text.startsWith("-") ? -1 : 1, SCALE_OF_WORDS); }
+            } else if (infinite
+                    && type == BigDecimal.class
+                    && NOT_FINITE.matcher(text).matches()) {
+                boolean isNaN = text.toLowerCase(Locale.ROOT).endsWith("nan");
+                return BigDecimal.valueOf(isNaN ? 0 : text.startsWith("-") ? -1 : 1, SCALE_OF_WORDS);
+            }
             Object value = plain.parse(text, style);
             UnfitText.require(!changes(text, style, value));
             return value;

@@ -1,7 +1,5 @@
 package io.rondo.jobmaster.client.profile;
 
-import io.rondo.engine.recorded.IdleStep;
-
 import static io.rondo.base.text.Quantities.count;
 import static io.rondo.base.text.Quantities.duration;
 import static io.rondo.base.text.Quantities.percent;
@@ -44,7 +42,7 @@ public record Diagnosis(String summary, List<Finding> findings) {
     /** Explains a finished job, or a running one so far. */
     public static Diagnosis of(JobProfile job) {
         List<Finding> all = new ArrayList<>(List.of(waiting(job)));
-        commit(job).ifPresent(all::add); for (IdleStep step : IdleStep.in(job.status().counters())) { all.add(new Finding(Cause.IDLE_CORES, step.millis(), step.evidence(), step.advice(), "")); }
+        commit(job).ifPresent(all::add);
         job.unfetched().map(Diagnosis::unreachable).ifPresent(all::add);
         for (int i = 0; i < job.stages().size(); i++) {
             all.addAll(new StageDiagnosis(

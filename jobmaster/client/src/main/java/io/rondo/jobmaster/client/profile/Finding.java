@@ -22,7 +22,7 @@ public record Finding(Cause cause, long millis, String evidence, String advice, 
         WASTED_ATTEMPTS("Failed or lost attempts"),
         SLOW_COMMIT("A slow commit"),
         UNREACHABLE_WORKER("A worker that tasks could not reach"),
-IDLE_CORES("Idle cores");
+        IDLE_CORES("Idle cores");
 
         private final String title;
 

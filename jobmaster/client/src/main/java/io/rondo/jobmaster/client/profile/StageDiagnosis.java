@@ -7,6 +7,7 @@ import static io.rondo.base.text.Quantities.duration;
 import static io.rondo.base.text.Quantities.percent;
 
 import io.rondo.base.text.ShellWords;
+import io.rondo.engine.recorded.IdleStep;
 import io.rondo.jobmaster.client.profile.Finding.Cause;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
 import io.rondo.jobmaster.client.protocol.StageKind;
@@ -52,6 +53,7 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
         return Stream.of(
                         slowWorker(),
                         onlyPartition().or(this::outlier),
+                        idleCores(),
                         smallFiles().or(this::tinyTasks),
                         spilling(),
                         waste())
@@ -72,6 +74,13 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
 
     private boolean readsPartitions() {
         return StageKind.of(stage.number()) == StageKind.REDUCE;
+    }
+
+    private Optional<Finding> idleCores() {
+        return IdleStep.in(stage.counters()).stream()
+                .findFirst()
+                .flatMap(
+                        step -> found(Cause.IDLE_CORES, step.millis() / parallelism(), step.evidence(), step.advice()));
     }
 
     private Optional<WorkerPace> slowPace() {

@@ -290,12 +290,22 @@ public final class WorkerProtocol {
         AttemptId attempt();
 
         /** Whether the attempt may use idle cores. It may not if its job or its queue has a limit on running tasks. */
-default boolean mayBorrow() { return false; }
+        default boolean mayBorrow() {
+            return false;
+        }
 
-/** Runs the mapper on the split with this index in the job file. */
-        record RunMap(AttemptId attempt, boolean mayBorrow) implements Assignment { public RunMap(AttemptId attempt) { this(attempt, false); } }
+        /** Runs the mapper on the split with this index in the job file. */
+        record RunMap(AttemptId attempt, boolean mayBorrow) implements Assignment {
+            public RunMap(AttemptId attempt) {
+                this(attempt, false);
+            }
+        }
 
-        record RunReduce(AttemptId attempt, boolean mayBorrow) implements Assignment { public RunReduce(AttemptId attempt) { this(attempt, false); } }
+        record RunReduce(AttemptId attempt, boolean mayBorrow) implements Assignment {
+            public RunReduce(AttemptId attempt) {
+                this(attempt, false);
+            }
+        }
 
         /**
          * A step of a sink or of an output on a foreign store.

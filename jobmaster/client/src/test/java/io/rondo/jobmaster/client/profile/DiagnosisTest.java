@@ -5,6 +5,7 @@ import static io.rondo.jobmaster.client.profile.PlayedJob.REDUCE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.engine.recorded.IdleStep;
 import io.rondo.jobmaster.client.profile.Finding.Cause;
 import io.rondo.jobmaster.client.profile.PlayedJob.Cost;
 import io.rondo.jobmaster.client.protocol.AttemptRun;
@@ -65,6 +66,15 @@ class DiagnosisTest {
                     .run(REDUCE, workers, noisy)
                     .pause(200));
         }
+    }
+
+    @Test
+    void aStepThatLeavesCoresIdleIsNamed() {
+        String counter = new IdleStep("map at Job.java:7, since Parse has a setup", true, 0).counter();
+        assertOnly(
+                Cause.IDLE_CORES,
+                "idle for 20 s while one thread ran map at Job.java:7, since Parse has a setup.",
+                maps(1, new Cost(21_000, SPLIT, Map.of(counter, 20_000L))));
     }
 
     @Test

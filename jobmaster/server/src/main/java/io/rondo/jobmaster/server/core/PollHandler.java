@@ -1,7 +1,5 @@
 package io.rondo.jobmaster.server.core;
 
-import io.rondo.jobmaster.client.protocol.TaskRequests;
-
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.leader.CommandResult;
 import io.rondo.base.wire.FeatureLevels;
@@ -12,6 +10,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.HeldOutputs;
 import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskRequests;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.jobmaster.server.core.JobRecord.Assigned;
@@ -153,9 +152,15 @@ final class PollHandler {
                 .toArray(JobEffect[]::new);
     }
 
-    private boolean mayBorrow(AttemptId id) { Job job = state.job(id.job()); QueuedJob queued = shares.find(job); return job.submission().requests().running(id.kind()) == TaskRequests.NO_LIMIT && queued != null && !queued.queue().isLimited(); }
+    private boolean mayBorrow(AttemptId id) {
+        Job job = state.job(id.job());
+        QueuedJob queued = shares.find(job);
+        return job.submission().requests().running(id.kind()) == TaskRequests.NO_LIMIT
+                && queued != null
+                && !queued.queue().isLimited();
+    }
 
-private WorkerProtocol.Assignment assignment(AttemptId id) {
+    private WorkerProtocol.Assignment assignment(AttemptId id) {
         return switch (id.kind()) {
             case MAP -> new WorkerProtocol.Assignment.RunMap(id, mayBorrow(id));
             case REDUCE, PLAN -> new WorkerProtocol.Assignment.RunReduce(id, mayBorrow(id));

@@ -2,7 +2,9 @@ package io.rondo.jobmaster.server.core;
 
 import static io.rondo.jobmaster.server.core.QueueCommands.set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.config.JavaOptions;
 import io.rondo.base.error.RondoException;
@@ -39,6 +41,21 @@ class TaskRequestsTest {
         driver.report("v", driver.end(atV));
         assertEquals(atV.job(), only(driver.poll("u", ofOther)).job());
         assertEquals(List.of(), driver.join("v"));
+    }
+
+    @Test
+    void aTaskUnderALimitBorrowsNoCores() {
+        submit(1, 0, "rondo.running-reducers", "1");
+        assertTrue(nextTaskMayBorrow("u"));
+        submit(1, 0, "rondo.running-maps", "1");
+        assertFalse(nextTaskMayBorrow("v"));
+        driver.send(set("user.* limit=9"));
+        submit(1, 0, "rondo.running-reducers", "1");
+        assertFalse(nextTaskMayBorrow("w"));
+    }
+
+    private boolean nextTaskMayBorrow(String worker) {
+        return driver.work(worker, 2, true, List.of(), List.of()).start().get(0).mayBorrow();
     }
 
     @Test

@@ -1,8 +1,5 @@
 package io.rondo.formats.parquet.write;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-
 import com.github.luben.zstd.Zstd;
 import io.rondo.formats.file.SnappyBlocks;
 import io.rondo.plan.bytes.ByteOutput;
@@ -10,6 +7,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.GZIPOutputStream;
 
 /** Compresses the pages of one file. Once it {@linkplain #allowsThreads allows threads}, several may call it at once. */
@@ -33,10 +32,10 @@ final class PageCompressor {
 
     private final Map<Thread, Buffers> buffers = new ConcurrentHashMap<>();
 
-/** Counted only up to {@link #FIRST_LITERALS}. */
-private long plainBytes;
+    /** Counted only up to {@link #FIRST_LITERALS}. */
+    private long plainBytes;
 
-private record Buffers(PageBuffer page, PageBuffer compressed) {}
+    private record Buffers(PageBuffer page, PageBuffer compressed) {}
 
     PageCompressor(String compression) {
         codec = switch (compression) {
@@ -49,12 +48,18 @@ private record Buffers(PageBuffer page, PageBuffer compressed) {}
     }
 
     /** Whether a page's bytes no longer depend on the pages before it. */
-boolean allowsThreads() { return codec != SNAPPY || plainBytes > FIRST_LITERALS; }
+    boolean allowsThreads() {
+        return codec != SNAPPY || plainBytes > FIRST_LITERALS;
+    }
 
-private Buffers ofThread() { return buffers.computeIfAbsent(Thread.currentThread(), thread -> new Buffers(new PageBuffer(), new PageBuffer())); }
+    private Buffers ofThread() {
+        return buffers.computeIfAbsent(
+                Thread.currentThread(), thread -> new Buffers(new PageBuffer(), new PageBuffer()));
+    }
 
-/** An empty buffer for the next page. */
-    ByteOutput emptyPage() { PageBuffer page = ofThread().page();
+    /** An empty buffer for the next page. */
+    ByteOutput emptyPage() {
+        PageBuffer page = ofThread().page();
         page.clear();
         return page;
     }
@@ -69,7 +74,10 @@ private Buffers ofThread() { return buffers.computeIfAbsent(Thread.currentThread
     }
 
     private byte[] snappy(byte[] bytes, int length) throws IOException {
-        PageBuffer compressed = ofThread().compressed(); if (!allowsThreads()) { plainBytes += length; }
+        PageBuffer compressed = ofThread().compressed();
+        if (!allowsThreads()) {
+            plainBytes += length;
+        }
         if (length <= MAX_LITERAL) {
             compressed.writeLength(length);
             compressed.writeByte(SHORT_LITERAL);

@@ -1,14 +1,13 @@
 package io.rondo.formats.parquet.write;
 
-import java.util.ArrayList;
-import io.rondo.plan.cores.IdleCores;
-
 import io.rondo.engine.data.batch.Column;
 import io.rondo.formats.file.RefusedRow;
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.row.RowType;
+import io.rondo.plan.cores.IdleCores;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -26,14 +25,16 @@ public final class RowGroupWriter implements RowEncoding.Rows {
     /** A value counts as long if fewer than these fit into the heap. */
     private static final int LONG_VALUES_IN_HEAP = 16;
 
-/** Lent cores encode the pages of several columns at once, unless a value has more bytes than this. */
-private static final int MAX_SHARED_VALUE = 1 << 20;
+    /** Lent cores encode the pages of several columns at once, unless a value has more bytes than this. */
+    private static final int MAX_SHARED_VALUE = 1 << 20;
 
     private final List<FileField> schemaFields;
     private final long groupBytes;
     private final ChunkWriter[] columns;
     private final Shredder[] fields;
-    private final FileLayout file; private final PageCompressor compressor; private final List<ChunkWriter> ending = new ArrayList<>();
+    private final FileLayout file;
+    private final PageCompressor compressor;
+    private final List<ChunkWriter> ending = new ArrayList<>();
     private int groupRows;
 
     /** @param groupBytes the memory at which a row group is complete */
@@ -160,9 +161,20 @@ private static final int MAX_SHARED_VALUE = 1 << 20;
     /** Ends all open pages, or those that are full. Returns the memory that the group then takes. */
     private long endPages(boolean all) throws IOException {
         for (ChunkWriter column : columns) {
- if (all || column.pageIsFull()) { if (compressor.allowsThreads() && column.longest <= MAX_SHARED_VALUE) { ending.add(column); } else { column.endPage(groupRows); } } }
- if (!ending.isEmpty()) { IdleCores.current().forEach(ending.size(), i -> ending.get(i).endPage(groupRows)); ending.clear(); }
- long memory = 0; for (ChunkWriter column : columns) {
+            if (all || column.pageIsFull()) {
+                if (compressor.allowsThreads() && column.longest <= MAX_SHARED_VALUE) {
+                    ending.add(column);
+                } else {
+                    column.endPage(groupRows);
+                }
+            }
+        }
+        if (!ending.isEmpty()) {
+            IdleCores.current().forEach(ending.size(), i -> ending.get(i).endPage(groupRows));
+            ending.clear();
+        }
+        long memory = 0;
+        for (ChunkWriter column : columns) {
             memory += column.memory();
         }
         return memory;
