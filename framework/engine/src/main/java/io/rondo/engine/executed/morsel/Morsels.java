@@ -30,8 +30,10 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Morsels {
     private static final int MAX_ROWS = 4096;
 
-    /** Threads go on with later morsels while one takes longer. */
-    private static final int MORSELS_PER_THREAD = 16;
+    // Threads go on with later morsels while one takes longer. But records that wait long leave the cache, and survive collections.
+    private static final int MIN_PER_THREAD = 4;
+    private static final int MAX_PER_THREAD = 16;
+    private static final long CACHED_BYTES = 1 << 20;
 
     private static final long BYTES_PER_THREAD = 32 << 20;
     private static final int PARTS_OF_HEAP = 32;
@@ -159,7 +161,8 @@ public final class Morsels {
                 || morsel.records >= sizer.records()
                 || morsel.bytes >= MAX_MORSEL_BYTES) {
             submit();
-            passOn(begin() ? MORSELS_PER_THREAD * (cores.count() + 1) : 0);
+            long perThread = Math.max(MIN_PER_THREAD, Math.min(MAX_PER_THREAD, CACHED_BYTES / morsel.bytes));
+            passOn(begin() ? (int) perThread * (cores.count() + 1) : 0);
         }
     }
 

@@ -66,12 +66,16 @@ class MorselsTest {
                 .toString();
     }
 
-    private static IdleCores lend(int count) {
-        Random random = new Random(count);
-        AtomicLong now = new AtomicLong();
-        return IdleCores.open(
-                () -> count, () -> now.addAndGet(random.nextInt(20) == 0 ? 100_000_000 : random.nextInt(300_000)));
-    }
+    /** Time flies for the task's thread, so that it lends after a few records. */
+private static IdleCores lend(int count) {
+ Random random = new Random(count);
+ Thread owner = Thread.currentThread();
+ Map<Thread, Long> now = new ConcurrentHashMap<>();
+ return IdleCores.open(() -> count, () -> {
+   boolean jumps = random.nextInt(Thread.currentThread() == owner ? 2 : 30) == 0;
+   return now.merge(Thread.currentThread(), jumps ? 200_000_000L : random.nextInt(300_000), Long::sum);
+ });
+}
 
     private interface Steps {
         Dataset<?, ?> after(Plan plan, Dataset<Long, String> lines);
