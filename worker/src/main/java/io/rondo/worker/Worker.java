@@ -134,6 +134,7 @@ public final class Worker implements AutoCloseable {
                 settings.taskUsers().isPresent(),
                 supervisor);
         this.migrator = new OutputMigrator(bulk, mapOutputs, settings.scratch());
+        closer.add(mapOutputs);
         BulkServer server = closer.add(bulk.serve(settings.bulkBind(), mapOutputs));
         this.bulkAddress = server.address().toString();
         Optional<TaskRunner> inChildren = settings.processes()

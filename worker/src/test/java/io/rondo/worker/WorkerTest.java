@@ -56,6 +56,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -285,6 +287,14 @@ class WorkerTest {
 
     @Test
     void aMapOutputThatIsDamagedOnDiskIsReportedSoThatTheMapRunsAgain() throws Exception {
+        String words = IntStream.range(0, 20_000).mapToObj(i -> "word" + i).collect(Collectors.joining("\n"));
+        Path large = Files.writeString(directory.resolve("large"), words); // so that its segment is read in place
+        LocalStorage local = new LocalStorage();
+        splits.set(
+                0,
+                new InputSplit(
+                        0, local.blocks(local.stat(large.toUri().toString()).orElseThrow())));
+        writeJobFile(1);
         step(OutputAction.RESERVE);
         master.start(map(0, 0));
         master.awaitReport(Report.MapDone.class);

@@ -233,7 +233,8 @@ final class AccessTable implements AutoCloseable {
                 new ShuffleRequest.ReadSegment(map, 0, false),
                 new ShuffleRequest.ReadOutput(map),
                 new ShuffleRequest.Describe(map),
-                new ShuffleRequest.LocateSegments(List.of(map), 0));
+                new ShuffleRequest.LocateSegments(List.of(map), 0),
+                ShuffleRequest.ReadPartition.of(List.of(map), 0, false, false));
         assertEquals(ShuffleRequest.class.getPermittedSubclasses().length, fetches.size());
         for (ShuffleRequest fetch : fetches) {
             row("shuffle: " + fetch.getClass().getSimpleName(), actor -> {

@@ -10,8 +10,6 @@ import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.base.wire.Wire;
 import io.rondo.command.InheritedDescriptor;
-import io.rondo.jobmaster.client.protocol.AttemptId;
-import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.worker.child.FromChild;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -48,8 +46,7 @@ public final class PipeBlockingJob implements Program {
 
     @SuppressWarnings("removal")
     private static void block() {
-        byte[] question = Wire.of(FromChild.class)
-                .encode(new FromChild.Find(1, new AttemptId("j1-1", StageKind.MAP.stage(), 0, 0)));
+        byte[] question = Wire.of(FromChild.class).encode(new FromChild.AskGrant(1, "no-such-bucket"));
         ByteBuffer questions = ByteBuffer.allocate(1_000 * (Integer.BYTES + question.length));
         while (questions.hasRemaining()) {
             questions.putInt(question.length).put(question);

@@ -9,6 +9,7 @@ import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.worker.shuffle.Fetcher;
+import io.rondo.worker.shuffle.JobLocations;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import io.rondo.worker.shuffle.ShuffleReader;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import java.nio.file.Path;
 /**
  * The objects that all attempts in this process share.
  *
- * @param mapOutputs receives the outputs of finished maps, and gives reduces those of this worker
+ * @param mapOutputs receives the outputs of finished maps
  * @param scratch the parent of the jobs' directories
  * @param memory for all attempts together
  * @param memoryAdvice what to raise when memory runs out, as a clause: "give more with …"
@@ -34,8 +35,8 @@ public record AttemptEnvironment(
         String memoryAdvice)
         implements AttemptServices {
     @Override
-    public ShuffleReader openShuffles(Path directory, WorkerMemory.Share share) {
-        return new Fetcher(master, network, mapOutputs, worker, directory, share, memory.equalShare() / 4);
+    public ShuffleReader openShuffles(Path directory, WorkerMemory.Share share, JobLocations locations) {
+        return new Fetcher(master, locations, network, mapOutputs, worker, directory, share, memory.equalShare() / 4);
     }
 
     @Override

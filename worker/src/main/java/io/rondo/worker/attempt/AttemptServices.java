@@ -5,6 +5,7 @@ import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
+import io.rondo.worker.shuffle.JobLocations;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import io.rondo.worker.shuffle.ShuffleReader;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public interface AttemptServices {
     String memoryAdvice();
 
     /** Opens the reader of one attempt, which keeps segments in this memory and directory. */
-    ShuffleReader openShuffles(Path directory, WorkerMemory.Share share);
+    ShuffleReader openShuffles(Path directory, WorkerMemory.Share share, JobLocations locations);
 
     /** Keeps a manifest for the commit. Returns its chunk, or null if it is not kept in the store. */
     ChunkRef keep(TaskManifest manifest) throws IOException;

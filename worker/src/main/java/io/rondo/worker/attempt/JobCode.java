@@ -20,6 +20,7 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
+import io.rondo.worker.shuffle.JobLocations;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationTargetException;
@@ -56,6 +57,7 @@ public final class JobCode implements AutoCloseable {
     private final Map<String, Path> sideFiles;
     private final SharedObjects shared = new SharedObjects();
     private final Map<Integer, byte[]> choices = new ConcurrentHashMap<>();
+    private final JobLocations locations = new JobLocations();
 
     private JobCode(
             JobSubmission submission,
@@ -192,6 +194,10 @@ public final class JobCode implements AutoCloseable {
 
     SharedObjects shared() {
         return shared;
+    }
+
+    JobLocations locations() {
+        return locations;
     }
 
     /** The choice of a planning stage. It never changes, so only the first attempts ask the master. */

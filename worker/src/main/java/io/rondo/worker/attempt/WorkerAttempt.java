@@ -68,7 +68,7 @@ final class WorkerAttempt implements AttemptHost {
         this.stage = numbers.stage(id.stage());
         this.scratch = services.scratch().resolve(id.job());
         this.memory = services.memory().open();
-        this.shuffles = services.openShuffles(scratch, memory);
+        this.shuffles = services.openShuffles(scratch, memory, code.locations());
         this.outputs = new AttemptOutputs(
                 attempt,
                 graph,
@@ -285,7 +285,7 @@ final class WorkerAttempt implements AttemptHost {
             long bytes = 0;
             for (MapOutput.Segment segment : output.segments().subList(first, first + shuffle.partitions())) {
                 records += segment.records();
-                bytes += segment.length();
+                bytes += segment.sentBytes();
             }
             counters.put(ShuffleCounters.records(i), records);
             counters.put(ShuffleCounters.bytes(i), bytes);

@@ -3,7 +3,6 @@ package io.rondo.worker.child;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.TaskStack;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import io.rondo.worker.child.ToChild.MapOutputFile;
 import java.util.Optional;
 
 /** The messages from a job's process to its worker. */
@@ -12,7 +11,6 @@ public sealed interface FromChild
                 FromChild.Ended,
                 FromChild.Retain,
                 FromChild.Release,
-                FromChild.Find,
                 FromChild.Printed,
                 FromChild.Vacated,
                 FromChild.AskGrant,
@@ -26,14 +24,11 @@ public sealed interface FromChild
      */
     record Ended(Report report) implements FromChild {}
 
-    /** Hands the files of a map output over to the worker. Sent before the map's end. */
-    record Retain(AttemptId map, MapOutputFile output) implements FromChild {}
+    /** Hands the file of a map output over to the worker. Sent before the map's end. */
+    record Retain(AttemptId map, String file, byte[] index) implements FromChild {}
 
     /** Revokes {@link Retain}. */
     record Release(AttemptId map) implements FromChild {}
-
-    /** Asks whether this worker holds a map's output. */
-    record Find(long request, AttemptId map) implements FromChild {}
 
     /** What an attempt has just printed. It is sent at once, since the process may crash. */
     record Printed(AttemptId attempt, byte[] bytes) implements FromChild {}

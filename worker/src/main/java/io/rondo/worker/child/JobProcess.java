@@ -50,7 +50,7 @@ final class JobProcess {
 
     private final MessagePipe<ToChild, FromChild> pipe;
     private final ToChild.Begin begin;
-    private final ParentMapOutputs outputs;
+
     private final ParentGrants grants = new ParentGrants(this::send);
     private final Secrets secrets;
     private final FileStore store;
@@ -80,7 +80,7 @@ final class JobProcess {
     JobProcess(MessagePipe<ToChild, FromChild> pipe, ToChild.Begin begin) {
         this.pipe = pipe;
         this.begin = begin;
-        this.outputs = new ParentMapOutputs(pipe);
+
         Path scratch = Path.of(begin.scratch());
         this.directory = scratch.resolve(begin.job());
         List<Address> cluster = begin.cluster().stream().map(Address::parse).toList();
@@ -106,7 +106,7 @@ final class JobProcess {
                 begin.asksForGrants() ? new Storages(store).limitedTo(grants) : new Storages(store),
                 new JobMasterClient(cluster, rpc),
                 bulk,
-                outputs,
+                new ParentMapOutputs(pipe),
                 scratch,
                 new WorkerMemory(begin.memoryBytes(), begin.slots()),
                 "give each task more with rondo.task-memory"));
@@ -188,8 +188,7 @@ final class JobProcess {
             if (known != null) {
                 send(new FromChild.Stack(known.attempt.stack().join()));
             }
-        } else if (message instanceof ToChild.Found found) {
-            outputs.found(found);
+
         } else if (message instanceof ToChild.Granted granted) {
             grants.answered(granted);
         } else if (message instanceof ToChild.Renew renew) {

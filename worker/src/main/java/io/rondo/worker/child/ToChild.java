@@ -3,11 +3,9 @@ package io.rondo.worker.child;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.security.Bundle;
 import io.rondo.engine.data.storage.BucketGrant;
-import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +13,6 @@ import java.util.Optional;
 public sealed interface ToChild
         permits ToChild.Begin,
                 ToChild.End,
-                ToChild.Found,
                 ToChild.Run,
                 ToChild.Cancel,
                 ToChild.Renew,
@@ -64,22 +61,8 @@ public sealed interface ToChild
     /** Replaces the certificate that came with {@link Begin}. */
     record Renew(Bundle.Text certificate) implements ToChild {}
 
-    /** The answer to {@link FromChild.Find}. */
-    record Found(long request, Optional<MapOutputFile> output) implements ToChild {}
-
     /** The answer to {@link FromChild.AskGrant}: one of the two. */
     record Granted(long request, Optional<BucketGrant> grant, Optional<Refusal> refusal) implements ToChild {}
 
     record Refusal(ErrorKind kind, String code, String message) {}
-
-    /** A map output in a file of this worker. */
-    record MapOutputFile(String file, List<MapOutput.Segment> segments) {
-        public static MapOutputFile of(MapOutput output) {
-            return new MapOutputFile(output.file().toString(), output.segments());
-        }
-
-        public MapOutput output() {
-            return new MapOutput(Path.of(file), segments);
-        }
-    }
 }

@@ -9,6 +9,7 @@ import io.rondo.base.wire.Wire;
 import io.rondo.command.InheritedDescriptor;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.data.storage.BucketGrant;
+import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -404,7 +405,7 @@ final class ChildProcess {
             }
         } else if (message instanceof FromChild.Retain hold) {
             if (pending.containsKey(hold.map())) {
-                outputs.add(hold.map(), hold.output().output());
+                outputs.add(hold.map(), MapOutput.decode(Path.of(hold.file()), hold.index()));
             }
         } else if (message instanceof FromChild.Vacated answer) {
             vacated.complete(answer.trace());
@@ -415,9 +416,7 @@ final class ChildProcess {
             }
         } else if (message instanceof FromChild.Release drop) {
             outputs.drop(drop.map());
-        } else if (message instanceof FromChild.Find find) {
-            pipe.write(
-                    new ToChild.Found(find.request(), outputs.find(find.map()).map(ToChild.MapOutputFile::of)));
+
         } else if (message instanceof FromChild.AskGrant ask) {
             answerLater(ask, grants.orElseThrow(() -> new IOException("it has sent a forged request")));
         }

@@ -12,8 +12,10 @@ public interface MapOutputRegistry {
     /** Removes an output that was added. */
     void drop(AttemptId map);
 
-    /** Empty if this worker does not hold it. */
-    Optional<MapOutput> find(AttemptId map);
+    /** The service that holds the outputs, if it runs in this process. */
+    default Optional<MapOutputService> service() {
+        return Optional.empty();
+    }
 
     /** Empty if other processes may read the outputs, so that each must be one file. */
     default Optional<KeptOutputs> kept() {

@@ -1,9 +1,9 @@
 package io.rondo.worker.shuffle;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Caller;
 import io.rondo.base.rpc.PeerRole;
+import io.rondo.base.time.Clock;
 import io.rondo.base.transfer.BulkHandler;
 import io.rondo.base.transfer.BulkSink;
 import io.rondo.base.transfer.BulkSource;
@@ -11,12 +11,11 @@ import io.rondo.engine.executed.segment.FileSegmentStream;
 import io.rondo.engine.executed.segment.MapOutput;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileSystemException;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,11 +24,41 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Holds the finished map outputs of this worker and serves them to reduces on other workers. */
-public final class MapOutputService implements BulkHandler, MapOutputRegistry {
+/** Holds the finished map outputs of this worker and serves them to reducers. Thread-safe. */
+public final class MapOutputService implements BulkHandler, MapOutputRegistry, AutoCloseable {
+    /** Further reducers of a job must come back later. Their connections are then idle, so the server cuts no stream for them. */
+    static final int MAX_STREAMS_OF_JOB = 192;
+
+    /** An answer ends with the first segment after this time, so that reducers take turns and a slow disk is no silence. */
+    static final Duration TURN = Duration.ofSeconds(10);
+
+    private final Clock clock;
+    private final MapOutputFiles files = new MapOutputFiles();
+
+    /** The number of open answers, by job. */
+    private final Map<String, Integer> streams = new ConcurrentHashMap<>();
+
     private final Map<String, Map<AttemptId, MapOutput>> byJob = new ConcurrentHashMap<>();
 
     private volatile Optional<KeptOutputs> kept = Optional.empty();
+
+    public MapOutputService() {
+        this(Clock.SYSTEM);
+    }
+
+    MapOutputService(Clock clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public Optional<MapOutputService> service() {
+        return Optional.of(this);
+    }
+
+    /** How often a file was opened to answer a {@link ShuffleRequest.ReadPartition}. */
+    public long filesOpened() {
+        return files.opened();
+    }
 
     /** Says, before the first job, that no other worker will ever ask for an output. */
     public void keepInProcess() {
@@ -48,11 +77,11 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry {
 
     @Override
     public void drop(AttemptId map) {
-        ofJob(map).remove(map);
+        Optional.ofNullable(ofJob(map).remove(map)).ifPresent(output -> files.close(List.of(output.file())));
         kept.ifPresent(outputs -> outputs.drop(map));
     }
 
-    @Override
+    /** Empty if this worker does not hold it. */
     public Optional<MapOutput> find(AttemptId map) {
         return Optional.ofNullable(ofJob(map).get(map));
     }
@@ -74,7 +103,10 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry {
 
     /** Removes the job's outputs. The files are deleted with the job's directory. */
     public void forget(String job) {
-        byJob.remove(job);
+        Map<AttemptId, MapOutput> removed = byJob.remove(job);
+        if (removed != null) {
+            files.close(removed.values().stream().map(MapOutput::file).toList());
+        }
         kept.ifPresent(outputs -> outputs.forget(job));
     }
 
@@ -84,6 +116,13 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry {
             throw caller.forbidden("the shuffle");
         }
         ShuffleRequest asked = ShuffleRequest.WIRE.decode(request);
+        if (asked instanceof ShuffleRequest.ReadPartition partition) {
+            if (!mayRead(caller, partition.job())) {
+                throw RondoException.retryable(
+                        "no-such-output", "This worker holds no output of " + partition.job() + ".");
+            }
+            return new BulkSource.Stream(open(partition));
+        }
         if (asked instanceof ShuffleRequest.LocateSegments where) {
             return new BulkSource.Memory(
                     ByteBuffer.wrap(ShuffleRequest.SEGMENT_LOCATIONS.encode(locations(where, caller))));
@@ -95,33 +134,65 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry {
         }
         if (asked instanceof ShuffleRequest.ReadOutput whole) {
             MapOutput output = held(whole.map(), segment(whole.map(), 0, caller));
-            FileChannel file = open(output.file());
+            FileChannel file = MapOutputFiles.open(output.file());
             return new BulkSource.FileRange(file, 0, file.size());
         }
         ShuffleRequest.ReadSegment read = (ShuffleRequest.ReadSegment) asked;
         MapOutput output = held(read.map(), segment(read.map(), read.partition(), caller));
         MapOutput.Segment segment = output.segments().get(read.partition());
-        FileChannel file = open(output.file());
+        FileChannel file = MapOutputFiles.open(output.file());
         return read.compressed()
                 ? new BulkSource.Stream(
                         new CompressingStream(new FileSegmentStream(file, segment.offset(), segment.length())))
                 : new BulkSource.FileRange(file, segment.offset(), segment.length());
     }
 
-    /**
-     * A job can replace its output at any moment by a link to a file of the worker, or by a named pipe. Opening a pipe
-     * only for reading would wait for a writer, so the file is opened for writing too.
-     */
-    private static FileChannel open(Path path) throws IOException {
-        Closer opened = new Closer();
-        try {
-            FileChannel file = opened.add(FileChannel.open(
-                    path, StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
-            return file.position(0); // fails for a pipe
-        } catch (IOException e) {
-            opened.close();
-            throw e instanceof FileSystemException ? e : new IOException(path + " is no regular file", e);
+    /** Opens the answer for a caller who may read the job's outputs. */
+    InputStream open(ShuffleRequest.ReadPartition request) {
+        List<AttemptId> maps = request.attempts();
+        boolean admitted = streams.merge(request.job(), 1, Integer::sum) <= MAX_STREAMS_OF_JOB;
+        InputStream answer = new PartitionStream(request, admitted ? maps : List.of(), new Turn(request.job()));
+        return request.compressed() ? new CompressingStream(answer) : answer;
+    }
+
+    /** What one answer needs of this service. */
+    private final class Turn implements PartitionStream.Outputs {
+        private final String job;
+        private final long begun = clock.nanos();
+
+        Turn(String job) {
+            this.job = job;
         }
+
+        @Override
+        public Optional<MapOutput> find(AttemptId map) {
+            return MapOutputService.this.find(map);
+        }
+
+        @Override
+        public void read(AttemptId map, Path file, long position, ByteBuffer target) throws IOException {
+            try {
+                files.read(file, position, target);
+            } finally {
+                if (find(map).isEmpty()) { // the read may have opened the file again after the output was removed
+                    files.close(List.of(file));
+                }
+            }
+        }
+
+        @Override
+        public boolean turnIsOver() {
+            return clock.nanos() - begun > TURN.toNanos();
+        }
+
+        @Override
+        public void release() {
+            streams.computeIfPresent(job, (id, open) -> open == 1 ? null : open - 1);
+        }
+    }
+
+    private static boolean mayRead(Caller caller, String job) {
+        return caller.job().isEmpty() || caller.job().equals(job);
     }
 
     private static MapOutput held(AttemptId map, Optional<MapOutput> output) {
@@ -144,8 +215,7 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry {
 
     /** The output, if this worker holds it, it has this partition, and the caller may read it. */
     private Optional<MapOutput> segment(AttemptId map, int partition, Caller caller) {
-        boolean foreign = !caller.job().isEmpty() && !caller.job().equals(map.job());
-        return foreign
+        return !mayRead(caller, map.job())
                 ? Optional.empty()
                 : find(map)
                         .filter(output ->
@@ -155,5 +225,10 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry {
     @Override
     public BulkSink write(byte[] request, Caller caller) {
         throw RondoException.user("bad-request", "Nothing can be written to a worker.");
+    }
+
+    @Override
+    public void close() {
+        jobs().forEach(this::forget);
     }
 }

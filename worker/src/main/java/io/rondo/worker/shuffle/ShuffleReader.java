@@ -20,8 +20,8 @@ public interface ShuffleReader extends Closeable {
     record Wanted(AttemptId reader, int stage, int tasks, int segment) {}
 
     /**
-     * Returns the segments in the order of their tasks, or none if the stage was skipped. Blocks until all are there.
-     * They can be read until this reader is closed.
+     * Returns the segments that are not empty, in the order of their tasks; none if the stage was skipped. Blocks until all
+     * are there. They can be read until this reader is closed.
      *
      * @param progress called on the calling thread with the number of segments so far
      */

@@ -11,6 +11,7 @@ import io.rondo.base.rpc.InProcessNetwork;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcServices;
 import io.rondo.base.security.Secrets;
+import io.rondo.base.transfer.BulkNetwork;
 import io.rondo.base.transfer.BulkServer;
 import io.rondo.base.transfer.InProcessBulkNetwork;
 import io.rondo.base.transfer.TcpBulkNetwork;
@@ -133,17 +134,24 @@ class FetcherTest {
     }
 
     private Fetcher fetcher(MapOutputRegistry local, long memory) {
-        return new Fetcher(master, bulk, local, "me", directory.resolve("fetched"), memory(memory), host -> false);
+        return fetcher(bulk, local, memory, false);
     }
 
-    private static FetchMemory memory(long bytes) {
-        return new FetchMemory(new WorkerMemory(bytes, 1).open(), bytes);
+    private Fetcher fetcher(BulkNetwork network, MapOutputRegistry local, long memory, boolean sameHost) {
+        return new Fetcher(
+                master,
+                new JobLocations(host -> sameHost),
+                network,
+                local,
+                "me",
+                directory.resolve("fetched"),
+                new WorkerMemory(memory, 1).open(),
+                memory);
     }
 
     /** A fetcher on the host of all other workers. */
     private Fetcher neighbour() {
-        return new Fetcher(
-                master, bulk, new MapOutputService(), "me", directory.resolve("fetched"), memory(0), host -> true);
+        return fetcher(bulk, new MapOutputService(), 0, true);
     }
 
     private void fetches(Fetcher fetcher, int maps) throws Exception {
@@ -178,7 +186,7 @@ class FetcherTest {
     void outputsOfSeveralWorkersAndOfThisOneAreFetched() throws Exception {
         List<MapLocation> maps = new ArrayList<>();
         for (int i = 0; i < 9; i++) {
-            maps.add(new Holder("worker-" + i % 3, i, 0).location());
+            maps.add(new Holder("worker-" + i, i, 0).location());
         }
         Holder mine = new Holder("me", 9, 0);
         maps.add(mine.location());
@@ -206,17 +214,11 @@ class FetcherTest {
             Holder holder = new Holder("a", 0, 0);
             try (BulkServer server = tcp.serve(new Address("127.0.0.1", 0), holder.outputs)) {
                 locate(new MapLocation(holder.map, "a", "host", server.address().toString()));
-                try (Fetcher fetcher = new Fetcher(
-                        master,
-                        tcp,
-                        new MapOutputService(),
-                        "me",
-                        directory.resolve("f"),
-                        memory(MUCH),
-                        host -> false)) {
+                try (Fetcher fetcher = fetcher(tcp, new MapOutputService(), MUCH, false)) {
                     fetches(fetcher, 1);
                 }
-                byte[] request = ShuffleRequest.WIRE.encode(new ShuffleRequest.ReadSegment(holder.map, 1, true));
+                byte[] request = ShuffleRequest.WIRE.encode(
+                        ShuffleRequest.ReadPartition.of(List.of(holder.map), 1, true, false));
                 try (InputStream in = tcp.client(server.address()).read(request)) {
                     assertTrue(in.readAllBytes().length
                             < holder.output.segments().get(1).length());

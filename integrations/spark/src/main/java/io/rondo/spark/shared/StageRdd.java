@@ -44,13 +44,10 @@ public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> implements Scal
     public static final class Exchange extends NarrowDependency<Tuple2<Integer, byte[]>> implements Scala212.Narrow {
         private static final long serialVersionUID = 1L;
 
-        private final Partition[] segments;
-
         public Exchange(StageRdd stage, int segments) {
             super(JavaPairRDD.fromJavaRDD(stage.toJavaRDD())
                     .partitionBy(new HashPartitioner(segments))
                     .rdd());
-            this.segments = rdd().partitions();
         }
 
         /** A task asks for its segments as it runs. Spark would use the answer only to place it. */
@@ -59,8 +56,9 @@ public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> implements Scal
             return ScalaViews.list(List.of());
         }
 
+        /** Spark needs only the index of a partition, and a list of all would be sent with each task. */
         private Iterator<Tuple2<Integer, byte[]>> read(int segment, TaskContext context) {
-            return ScalaViews.forJava(rdd().iterator(segments[segment], context));
+            return ScalaViews.forJava(rdd().iterator(new Task(segment), context));
         }
     }
 

@@ -66,7 +66,7 @@ public final class ExecutorRunner implements StageRunner {
                         ""));
             }
             work.results().add(TaskResult.WIRE.encode(result));
-            Optional<MapOutput> output = attempt.find(id);
+            Optional<MapOutput> output = attempt.mapOutput();
             return output.isPresent() ? parts.add(new OutputBlocks(task, output.get())) : Collections.emptyIterator();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

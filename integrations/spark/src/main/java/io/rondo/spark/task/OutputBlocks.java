@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import scala.Tuple2;
 
-/** Reads a map output as blocks, one at a time, each with the index of its segment. */
+/** Reads a map output as blocks, one at a time, each with the index of its segment. An empty segment has no block. */
 final class OutputBlocks implements Iterator<Tuple2<Integer, byte[]>>, Closeable {
     private static final int BLOCK_BYTES = 64 << 10;
 
@@ -28,6 +28,9 @@ final class OutputBlocks implements Iterator<Tuple2<Integer, byte[]>>, Closeable
 
     @Override
     public boolean hasNext() {
+        while (index < segments.size() && segments.get(index).isEmpty()) {
+            index++;
+        }
         return index < segments.size();
     }
 

@@ -17,6 +17,7 @@ import io.rondo.worker.attempt.AttemptServices;
 import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.JobCode;
 import io.rondo.worker.attempt.RunningAttempt;
+import io.rondo.worker.shuffle.JobLocations;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import io.rondo.worker.shuffle.ShuffleReader;
 import java.nio.file.Path;
@@ -109,7 +110,7 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
     }
 
     @Override
-    public ShuffleReader openShuffles(Path directory, WorkerMemory.Share share) {
+    public ShuffleReader openShuffles(Path directory, WorkerMemory.Share share, JobLocations locations) {
         return new BlockReader(inputs, work.choices(), directory, share);
     }
 
@@ -129,8 +130,7 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
         mapOutput = null;
     }
 
-    @Override
-    public Optional<MapOutput> find(AttemptId map) {
+    Optional<MapOutput> mapOutput() {
         return Optional.ofNullable(mapOutput);
     }
 }

@@ -313,9 +313,10 @@ public final class JobMaster implements AutoCloseable {
                                 request.job(),
                                 () -> ask(
                                         caller,
-                                        new JobCommand.LocateMaps(request.job(), request.located(), request.stage()),
+                                        new JobCommand.LocateMaps(
+                                                request.job(), request.located(), request.stage(), request.cursor()),
                                         WorkerProtocol.MapLocations.class),
-                                maps -> maps.version() > request.known() || maps.more() || maps.jobOver()))
+                                maps -> maps.isNewsSince(request.known())))
                 .on(
                         WorkerProtocol.LIST_MANIFESTS,
                         (request, caller) -> ask(

@@ -35,6 +35,9 @@ public final class TcpBulkNetwork implements BulkNetwork {
     static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(30);
 
     private static final int MAX_IDLE_CONNECTIONS = 8;
+
+    /** Connections to further peers are not kept. A reducer calls every worker, and each connection takes three descriptors. */
+    static final int MAX_IDLE_PEERS = 128;
     /**
      * How long an idle connection is kept. A server keeps it twice as long. Without this limit, connections to lost
      * peers would stay open for ever.
@@ -178,6 +181,10 @@ public final class TcpBulkNetwork implements BulkNetwork {
         long now = System.nanoTime();
         idle.keySet().forEach(any -> closeIdleSince(now - maxIdleNanos, any));
         connection.releaseBuffers();
+        if (idle.size() >= MAX_IDLE_PEERS && !idle.containsKey(peer)) {
+            connection.close();
+            return;
+        }
         idle.compute(peer, (key, known) -> {
             ConcurrentLinkedDeque<IdleConnection> connections = known == null ? new ConcurrentLinkedDeque<>() : known;
             connections.addFirst(new IdleConnection(connection, now));
@@ -187,6 +194,11 @@ public final class TcpBulkNetwork implements BulkNetwork {
             }
             return connections;
         });
+    }
+
+    /** For tests. */
+    int idlePeers() {
+        return idle.size();
     }
 
     /** Closes the idle connections of a peer that has closed one of them: it was probably restarted. */

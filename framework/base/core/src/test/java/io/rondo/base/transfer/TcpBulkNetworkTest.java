@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.checksum.Crc32c;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.rpc.Address;
+import io.rondo.base.rpc.Caller;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.wire.FeatureLevels;
@@ -333,6 +335,31 @@ class TcpBulkNetworkTest extends BulkContract {
             assertFalse(closed.isDone());
             readAll(forgetful, server.address());
             assertEquals(true, closed.get(20, TimeUnit.SECONDS));
+        }
+    }
+
+    @Test
+    void idleConnectionsDoNotGrowWithThePeers() throws Exception {
+        BulkHandler silent = new BulkHandler() {
+            @Override
+            public BulkSource read(byte[] request, Caller caller) {
+                return new BulkSource.Memory(ByteBuffer.allocate(0));
+            }
+
+            @Override
+            public BulkSink write(byte[] request, Caller caller) {
+                throw new UnsupportedOperationException();
+            }
+        };
+        try (Closer all = new Closer()) {
+            TcpBulkNetwork calling = all.add(new TcpBulkNetwork(PeerRole.WORKER, Secrets.none()));
+            for (int i = 0; i <= TcpBulkNetwork.MAX_IDLE_PEERS; i++) {
+                readAll(
+                        calling,
+                        all.add(calling.serve(new Address("127.0.0.1", 0), silent))
+                                .address());
+            }
+            assertEquals(TcpBulkNetwork.MAX_IDLE_PEERS, calling.idlePeers());
         }
     }
 

@@ -57,7 +57,7 @@ final class ShuffleInputs implements AutoCloseable {
             }
         }
         attempt.timer().switchTo(before);
-        return sources;
+        return sources.stream().filter(source -> !source.isEmpty()).toList();
     }
 
     /** Reports at most {@link AttemptState#FETCHING}, from which the master knows that the attempt still fetches. */

@@ -19,7 +19,7 @@ public final class SegmentCheck {
     private final InputStream in;
     private final OutputStream out;
     private final SegmentHeader header = new SegmentHeader();
-    private final byte[] buffer = new byte[STEP];
+    private byte[] buffer = {};
     private int digest;
 
     private SegmentCheck(InputStream in, OutputStream out) {
@@ -50,7 +50,7 @@ public final class SegmentCheck {
      * that names another file on this machine than on the worker's.
      */
     public static boolean hasSegment(Path file, MapOutput.Segment segment) throws IOException {
-        int size = SegmentHeader.BYTES + SegmentWriter.END_BYTES;
+        int size = SegmentWriter.EMPTY_BYTES;
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         if (!attributes.isRegularFile()
                 || segment.offset() < 0
@@ -91,6 +91,7 @@ public final class SegmentCheck {
     }
 
     private void fill(int length) throws IOException {
+        buffer = buffer.length < length ? new byte[Math.min(STEP, 2 * length)] : buffer;
         if (in.readNBytes(buffer, 0, length) < length) {
             throw new CorruptSegment("it ends too early");
         }

@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.segment;
 
 import io.rondo.api.codec.ByteView;
+import io.rondo.engine.planned.stage.JobLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.CRC32C;
@@ -52,7 +53,7 @@ final class SegmentHeader {
         if (length < 0 || mark != format * EACH_BYTE) {
             throw new CorruptSegment("the length of a block is wrong");
         }
-        if (format != FORMAT) {
+        if (format < FORMAT || format > JobLevel.CURRENT) {
             throw new CorruptSegment(format);
         }
         return length;

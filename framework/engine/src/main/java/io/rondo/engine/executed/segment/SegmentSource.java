@@ -12,6 +12,11 @@ public interface SegmentSource {
     /** May be called several times. The stream skips without reading. */
     InputStream open() throws IOException;
 
+    /** Whether it has no chunk, so that nobody needs to read it. */
+    default boolean isEmpty() {
+        return length() == SegmentWriter.EMPTY_BYTES;
+    }
+
     /** Whether it was fetched into a scratch file, since memory was too small. */
     default boolean spilled() {
         return false;

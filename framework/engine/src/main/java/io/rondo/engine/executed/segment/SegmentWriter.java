@@ -2,9 +2,11 @@ package io.rondo.engine.executed.segment;
 
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.executed.table.Chunks;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -30,6 +32,11 @@ public final class SegmentWriter {
     /** Bytes after the header of the end mark: number of rows and digest. */
     static final int END_BYTES = 12;
 
+    /** The length of a segment without chunks. All such segments are equal. */
+    static final int EMPTY_BYTES = SegmentHeader.BYTES + END_BYTES;
+
+    private static final Written EMPTY = empty();
+
     private record Block(int bucket, long start, int length, int checksum) {}
 
     private final PagedBytes bytes;
@@ -42,6 +49,13 @@ public final class SegmentWriter {
 
     public SegmentWriter(PagedBytes bytes) {
         this.bytes = bytes;
+    }
+
+    private static Written empty() {
+        byte[] header = new SegmentHeader()
+                .of(0, SegmentCursor.NO_BUCKET, new ByteView(new byte[END_BYTES]), SegmentHeader.FORMAT);
+        byte[] all = Arrays.copyOf(header, EMPTY_BYTES);
+        return new Written(new SegmentSource.Opened(EMPTY_BYTES, () -> new ByteArrayInputStream(all)), 0, 0);
     }
 
     public void write(int bucket, ByteView chunk) throws IOException {
@@ -58,6 +72,9 @@ public final class SegmentWriter {
 
     /** Writes the end mark. To be called once. */
     public Written end() throws IOException {
+        if (blocks.isEmpty()) {
+            return EMPTY;
+        }
         blocks.sort(Comparator.comparingInt(Block::bucket));
         int digest = 0;
         for (Block block : blocks) {

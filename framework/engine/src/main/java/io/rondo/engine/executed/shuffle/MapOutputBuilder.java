@@ -93,7 +93,9 @@ public final class MapOutputBuilder implements Closeable {
         int first = 0;
         for (Shuffle shuffle : shuffles) {
             for (int i = first; shuffle.presorted() && i < first + shuffle.partitions(); i++) {
-                segments.set(i, sorted(shuffle, segments.get(i).source()));
+                if (!segments.get(i).source().isEmpty()) {
+                    segments.set(i, sorted(shuffle, segments.get(i).source()));
+                }
             }
             first += shuffle.partitions();
         }
@@ -119,18 +121,30 @@ public final class MapOutputBuilder implements Closeable {
         public MapOutput in(Path file) {
             List<MapOutput.Segment> placed = new ArrayList<>();
             long offset = 0;
+            MapOutput.Segment empty = null;
             for (SegmentWriter.Written segment : segments) {
-                placed.add(new MapOutput.Segment(offset, segment.source().length(), segment.rows(), segment.digest()));
-                offset += segment.source().length();
+                if (empty != null && segment.source().isEmpty()) {
+                    placed.add(empty);
+                    continue;
+                }
+                var next = new MapOutput.Segment(offset, segment.source().length(), segment.rows(), segment.digest());
+                placed.add(next);
+                offset += next.length();
+                empty = next.isEmpty() ? next : empty;
             }
             return new MapOutput(file, placed);
         }
 
-        /** Writes one segment after the other, for other processes. Leaves no file if it fails. */
+        /** Writes the segments for other processes, but only the first empty one. Leaves no file if it fails. */
         public void writeTo(Path file) throws IOException {
             Files.deleteIfExists(file);
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), FILE_BUFFER)) {
+                boolean hasEmpty = false;
                 for (SegmentWriter.Written segment : segments) {
+                    if (hasEmpty && segment.source().isEmpty()) {
+                        continue;
+                    }
+                    hasEmpty |= segment.source().isEmpty();
                     try (InputStream in = segment.source().open()) {
                         in.transferTo(out);
                     }

@@ -343,8 +343,13 @@ public final class WorkerProtocol {
      * @param known the version of the last reply, or less than 0
      * @param located the maps whose locations the caller knows, as {@link java.util.BitSet#toByteArray} encodes them
      * @param stage whose map outputs or choice the caller wants
+     * @param cursor asks for the {@link LocationLog} in place of a list. Null up to 0.5.0, whose masters ignore it
      */
-    public record LocateMaps(String job, long known, byte[] located, int stage) {
+    public record LocateMaps(String job, long known, byte[] located, int stage, LocationLog.Cursor cursor) {
+        public LocateMaps(String job, long known, byte[] located, int stage) {
+            this(job, known, located, stage, null);
+        }
+
         /** Asks for the first map stage. */
         public LocateMaps(String job, long known, byte[] located) {
             this(job, known, located, StageKind.MAP.stage());
@@ -357,10 +362,24 @@ public final class WorkerProtocol {
      * @param version for the next request; less than 0 if there are more locations already
      * @param skipped whether a choice has left the stage without tasks
      * @param choice of a planning stage that is done; else null
+     * @param log takes the place of {@code maps} unless it is null
      */
-    public record MapLocations(long version, boolean jobOver, List<MapLocation> maps, boolean skipped, Choice choice) {
+    public record MapLocations(
+            long version, boolean jobOver, List<MapLocation> maps, boolean skipped, Choice choice, LocationLog log) {
+        public MapLocations(long version, boolean jobOver, List<MapLocation> maps, boolean skipped, Choice choice) {
+            this(version, jobOver, maps, skipped, choice, null);
+        }
+
         public MapLocations(long version, boolean jobOver, List<MapLocation> maps) {
             this(version, jobOver, maps, false, null);
+        }
+
+        /** Whether a caller who knows this version has to be answered now. */
+        public boolean isNewsSince(long known) {
+            return version > known
+                    || more()
+                    || jobOver
+                    || (log != null && !log.pages().isEmpty());
         }
 
         /** Whether the next request will be answered at once. */

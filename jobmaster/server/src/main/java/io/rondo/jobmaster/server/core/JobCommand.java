@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.jobmaster.client.protocol.JobFilter;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.jobmaster.client.protocol.LocationLog;
 import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.server.core.JobRecord.OutputStep;
@@ -115,5 +116,9 @@ public sealed interface JobCommand {
 
     record Describe(String job) implements JobCommand {}
 
-    record LocateMaps(String job, byte[] located, int stage) implements JobCommand {}
+    record LocateMaps(String job, byte[] located, int stage, LocationLog.Cursor cursor) implements JobCommand {
+        public LocateMaps(String job, byte[] located, int stage) {
+            this(job, located, stage, null);
+        }
+    }
 }

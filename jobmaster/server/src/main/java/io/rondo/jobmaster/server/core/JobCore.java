@@ -25,7 +25,6 @@ import io.rondo.jobmaster.server.core.JobRecord.Forgotten;
 import io.rondo.jobmaster.server.core.JobRecord.JobSubmitted;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
@@ -57,6 +56,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     private final SlotReclaim reclaim = new SlotReclaim(state, workers, shares, live);
     private final OutputMigrations migrations = new OutputMigrations(state, workers, live);
     private final JobQueries queries;
+    private final LocationQueries locations;
     private final Handlers<JobCommand, CommandResult<JobRecord, JobEffect>> handlers;
     private final PollWakeups wakeups = new PollWakeups(state, workers);
     /** Jobs that have ended since the last commit. */
@@ -105,6 +105,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         this.adoption = new JobAdoption(state, workers, expiry, clusterLevel);
         this.polls = new PollHandler(epoch, state, workers, stragglers, migrations, shares, live);
         this.queries = new JobQueries(epoch, state, workers, live, migrations, shares);
+        this.locations = new LocationQueries(epoch, workers);
         this.handlers = handlers();
     }
 
@@ -194,7 +195,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
     }
 
     private Object locations(JobCommand.LocateMaps locate) {
-        return queries.locations(queries.job(locate.job()), locate.stage(), BitSet.valueOf(locate.located()));
+        return locations.answer(queries.job(locate.job()), locate);
     }
 
     private CommandResult<JobRecord, JobEffect> splitsKnown(JobCommand.SplitsKnown known) {
@@ -386,8 +387,10 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
             ended.add(record.job());
         } else if (record instanceof Forgotten) {
             memory.forget(record.job());
+            locations.forget(record.job());
         } else if (record instanceof JobRecord.Restarted) {
             polls.forget(record.job());
+            locations.forget(record.job());
         }
     }
 
@@ -397,6 +400,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         for (String job : ended) {
             Optional.ofNullable(state.job(job)).ifPresent(over -> endedInTerm.merge(over.state(), 1L, Long::sum));
             polls.forget(job);
+            locations.forget(job);
             live.forget(job);
             stragglers.forget(job);
             workers.forgetJob(job);

@@ -15,12 +15,7 @@ import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobWait;
 import io.rondo.jobmaster.client.protocol.ShuffleCounters;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Manifests;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
-import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.StageTasks.Condition;
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -30,15 +25,11 @@ import java.util.stream.Stream;
 
 /** Answers the queries of clients and workers about jobs. */
 final class JobQueries {
-    /** A location has a few hundred bytes at most, and a message may have megabytes. */
-    private static final int MAX_LOCATIONS = 10_000;
 
     /** A manifest has a hundred bytes, but a worker may give its chunk a name of some thousand. */
     private static final int MAX_MANIFESTS = 2_000;
 
     private static final int MAX_JOBS = 1_000;
-
-    private static final long INCOMPLETE = -1;
 
     private final JobMasterState state;
     private final Workers workers;
@@ -227,43 +218,5 @@ final class JobQueries {
     /** @param from the first task whose manifest is wanted */
     Manifests manifests(Job job, int from) {
         return job.stages().manifests(from, MAX_MANIFESTS);
-    }
-
-    /** @param located the maps whose locations the caller knows */
-    MapLocations locations(Job job, int number, BitSet located) {
-        Stage stage = job.graph().find(number);
-        if (stage == null) {
-            throw RondoException.user("bad-request", job.id() + " has no stage " + number + ".");
-        }
-        StageTasks tasks = job.tasks(stage);
-        List<MapLocation> found = new ArrayList<>();
-        long version = firstVersion + job.mapsVersion();
-        int map = stage.leavesOutputs() ? nextDone(tasks, located, 0) : -1;
-        while (map >= 0 && version != INCOMPLETE) {
-            Attempt result = tasks.at(map).result();
-            // Workers that have not registered with this leader yet are left out. The version does not tell of them,
-            // since repeating the request at once would not help.
-            Workers.Worker worker = workers.find(result.worker());
-            if (worker != null && found.size() == MAX_LOCATIONS) {
-                version = INCOMPLETE;
-            } else if (worker != null) {
-                found.add(new MapLocation(result.id(), worker.id(), worker.host(), worker.bulk()));
-            }
-            map = nextDone(tasks, located, map + 1);
-        }
-        return new MapLocations(
-                version,
-                job.state() != JobState.RUNNING,
-                found,
-                job.stages().skipped(stage),
-                job.stages().choice(number));
-    }
-
-    private static int nextDone(StageTasks tasks, BitSet located, int from) {
-        int map = from;
-        do {
-            map = tasks.next(Condition.DONE, located.nextClearBit(map));
-        } while (map >= 0 && located.get(map));
-        return map;
     }
 }

@@ -3,6 +3,7 @@ package io.rondo.jobmaster.server.core;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.PrimitiveIterator;
+import java.util.function.IntConsumer;
 
 /**
  * The tasks of a stage, up to a million, as an immutable tree of small arrays: a change copies one path and shares the
@@ -178,6 +179,29 @@ final class StageTasks {
             }
         }
         return NONE;
+    }
+
+    /**
+     * Visits the indexes of the tasks that were replaced since an earlier version of this stage, or since one without tasks.
+     * It skips the nodes that both versions share.
+     */
+    void forEachChangedSince(StageTasks earlier, IntConsumer visitor) {
+        compare(earlier.root, root, top(), 0, visitor);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // parts are immutable, so the same one has not changed
+    private static void compare(Object before, Object after, int shift, int first, IntConsumer visitor) {
+        if (before == after) {
+            return;
+        }
+        if (after instanceof Node node) {
+            for (int part = 0; part < node.parts.length; part++) {
+                Object earlier = before instanceof Node old ? old.parts[part] : null;
+                compare(earlier, node.parts[part], shift - BITS, first + (part << shift), visitor);
+            }
+        } else {
+            visitor.accept(first);
+        }
     }
 
     private static Task task(Object part) {

@@ -55,6 +55,14 @@ class JobAdoptionTest {
     }
 
     @Test
+    void anAdoptedJobDoesNotWaitForTheNewestWorkers() {
+        driver.levels.put("between", new FeatureLevels(1, JobLevel.LAST_UNSTATED + 1));
+        driver.join("between");
+        submit("rondo:/out");
+        assertEquals(1, driver.poll("between").size());
+    }
+
+    @Test
     void aSubmissionIsAdoptedOnceThereIsANewWorker() {
         assertEquals(
                 ErrorKind.RETRYABLE,

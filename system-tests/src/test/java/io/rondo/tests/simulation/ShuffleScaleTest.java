@@ -1,0 +1,37 @@
+package io.rondo.tests.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a shuffle costs besides its data must not grow with the product of maps and reducers. */
+@Timeout(120)
+class ShuffleScaleTest {
+    private static final int WORKERS = 20;
+    private static final int MAPS = 16_384;
+    private static final int REDUCERS = 1_920;
+
+    @Test
+    void theTasksOfATerabyte(@TempDir Path directory) throws Exception {
+        try (ShuffleScale scale = new ShuffleScale(WORKERS, MAPS, REDUCERS, directory)) {
+            ShuffleScale.Costs costs = scale.run();
+
+            assertTrue(costs.records() < 2 * (MAPS + REDUCERS) + 10, costs::toString);
+            assertTrue(costs.locationCalls() <= 100 * WORKERS, costs::toString);
+            assertTrue(costs.locationBytes() < 4L * MAPS * WORKERS, costs::toString);
+            assertTrue(costs.early().masterBytes() < 4L * MAPS, costs::toString);
+            assertTrue(costs.early().requests() <= 8 * WORKERS, costs::toString);
+            for (ShuffleScale.Reducer reducer : List.of(costs.late(), costs.last())) {
+                assertEquals(1, reducer.masterCalls());
+                assertTrue(reducer.masterBytes() < 100, costs::toString);
+                assertEquals(WORKERS, reducer.requests());
+                assertTrue(reducer.metadataBytes() < 16L * MAPS, costs::toString);
+            }
+        }
+    }
+}
