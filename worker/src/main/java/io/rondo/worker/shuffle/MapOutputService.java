@@ -26,8 +26,11 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Holds the finished map outputs of this worker and serves them to reducers. Thread-safe. */
 public final class MapOutputService implements BulkHandler, MapOutputRegistry, AutoCloseable {
-    /** Further reducers of a job must come back later. Their connections are then idle, so the server cuts no stream for them. */
-    static final int MAX_STREAMS_OF_JOB = 192;
+    /** Further reducers must come back later. Their connections are then idle, so the server cuts no stream for them. */
+    static final int MAX_STREAMS = 192;
+
+    /** A job gets so many even beyond that, so that the readers of another job cannot keep it out. */
+    static final int MIN_STREAMS_OF_JOB = 4;
 
     /** An answer ends with the first segment after this time, so that reducers take turns and a slow disk is no silence. */
     static final Duration TURN = Duration.ofSeconds(10);
@@ -150,7 +153,9 @@ public final class MapOutputService implements BulkHandler, MapOutputRegistry, A
     /** Opens the answer for a caller who may read the job's outputs. */
     InputStream open(ShuffleRequest.ReadPartition request) {
         List<AttemptId> maps = request.attempts();
-        boolean admitted = streams.merge(request.job(), 1, Integer::sum) <= MAX_STREAMS_OF_JOB;
+        int ofJob = streams.merge(request.job(), 1, Integer::sum);
+        int all = streams.values().stream().mapToInt(Integer::intValue).sum();
+        boolean admitted = all <= MAX_STREAMS || ofJob <= MIN_STREAMS_OF_JOB;
         InputStream answer = new PartitionStream(request, admitted ? maps : List.of(), new Turn(request.job()));
         return request.compressed() ? new CompressingStream(answer) : answer;
     }

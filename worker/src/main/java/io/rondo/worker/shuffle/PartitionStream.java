@@ -9,11 +9,14 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A worker's answer to a {@link ShuffleRequest.ReadPartition}. It reads from disk only as fast as the reducer takes the bytes.
@@ -38,6 +41,7 @@ final class PartitionStream extends RefilledStream {
     static final int MIN_IN_PLACE = 64 << 10;
 
     private static final int PIECE = 64 << 10;
+    private static final Logger LOG = LoggerFactory.getLogger(PartitionStream.class);
 
     /** The worker's side of one answer. */
     interface Outputs {
@@ -60,6 +64,7 @@ final class PartitionStream extends RefilledStream {
     private int answered;
     private boolean ended;
     private boolean closed;
+    private boolean logged;
 
     // The segment that is being sent: the piece that was read and waits, and the range that is still in the file.
     private byte[] piece = {};
@@ -145,9 +150,13 @@ final class PartitionStream extends RefilledStream {
     private void readLaterPiece() throws IOException {
         try {
             readPiece();
-        } catch (ClosedChannelException e) {
-            throw e; // this thread was interrupted
+        } catch (ClosedChannelException | FileSystemException e) {
+            throw e; // an interrupt or a failure to open the file is no damage, and the reducer asks again
         } catch (IOException e) {
+            if (!logged) {
+                logged = true;
+                LOG.warn("The map output {} cannot be read: {}", file, e.toString());
+            }
             Arrays.fill(piece, (byte) 0);
         }
     }

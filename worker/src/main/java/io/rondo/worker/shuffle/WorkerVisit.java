@@ -12,6 +12,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocation;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.SocketTimeoutException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,6 +64,9 @@ final class WorkerVisit {
     private int failures;
     private int deferrals;
 
+    /** Whether a worker of 0.5.0 has listed its segments in this try, so that a failure concerns only one of them. */
+    private boolean listed;
+
     /** @param maps of one worker, in the order of their tasks */
     WorkerVisit(
             List<MapLocation> maps,
@@ -92,6 +96,7 @@ final class WorkerVisit {
     WorkerVisit ask() throws IOException, InterruptedException {
         TimeUnit.NANOSECONDS.sleep(AFTER_FAILURE.nanos(failures) + WHILE_BUSY.nanos(deferrals));
         int first = next;
+        listed = false;
         boolean earlier = known.earlier.contains(worker);
         try {
             if (earlier) {
@@ -109,8 +114,7 @@ final class WorkerVisit {
                 known.earlier.add(worker);
                 failures = 0;
             } else if (failures == MAX_TRIES) {
-                // An earlier worker refuses one segment, while any other failure would recur for each.
-                giveUp(earlier && e instanceof RondoException ? next + 1 : maps.size(), e);
+                giveUp(listed && !(e instanceof SocketTimeoutException) ? next + 1 : maps.size(), e);
             }
         }
         if (Thread.interrupted()) {
@@ -210,6 +214,7 @@ final class WorkerVisit {
                     .all()
                     .forEach(found -> segments.put(found.map(), found.segment()));
         }
+        listed = true;
         for (MapLocation map : batch) {
             MapOutput.Segment segment = segments.get(map.attempt());
             if (segment == null) {

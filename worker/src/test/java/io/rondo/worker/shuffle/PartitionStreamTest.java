@@ -221,7 +221,7 @@ class PartitionStreamTest {
     @Test
     void aBusyWorkerMakesTheReducerWait() throws Exception {
         List<InputStream> others = new ArrayList<>();
-        for (int i = 0; i < MapOutputService.MAX_STREAMS_OF_JOB; i++) {
+        for (int i = 0; i < MapOutputService.MAX_STREAMS; i++) {
             others.add(service.open(ShuffleRequest.ReadPartition.of(maps, 0, false, false)));
         }
         disturbance = (request, answer) -> {

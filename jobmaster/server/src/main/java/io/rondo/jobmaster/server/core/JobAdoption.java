@@ -20,11 +20,15 @@ final class JobAdoption {
     /** Whether all masters can read the records that replace a job's stages. */
     private final boolean finalised;
 
+    /** Whether the cluster's level is below this version's, so that its workers may all be older. */
+    private final boolean upgrading;
+
     JobAdoption(JobMasterState state, Workers workers, WorkerExpiry expiry, int clusterLevel) {
         this.state = state;
         this.workers = workers;
         this.expiry = expiry;
         this.finalised = clusterLevel > JobLevel.LAST_UNSTATED;
+        this.upgrading = clusterLevel < JobLevel.CURRENT;
     }
 
     /** Returns the submission to journal. An earlier client's is adopted unless there are only earlier workers. */
@@ -32,7 +36,7 @@ final class JobAdoption {
         if (submission.statesLevel() || (anyActive(Workers.Worker::isEarlier) && !hasCurrentWorker())) {
             return submission;
         }
-        if (!finalised && workers.count() == 0 && !expiry.gracePeriodOver(now)) {
+        if (upgrading && workers.count() == 0 && !expiry.gracePeriodOver(now)) {
             throw RondoException.retryable(
                     "workers-registering",
                     "No worker has registered yet with this master, which has led for a few seconds only.");

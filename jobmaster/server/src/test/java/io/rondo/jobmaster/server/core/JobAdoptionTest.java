@@ -56,6 +56,8 @@ class JobAdoptionTest {
 
     @Test
     void anAdoptedJobDoesNotWaitForTheNewestWorkers() {
+        leadAt(JobLevel.LAST_UNSTATED + 1);
+        assertThrows(RondoException.class, () -> submit("rondo:/early"));
         driver.levels.put("between", new FeatureLevels(1, JobLevel.LAST_UNSTATED + 1));
         driver.join("between");
         submit("rondo:/out");
