@@ -1,7 +1,6 @@
 package io.rondo.engine.executed.segment;
 
 import io.rondo.api.codec.ByteView;
-import io.rondo.engine.planned.stage.JobLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.CRC32C;
@@ -9,6 +8,10 @@ import java.util.zip.CRC32C;
 /** The header of each block of a segment and of its end mark; see {@link SegmentWriter} for the format. */
 final class SegmentHeader {
     static final int BYTES = 16;
+
+    /** The feature level that last changed the format. Workers of later levels write the same bytes. */
+    static final int FORMAT = 6;
+
     private static final int BUCKET_AT = 4;
     private static final int CHECK_AT = 8;
     private static final int CRC_AT = 12;
@@ -23,7 +26,7 @@ final class SegmentHeader {
      * Makes the header for {@code content}.
      *
      * @param length the length to store, or 0 for the end mark
-     * @param format the feature level of the writer
+     * @param format the feature level that defines the format
      */
     byte[] of(int length, int bucket, ByteView content, int format) {
         putInt(bytes, 0, length);
@@ -49,7 +52,7 @@ final class SegmentHeader {
         if (length < 0 || mark != format * EACH_BYTE) {
             throw new CorruptSegment("the length of a block is wrong");
         }
-        if (format != JobLevel.CURRENT) {
+        if (format != FORMAT) {
             throw new CorruptSegment(format);
         }
         return length;

@@ -2,7 +2,6 @@ package io.rondo.engine.executed.segment;
 
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.executed.table.Chunks;
-import io.rondo.engine.planned.stage.JobLevel;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -21,8 +20,8 @@ import java.util.List;
  * </pre>
  *
  * Numbers are big-endian. The digest is made of the {@code crc} of all blocks. Length and bucket have their own checksum,
- * so that a reader can trust them before it reads the chunk. Each byte of {@code check} is XORed with the writer's
- * feature level, so no version takes another's segment for its own.
+ * so that a reader can trust them before it reads the chunk. Each byte of {@code check} is XORed with the feature level
+ * of the format, so no version takes another format for its own.
  *
  * <p>The blocks of many segments share one {@link PagedBytes}, and stay where they were appended. Only the list of a
  * segment's blocks is put in order.
@@ -52,7 +51,7 @@ public final class SegmentWriter {
 
     private void append(int statedLength, int bucket, ByteView content) throws IOException {
         long start = bytes.length();
-        bytes.append(header.of(statedLength, bucket, content, JobLevel.CURRENT), 0, SegmentHeader.BYTES);
+        bytes.append(header.of(statedLength, bucket, content, SegmentHeader.FORMAT), 0, SegmentHeader.BYTES);
         bytes.append(content.bytes, content.offset, content.length);
         blocks.add(new Block(bucket, start, SegmentHeader.BYTES + content.length, header.checksum()));
     }

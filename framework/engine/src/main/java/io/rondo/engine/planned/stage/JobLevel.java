@@ -26,7 +26,12 @@ public final class JobLevel {
 
     /** Returns the fingerprint with which this version submits a plan. */
     public static String stamp(String planFingerprint) {
-        return Integer.toString(CURRENT) + SEPARATOR + planFingerprint;
+        return stamp(CURRENT, planFingerprint);
+    }
+
+    /** Returns the fingerprint of a job that needs workers of this level. */
+    public static String stamp(int level, String planFingerprint) {
+        return Integer.toString(level) + SEPARATOR + planFingerprint;
     }
 
     /** Returns the fingerprint of a submission's plan. Throws USER {@code wrong-version} if the job is too new. */

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Decides when the job of a client up to 0.4.0 gets this version's {@link JobLevel}. Until then only earlier workers run
+ * Decides when the job of a client up to 0.4.0 gets a stated {@link JobLevel}. Until then only earlier workers run
  * its tasks, and afterwards only current ones, since neither can read the other's map outputs.
  */
 final class JobAdoption {
@@ -59,13 +59,18 @@ final class JobAdoption {
     }
 
     private JobSubmission adopted(JobSubmission submission) {
-        JobSubmission adopted = Replanning.adopt(submission, JobLevel.stamp(submission.fingerprint()), finalised);
+        // Masters are upgraded before workers, and the job must not wait for that.
+        int level = hasCurrentWorker() && !anyActive(worker -> worker.hasLevel(JobLevel.CURRENT))
+                ? JobLevel.LAST_UNSTATED + 1
+                : JobLevel.CURRENT;
+        String fingerprint = JobLevel.stamp(level, submission.fingerprint());
+        JobSubmission adopted = Replanning.adopt(submission, fingerprint, finalised);
         SubmissionRules.check(adopted);
         return adopted;
     }
 
     private boolean hasCurrentWorker() {
-        return anyActive(worker -> worker.hasLevel(JobLevel.CURRENT));
+        return anyActive(worker -> !worker.isEarlier());
     }
 
     private boolean anyActive(Predicate<Workers.Worker> wanted) {
