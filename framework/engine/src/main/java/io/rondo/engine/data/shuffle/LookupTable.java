@@ -1,5 +1,7 @@
 package io.rondo.engine.data.shuffle;
 
+import java.util.function.LongConsumer;
+
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Copies;
@@ -40,7 +42,8 @@ public final class LookupTable {
 
     private final byte[][] pages;
     private final long[] slots;
-    private byte[] repeatedKey;
+    private final long pageBytes;
+private byte[] repeatedKey;
 
     /** The records need more memory than their table may have. */
     public static final class TooLarge extends IllegalStateException {
@@ -62,22 +65,24 @@ public final class LookupTable {
         private ByteOutput tail = new ByteOutput(0);
 
         private final long maxBytes;
-        private long pageBytes;
+        private final LongConsumer account;
+private long pageBytes;
+private long announced;
 
-        public Builder() {
-            this(Long.MAX_VALUE);
-        }
+public Builder() { this(Long.MAX_VALUE, bytes -> {}); }
 
-        /** @param maxBytes the memory above which {@link TooLarge} is thrown */
-        public Builder(long maxBytes) {
+/**
+         * @param maxBytes the memory above which {@link TooLarge} is thrown
+         * @param account is told the table's size before the table grows to it
+         */
+public Builder(long maxBytes, LongConsumer account) { this.account = account;
             this.maxBytes = maxBytes;
         }
 
         /** Throws {@link TooLarge} if this many more bytes of records would not fit. */
         public void requireRoom(long bytes) {
-            if (pageBytes + records * INDEX_BYTES + bytes > maxBytes) {
-                throw new TooLarge(maxBytes);
-            }
+            long needed = pageBytes + records * INDEX_BYTES + bytes;
+if (needed > maxBytes) { throw new TooLarge(maxBytes); } else if (needed > announced) { announced = needed; account.accept(needed); }
         }
 
         /** Adds a copy of a record. */
@@ -108,7 +113,7 @@ public final class LookupTable {
 
         /** Makes the table. The builder cannot be used afterwards. */
         public LookupTable build() {
-            LookupTable table = new LookupTable(pages, records);
+            LookupTable table = new LookupTable(pages, pageBytes, records);
             PrimitiveIterator.OfLong all = slots.build().iterator();
             while (all.hasNext()) {
                 table.indexBatch(all);
@@ -118,7 +123,8 @@ public final class LookupTable {
     }
 
     /** At most three quarters of the slots will be used. */
-    private LookupTable(byte[][] pages, int records) {
+    private LookupTable(byte[][] pages, long pageBytes, int records) {
+this.pageBytes = pageBytes;
         this.pages = pages;
         this.slots = new long[2 * Integer.highestOneBit(records + records / 3 + 1)];
     }
@@ -201,7 +207,10 @@ public final class LookupTable {
         return Optional.ofNullable(repeatedKey);
     }
 
-    /** A reader for one thread. */
+    /** The memory that the table takes. */
+public long bytes() { return pageBytes + (long) Long.BYTES * slots.length; }
+
+/** A reader for one thread. */
     public Reader reader(Codec<Object> keyCodec, Codec<Object> valueCodec) {
         return new Reader(keyCodec, valueCodec);
     }

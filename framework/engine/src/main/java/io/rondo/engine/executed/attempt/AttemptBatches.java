@@ -68,6 +68,9 @@ final class AttemptBatches implements BatchHost {
     }
 
     @Override
+public void pinTable(Shuffle shuffle, long bytes) { task.pinTable(shuffle, bytes); }
+
+@Override
     public List<SegmentSource> allSegments(Shuffle shuffle) throws Exception {
         return shuffles.allSegments(shuffle);
     }

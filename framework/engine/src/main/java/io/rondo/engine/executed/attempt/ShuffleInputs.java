@@ -74,7 +74,7 @@ final class ShuffleInputs implements AutoCloseable {
 
     /** Loads all partitions of a shuffle. Throws {@link LookupTable.TooLarge} as soon as they are known not to fit. */
     LookupTable table(Shuffle shuffle, long maxBytes) throws Exception {
-        LookupTable.Builder table = new LookupTable.Builder(maxBytes);
+        LookupTable.Builder table = new LookupTable.Builder(maxBytes, bytes -> task.pinTable(shuffle, bytes));
         List<SegmentSource> segments = allSegments(shuffle);
         table.requireRoom(segments.stream().mapToLong(SegmentSource::length).sum());
         PartitionRecords.readEncoded(segments, (key, value) -> {

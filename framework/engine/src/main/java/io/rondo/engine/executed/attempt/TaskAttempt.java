@@ -347,10 +347,13 @@ public final class TaskAttempt implements TaskHost, Closeable {
 
     @Override
     public LookupTable table(Shuffle shuffle) throws Exception {
-        return job.shared()
-                .tables()
-                .get(shuffle.id(), LookupTable.class, threads -> load(shuffle), attempt::checkCancelled);
-    }
+        LookupTable table = job.shared().tables().get(shuffle.id(), LookupTable.class, threads -> load(shuffle), attempt::checkCancelled);
+pinTable(shuffle, table.bytes());
+return table; }
+
+void pinTable(Shuffle shuffle, long bytes) {
+host.memory().pin(List.of(job.shared(), shuffle.id()), bytes, attempt::checkCancelled);
+}
 
     private LookupTable load(Shuffle shuffle) throws Exception {
         try {

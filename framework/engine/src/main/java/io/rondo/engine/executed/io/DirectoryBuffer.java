@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.io;
 
+import io.rondo.engine.executed.segment.PagedBytes;
+
 import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
@@ -32,12 +34,11 @@ final class DirectoryBuffer implements Closeable {
 
     private final ObjectEncoding keys;
     private final ObjectEncoding values;
-    private final Path scratch;
+    private final PagedBytes file;
     private final UnaryOperator<String> paths;
     private final Map<String, Directory> directories = new LinkedHashMap<>();
     private long buffered;
-    /** Null until the buffer is full. */
-    private FileChannel file;
+    
 
     /** Takes the records of a directory. */
     interface Target {
@@ -49,7 +50,7 @@ final class DirectoryBuffer implements Closeable {
         this.paths = paths;
         this.keys = new ObjectEncoding(types.keys());
         this.values = new ObjectEncoding(types.values());
-        this.scratch = scratch;
+        this.file = PagedBytes.onDisk(scratch);
     }
 
     void add(String name, Object key, Object value) throws IOException {
@@ -73,13 +74,7 @@ final class DirectoryBuffer implements Closeable {
     }
 
     private void spill() throws IOException {
-        if (file == null) {
-            file = FileChannel.open(
-                    Files.createTempFile(scratch, "directories-", ""),
-                    StandardOpenOption.READ,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.DELETE_ON_CLOSE);
-        }
+        
         for (Directory directory : directories.values()) {
             directory.spill();
         }
@@ -99,9 +94,7 @@ final class DirectoryBuffer implements Closeable {
 
     @Override
     public void close() throws IOException {
-        if (file != null) {
-            file.close();
-        }
+        file.close();
     }
 
     /**
@@ -125,18 +118,10 @@ final class DirectoryBuffer implements Closeable {
 
         private void spill() throws IOException {
             if (tail.position > 0) {
-                ByteBuffer records = ByteBuffer.wrap(tail.bytes, 0, tail.position);
-                ByteBuffer[] block = {
-                    ByteBuffer.allocate(HEADER)
-                            .putLong(lastBlock)
-                            .putInt(tail.position)
-                            .flip(),
-                    records
-                };
-                lastBlock = file.position();
-                while (records.hasRemaining()) {
-                    file.write(block);
-                }
+                ByteBuffer header = ByteBuffer.allocate(HEADER).putLong(lastBlock).putInt(tail.position);
+lastBlock = file.length();
+file.append(header.array(), 0, HEADER);
+file.append(tail.bytes, 0, tail.position);
                 tail = new ByteOutput(FIRST_CAPACITY);
             }
         }
@@ -144,14 +129,15 @@ final class DirectoryBuffer implements Closeable {
         /** Writes the records in the order in which they were added. */
         void copyTo(Target writer, Runnable progress) throws IOException {
             record Block(long position, int length) {}
-            Deque<Block> blocks = new ArrayDeque<>();
+            file.seal();
+Deque<Block> blocks = new ArrayDeque<>();
             for (long at = lastBlock; at >= 0; ) {
-                ByteBuffer header = read(at, HEADER);
+                ByteBuffer header = ByteBuffer.wrap(file.read(at, HEADER));
                 blocks.push(new Block(at + HEADER, header.getInt(Long.BYTES)));
                 at = header.getLong(0);
             }
             for (Block block : blocks) {
-                copy(read(block.position, block.length).array(), block.length, writer);
+                copy(file.read(block.position, block.length), block.length, writer);
                 progress.run();
             }
             copy(tail.bytes, tail.position, writer);
@@ -164,14 +150,6 @@ final class DirectoryBuffer implements Closeable {
             }
         }
 
-        private ByteBuffer read(long position, int length) throws IOException {
-            ByteBuffer bytes = ByteBuffer.allocate(length);
-            while (bytes.hasRemaining()) {
-                if (file.read(bytes, position + bytes.position()) < 0) {
-                    throw new EOFException("the temporary file for the directory " + path + " ends too early");
-                }
-            }
-            return bytes;
-        }
+        
     }
 }

@@ -25,21 +25,26 @@ import java.util.function.Consumer;
 final class BuildSide {
     private static final int CHUNKS_PER_RANGE = 256;
 
-    private BuildSide() {}
+    /** Until a table is loaded, it is taken to have this many bytes for each byte of its chunks. */
+private static final int EXPANSION = 4;
+
+private BuildSide() {}
 
     static JoinTable load(OperatorContext context, JoinType type, ParallelWork work) throws Exception {
         Layout layout = context.table();
         Shuffle shuffle = context.shuffle();
-        ColumnBuffer rows = shuffle.inChunks()
-                ? ofChunks(layout, shuffle, context.batchHost(), work)
-                : ofRecords(layout, shuffle, shuffle.format(context.plan()), context.batchHost());
+        List<SegmentSource> segments = context.batchHost().allSegments(shuffle);
+context.batchHost().pinTable(shuffle, EXPANSION * segments.stream().mapToLong(SegmentSource::length).sum());
+ColumnBuffer rows = shuffle.inChunks()
+                ? ofChunks(layout, segments, context.batchHost(), work)
+                : ofRecords(layout, segments, shuffle.format(context.plan()), context.batchHost());
         return new JoinTable(layout.keys(), layout.values(), rows, type.filters(), work);
     }
 
-    /** Reads all partitions of a hashed shuffle. */
-    static void readChunks(Shuffle shuffle, BatchHost host, Consumer<ByteView> visitor) throws Exception {
+    /** Reads the segments of a hashed shuffle. */
+    static void readChunks(List<SegmentSource> segments, BatchHost host, Consumer<ByteView> visitor) throws Exception {
         ByteView chunk = new ByteView();
-        for (SegmentSource segment : host.allSegments(shuffle)) {
+        for (SegmentSource segment : segments) {
             try (SegmentCursor cursor = new SegmentCursor(segment)) {
                 while (cursor.next(chunk)) {
                     host.progress();
@@ -50,10 +55,10 @@ final class BuildSide {
     }
 
     /** Chunks are smaller than columns, so they are kept until the number of rows is known. */
-    private static ColumnBuffer ofChunks(Layout layout, Shuffle shuffle, BatchHost host, ParallelWork work)
+    private static ColumnBuffer ofChunks(Layout layout, List<SegmentSource> segments, BatchHost host, ParallelWork work)
             throws Exception {
         List<ByteView> all = new ArrayList<>();
-        readChunks(shuffle, host, chunk -> all.add(new ByteView(chunk.copy())));
+        readChunks(segments, host, chunk -> all.add(new ByteView(chunk.copy())));
         int[] starts = new int[all.size() + 1];
         for (int i = 0; i < all.size(); i++) {
             starts[i + 1] = Math.addExact(starts[i], Chunks.rowsOf(all.get(i)));
@@ -72,7 +77,7 @@ final class BuildSide {
         return Schema.concat(batch.keys(layout.keys()), batch.values(layout.values()));
     }
 
-    private static ColumnBuffer ofRecords(Layout layout, Shuffle shuffle, ShuffleFormat format, BatchHost host)
+    private static ColumnBuffer ofRecords(Layout layout, List<SegmentSource> segments, ShuffleFormat format, BatchHost host)
             throws Exception {
         ColumnBuffer rows = new ColumnBuffer(Schema.of(layout).width(), Column.BATCH_ROWS);
         Collector collector =
@@ -80,7 +85,7 @@ final class BuildSide {
         Emitter<Object, Object> out = collector.input();
 
         ByteInput in = new ByteInput();
-        PartitionRecords.readEncoded(host.allSegments(shuffle), (key, value) -> {
+        PartitionRecords.readEncoded(segments, (key, value) -> {
             Object decoded = format.keys().read(in.reset(key.bytes, key.offset, key.length));
             out.emit(decoded, format.values().read(in.reset(value.bytes, value.offset, value.length)));
         });

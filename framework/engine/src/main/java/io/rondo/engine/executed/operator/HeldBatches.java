@@ -3,7 +3,7 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.executed.shuffle.SortedBatch;
-import io.rondo.engine.executed.table.ChunkFile;
+
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.FlatRows;
@@ -28,7 +28,7 @@ final class HeldBatches implements Closeable {
     private long bytes;
 
     /** Has each batch as a chunk, followed by its changes. Null while all are in memory. */
-    private ChunkFile file;
+    private SpilledChunks file;
 
     HeldBatches(FlatRows flat, BatchHost host) {
         this.host = host;
@@ -56,8 +56,8 @@ final class HeldBatches implements Closeable {
         ByteView chunk = chunks.encode(batch.columns(), Column.ALL_ROWS, 0, batch.count());
         byte[] both = Arrays.copyOf(chunk.bytes, chunk.length + batch.count());
         System.arraycopy(batch.changes(), 0, both, chunk.length, batch.count());
-        file = file == null ? new ChunkFile(host.scratch()) : file;
-        file.add(new ByteView(both));
+        file = file == null ? new SpilledChunks(host, 1) : file;
+        file.add(0, new ByteView(both));
     }
 
     /** Removes all batches. The visitor may keep them. */
@@ -66,8 +66,7 @@ final class HeldBatches implements Closeable {
             visitor.accept(batch);
         }
         if (file != null) {
-            host.spilled(file.bytes());
-            file.read(both -> {
+            file.read(0, both -> {
                 host.progress();
                 ColumnBuffer rows = new ColumnBuffer(width, Column.BATCH_ROWS);
                 chunks.decode(both, rows);
@@ -80,7 +79,7 @@ final class HeldBatches implements Closeable {
 
     @Override
     public void close() throws IOException {
-        ChunkFile open = file;
+        SpilledChunks open = file;
         try (open) {
             inMemory.clear();
             bytes = 0;

@@ -3,13 +3,13 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Shape;
-import io.rondo.engine.executed.table.ChunkFile;
+
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.table.Schema;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** The rows of a bucket that is too large for a table, cut into smaller ones in scratch files. */
+/** The rows of a bucket that is too large for a table, cut into smaller ones in a scratch file. */
 final class Overflow implements Scatter.Buckets, Closeable {
     static final int BUCKETS = 16;
 
@@ -17,7 +17,8 @@ final class Overflow implements Scatter.Buckets, Closeable {
     static final int MAX_LEVEL = 4;
 
     private final BatchHost host;
-    private final ChunkFile[] files = new ChunkFile[BUCKETS];
+    private final SpilledChunks chunks;
+private final long[] bytes = new long[BUCKETS];
     private final long seed;
 
     /**
@@ -27,17 +28,18 @@ final class Overflow implements Scatter.Buckets, Closeable {
      * @param level how often the rows have been cut
      * @param last the chunk that did not fit
      */
-    Overflow(BatchHost host, int level, ByteView last) {
+    Overflow(BatchHost host, int level, ByteView last) throws IOException {
         this(host, (long) level << Integer.SIZE ^ last.hashCode());
     }
 
-    private Overflow(BatchHost host, long seed) {
+    private Overflow(BatchHost host, long seed) throws IOException {
+this.chunks = new SpilledChunks(host, BUCKETS);
         this.host = host;
         this.seed = seed;
     }
 
-    /** Empty files that get each key in the same bucket, for the other side of a join. */
-    Overflow cutAlike() {
+    /** An empty overflow that gets each key in the same bucket, for the other side of a join. */
+    Overflow cutAlike() throws IOException {
         return new Overflow(host, seed);
     }
 
@@ -48,32 +50,21 @@ final class Overflow implements Scatter.Buckets, Closeable {
     @Override
     public void add(int bucket, ByteView chunk) throws IOException {
         host.progress();
-        if (files[bucket] == null) {
-            files[bucket] = new ChunkFile(host.scratch());
-        }
-        files[bucket].add(chunk);
+        chunks.add(bucket, chunk);
+bytes[bucket] += chunk.length;
     }
 
     /** The bytes of a bucket's chunks. */
     long bytes(int bucket) {
-        return files[bucket] == null ? 0 : files[bucket].bytes();
+        return bytes[bucket];
     }
 
-    void read(int bucket, ChunkFile.Visitor visitor) throws Exception {
-        if (files[bucket] != null) {
-            files[bucket].read(visitor);
-        }
+    void read(int bucket, SpilledChunks.Visitor visitor) throws Exception {
+        chunks.read(bucket, visitor);
     }
 
     @Override
     public void close() throws IOException {
-        for (int bucket = 0; bucket < BUCKETS; bucket++) {
-            try (ChunkFile file = files[bucket]) {
-                files[bucket] = null;
-                if (file != null) {
-                    host.spilled(file.bytes());
-                }
-            }
-        }
+        chunks.close();
     }
 }

@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.engine.executed.segment.PagedBytes;
+
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Delimited;
 import io.rondo.plan.bytes.ByteInput;
@@ -20,7 +22,7 @@ import java.util.NoSuchElementException;
 
 /**
  * The encoded values of one key, which can be iterated over any number of times. Full blocks go to a temporary file, so
- * a key may have more values than fit into memory. For one thread.
+ * a key may have more values than fit into memory. All are added before any is read. For one thread.
  */
 final class ValueBuffer implements Iterable<Object>, Closeable {
     private static final int BLOCK = 1 << 20;
@@ -30,12 +32,12 @@ final class ValueBuffer implements Iterable<Object>, Closeable {
     private final ByteOutput tail = new ByteOutput(256);
     /** The lengths of the blocks in the file. */
     private final List<Integer> blocks = new ArrayList<>();
-    /** Null until a block is full. */
-    private FileChannel file;
+    private PagedBytes file;
 
     ValueBuffer(Codec<Object> codec, Path scratch) {
         this.values = new Delimited<>(codec);
         this.scratch = scratch;
+this.file = PagedBytes.onDisk(scratch);
     }
 
     void add(Object value) throws IOException {
@@ -52,16 +54,7 @@ final class ValueBuffer implements Iterable<Object>, Closeable {
         if (tail.position < BLOCK) {
             return;
         }
-        if (file == null) {
-            file = FileChannel.open(
-                    Files.createTempFile(scratch, "join-", ""),
-                    StandardOpenOption.READ,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.DELETE_ON_CLOSE);
-        }
-        for (ByteBuffer block = ByteBuffer.wrap(tail.bytes, 0, tail.position); block.hasRemaining(); ) {
-            file.write(block);
-        }
+        file.append(tail.bytes, 0, tail.position);
         blocks.add(tail.position);
         tail.position = 0;
     }
@@ -70,7 +63,8 @@ final class ValueBuffer implements Iterable<Object>, Closeable {
         tail.position = 0;
         if (!blocks.isEmpty()) {
             blocks.clear();
-            file.truncate(0);
+            file.close();
+file = PagedBytes.onDisk(scratch);
         }
     }
 
@@ -97,7 +91,7 @@ final class ValueBuffer implements Iterable<Object>, Closeable {
             }
             if (in.remaining() == 0) {
                 if (nextBlock < blocks.size()) {
-                    read(ByteBuffer.allocate(blocks.get(nextBlock)));
+                    read(blocks.get(nextBlock));
                 } else {
                     in.reset(tail.bytes, 0, tail.position);
                 }
@@ -106,25 +100,15 @@ final class ValueBuffer implements Iterable<Object>, Closeable {
             return values.read(in);
         }
 
-        private void read(ByteBuffer block) {
-            try {
-                while (block.hasRemaining()) {
-                    if (file.read(block, position + block.position()) < 0) {
-                        throw new EOFException("it ends too early");
-                    }
-                }
-            } catch (IOException e) {
+        private void read(int length) { try { file.seal(); in.reset(file.read(position, length), 0, length); } catch (IOException e) {
                 throw new UncheckedIOException("a join's temporary file cannot be read: " + e.getMessage(), e);
             }
-            position += block.capacity();
-            in.reset(block.array(), 0, block.capacity());
+            position += length;
         }
     }
 
     @Override
     public void close() throws IOException {
-        if (file != null) {
-            file.close();
-        }
+        file.close();
     }
 }

@@ -1,23 +1,55 @@
 package io.rondo.engine.executed.resources;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
 /**
  * Shares a worker's memory for data among its attempts. Half of it is guaranteed, in equal parts for each slot. The
  * other half is lent for sorts and for segments, so that an attempt that is alone, or whose neighbours need
  * little, writes fewer scratch files. An attempt never waits for memory: what it is not granted, it writes to a file.
  *
  * <p>An attempt may borrow at most two thirds of what it has borrowed and what is free, so that later attempts find
- * some. Thread-safe.
+ * some.
+ *
+ * <p>What cannot spill, such as the table of a lookup, is {@linkplain Share#pin pinned}. It comes first: it may take the
+ * guarantees too, and {@link Revocable} data moves to files to make room for it.
+ *
+ * <p>This object's monitor guards its state and that of its shares. It is never held while data is revoked.
  */
 public final class WorkerMemory {
+    /** An overdraft of up to an eighth fits into the rest of the heap. So a small table makes no large sort spill. */
+    private static final int TOLERATED_PART = 8;
+
+    private final long total;
     private final int slots;
     private final long share;
     private final long guarantee;
     private final Share keptOutputs = new Share(0);
+    private final Map<Object, Pin> pins = new HashMap<>();
+
+    /** The data that can be revoked, oldest first, and the shares that it is charged to. */
+    private final Map<Revocable, Share> revocables = new LinkedHashMap<>();
+
+    /** What is left to lend. It is negative while more is needed or pinned than there is. */
     private long free;
+
+    /** The bytes that all shares have taken, without those that are pinned. */
+    private long used;
+
+    private long pinned;
+
+    private static final class Pin {
+        long bytes;
+        int holders;
+    }
 
     /** @param bytes for all slots together */
     public WorkerMemory(long bytes, int slots) {
-        this.slots = Math.max(1, slots);
+        this.total = bytes;
+this.slots = Math.max(1, slots);
         this.share = bytes / this.slots;
         this.guarantee = share / 2;
         this.free = bytes - guarantee * this.slots;
@@ -43,12 +75,34 @@ public final class WorkerMemory {
         return keptOutputs;
     }
 
+    private synchronized boolean isOverdrawn() {
+        return Math.min(pinned, used + pinned - total) > total / TOLERATED_PART;
+    }
+
+    private void resize(Pin pin, long bytes) {
+        pinned += bytes - pin.bytes;
+        free -= bytes - pin.bytes;
+        pin.bytes = bytes;
+    }
+
+    /** Returns null if memory suffices, or if nothing is left to revoke. */
+    private synchronized Revocable nextToRevoke() {
+        if (!isOverdrawn() || revocables.isEmpty()) {
+            return null;
+        }
+        Revocable oldest = revocables.keySet().iterator().next();
+        revocables.remove(oldest);
+        return oldest;
+    }
+
     /** The memory of one attempt. */
     public final class Share implements AutoCloseable {
         /** Unused bytes of the guarantee. */
         private long own;
 
         private long borrowed;
+private long taken;
+private final Set<Object> ownPins = new HashSet<>();
         private boolean closed;
 
         private Share(long own) {
@@ -62,6 +116,8 @@ public final class WorkerMemory {
                 own -= bytes - borrow;
                 borrowed += borrow;
                 free -= borrow;
+taken += bytes;
+used += bytes;
             }
         }
 
@@ -86,7 +142,50 @@ public final class WorkerMemory {
         }
 
         private long available() {
-            return own + Math.max(0, (borrowed + free) / 3 * 2 - borrowed);
+            long usual = own + Math.max(0, (borrowed + free) / 3 * 2 - borrowed);
+            return Math.max(0, Math.min(usual, Math.max(total - used, usual) - pinned));
+        }
+
+        /**
+         * Charges memory that cannot spill, until all shares that have pinned it are closed. If that overdraws the
+         * account, the calling thread moves revocable data to files. So call it before the memory is allocated.
+         *
+         * @param key names the memory, which counts once however many attempts use it
+         * @param bytes replaces an earlier estimate for this key
+         * @param progress is called after each revocation
+         */
+        public void pin(Object key, long bytes, Runnable progress) {
+            synchronized (WorkerMemory.this) {
+                if (closed) {
+                    return;
+                }
+                Pin pin = pins.computeIfAbsent(key, first -> new Pin());
+                pin.holders += ownPins.add(key) ? 1 : 0;
+                resize(pin, bytes);
+            }
+            for (Revocable data = nextToRevoke(); data != null; data = nextToRevoke()) {
+                data.revoke();
+                progress.run();
+            }
+        }
+
+        /** Whether pinned memory has overdrawn the account. Whoever is filling a grant should then spill and release it. */
+        public boolean isOverdrawn() {
+            return WorkerMemory.this.isOverdrawn();
+        }
+
+        /** Allows the account to revoke some of this share's data, once. */
+        public void register(Revocable data) {
+            synchronized (WorkerMemory.this) {
+                revocables.put(data, this);
+            }
+        }
+
+        /** Forgets data that has ended. */
+        public void unregister(Revocable data) {
+            synchronized (WorkerMemory.this) {
+                revocables.remove(data);
+            }
         }
 
         /** Returns memory, borrowed memory first. */
@@ -96,6 +195,8 @@ public final class WorkerMemory {
                 borrowed -= back;
                 free += back;
                 own += bytes - back;
+used -= Math.min(bytes, taken);
+taken -= Math.min(bytes, taken);
             }
         }
 
@@ -103,8 +204,14 @@ public final class WorkerMemory {
         @Override
         public void close() {
             synchronized (WorkerMemory.this) {
-                free += borrowed;
-                borrowed = 0;
+                release(taken);
+                for (Object key : ownPins) {
+                    if (--pins.get(key).holders == 0) {
+                        resize(pins.remove(key), 0);
+                    }
+                }
+                ownPins.clear();
+                revocables.values().removeIf(this::equals);
                 closed = true;
             }
         }

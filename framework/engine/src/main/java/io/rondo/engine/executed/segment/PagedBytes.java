@@ -1,5 +1,9 @@
 package io.rondo.engine.executed.segment;
 
+import java.io.EOFException;
+import org.slf4j.LoggerFactory;
+import io.rondo.engine.executed.resources.Revocable;
+
 import io.rondo.engine.executed.resources.WorkerMemory;
 import java.io.Closeable;
 import java.io.IOException;
@@ -15,24 +19,32 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Bytes that are appended and then read: in pages of memory as long as a share grants them, and from there on in a
- * scratch file. One thread appends and seals. After that, any thread may read.
+ * The engine's spill buffer. Bytes are appended to pages of memory as long as a share grants them, and from there on to a
+ * scratch file. If the memory is revoked, the pages move to a second file, even while they are being read.
+ *
+ * <p>One thread appends and seals. After that, any thread may read. This object's monitor guards the pages and their file.
  */
-public final class PagedBytes implements Closeable {
+public final class PagedBytes implements Revocable, Closeable {
     static final int PAGE = 128 << 10;
 
     private final WorkerMemory.Share memory;
     private final Path directory;
     private final List<byte[]> pages = new ArrayList<>();
 
+    /** Holds the pages once they have been revoked, and is null until then. */
+    private Path pageFile;
+
     /** The page that is being filled. */
     private byte[] tail;
 
     private int filled;
-    private long inMemory;
+    
+/** The first bytes, which were granted pages. */
+private long paged;
+
     private long inFile;
 
-    /** Both are null while all bytes are in memory. */
+    /** Holds the bytes after the pages, and is null while there are none. */
     private Path file;
 
     private OutputStream out;
@@ -42,8 +54,12 @@ public final class PagedBytes implements Closeable {
         this.directory = directory;
     }
 
-    long length() {
-        return inMemory + inFile + filled;
+    /** A buffer without pages, for a caller whose own memory is full. It takes no memory and no file while it is empty. */
+    public static PagedBytes onDisk(Path directory) {
+        return new PagedBytes(new WorkerMemory(0, 1).open(), directory);
+    }
+
+    public long length() { return paged + inFile + filled;
     }
 
     /** The bytes for which memory was short. */
@@ -51,7 +67,7 @@ public final class PagedBytes implements Closeable {
         return inFile;
     }
 
-    void append(byte[] bytes, int offset, int length) throws IOException {
+    public void append(byte[] bytes, int offset, int length) throws IOException {
         for (int done = 0; done < length; ) {
             tail = tail == null ? new byte[PAGE] : tail;
             int count = Math.min(length - done, PAGE - filled);
@@ -65,20 +81,62 @@ public final class PagedBytes implements Closeable {
     }
 
     private void storeTail() throws IOException {
-        if (file == null && memory.acquire(filled)) {
-            pages.add(filled == PAGE ? tail : Arrays.copyOf(tail, filled));
-            inMemory += filled;
-            tail = null;
+        if (file == null && keepTail()) { tail = null;
         } else {
             writeTail();
         }
         filled = 0;
     }
 
+    private synchronized boolean keepTail() {
+        if (pageFile != null || !memory.acquire(filled)) {
+            return false;
+        }
+        if (pages.isEmpty()) {
+            memory.register(this);
+        }
+        pages.add(filled == PAGE ? tail : Arrays.copyOf(tail, filled));
+        paged += filled;
+        return true;
+    }
+
+    @Override
+    public synchronized void revoke() {
+        if (pages.isEmpty()) {
+            return;
+        }
+        try {
+            pageFile = newFile();
+            try (OutputStream stream = Files.newOutputStream(pageFile)) {
+                for (byte[] page : pages) {
+                    stream.write(page);
+                }
+            }
+            dropPages();
+        } catch (IOException e) {
+            LoggerFactory.getLogger(PagedBytes.class)
+                    .warn("{} bytes stay in memory, since {} cannot take them: {}", paged, directory, e.toString());
+        }
+    }
+
+    private void dropPages() {
+        memory.release(pages.isEmpty() ? 0 : paged);
+        pages.clear();
+    }
+
+    /** Returns null if the page has been revoked. */
+    private synchronized byte[] pageAt(long position) {
+        return pages.isEmpty() ? null : pages.get((int) (position / PAGE));
+    }
+
+    private Path newFile() throws IOException {
+        return Files.createDirectories(directory).resolve("pages-" + UUID.randomUUID());
+    }
+
     private void writeTail() throws IOException {
         try {
             if (file == null) {
-                file = Files.createDirectories(directory).resolve("pages-" + UUID.randomUUID());
+                file = newFile();
                 out = Files.newOutputStream(file);
             }
             out.write(tail, 0, filled);
@@ -99,6 +157,17 @@ public final class PagedBytes implements Closeable {
         }
     }
 
+    /** Returns a copy of one range of the sealed bytes. */
+    public byte[] read(long start, int length) throws IOException {
+        byte[] bytes = new byte[length];
+        try (InputStream in = read(new long[] {start}, new int[] {length})) {
+            if (in.readNBytes(bytes, 0, length) < length) {
+                throw new EOFException("a file in the scratch directory " + directory + " ends too early");
+            }
+        }
+        return bytes;
+    }
+
     /** Reads ranges of the bytes one after the other, as one stream. */
     InputStream read(long[] starts, int[] lengths) {
         return new Ranges(starts, lengths);
@@ -112,7 +181,8 @@ public final class PagedBytes implements Closeable {
         /** The bytes of that range that have been read. */
         private int done;
 
-        private FileChannel channel;
+        private Path opened;
+private FileChannel channel;
         private byte[] buffer = {};
 
         Ranges(long[] starts, int[] lengths) {
@@ -127,14 +197,15 @@ public final class PagedBytes implements Closeable {
             }
             long position = starts[range] + done;
             int count = Math.min(PAGE, lengths[range] - done);
-            if (position < inMemory) {
+            byte[] page = position < paged ? pageAt(position) : null;
+if (page != null) {
                 int from = (int) (position % PAGE);
                 count = Math.min(count, PAGE - from);
-                refilled(pages.get((int) (position / PAGE)), from, from + count);
+                refilled(page, from, from + count);
             } else {
-                channel = channel == null ? FileChannel.open(file) : channel;
+                open(position < paged ? pageFile : file);
                 buffer = buffer.length < count ? new byte[count + count / 4] : buffer;
-                count = channel.read(ByteBuffer.wrap(buffer, 0, count), position - inMemory);
+                count = channel.read(ByteBuffer.wrap(buffer, 0, count), position < paged ? position : position - paged);
                 if (count < 0) {
                     return false;
                 }
@@ -142,6 +213,16 @@ public final class PagedBytes implements Closeable {
             }
             advance(count);
             return true;
+        }
+
+        private void open(Path wanted) throws IOException {
+            if (wanted == null) {
+                throw new IOException("the spill buffer has been closed");
+            } else if (!wanted.equals(opened)) {
+                close();
+                channel = FileChannel.open(wanted);
+                opened = wanted;
+            }
         }
 
         private void advance(int count) {
@@ -170,17 +251,17 @@ public final class PagedBytes implements Closeable {
         }
     }
 
-    /** Returns the memory and deletes the file. Repeatable. */
+    /** Returns the memory and deletes the files. Repeatable. */
     @Override
-    public void close() throws IOException {
-        memory.release(inMemory);
-        inMemory = 0;
-        pages.clear();
+    public synchronized void close() throws IOException {
+        memory.unregister(this);
+        dropPages();
         OutputStream open = out;
         try (open) {
             if (file != null) {
                 Files.deleteIfExists(file);
             }
+if (pageFile != null) { Files.deleteIfExists(pageFile); }
         }
     }
 }

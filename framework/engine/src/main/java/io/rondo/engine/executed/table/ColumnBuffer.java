@@ -1,5 +1,9 @@
 package io.rondo.engine.executed.table;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.plan.bytes.ByteOutput;
@@ -184,6 +188,23 @@ public final class ColumnBuffer {
             }
         }
         return bytes;
+    }
+
+    /** Estimates the memory of its objects from a sample of rows. An object that several of these share counts once. */
+    long objectBytes() {
+        int step = size / Column.BATCH_ROWS + 1;
+        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        long bytes = 0;
+        for (Column column : columns) {
+            for (int row = 0; column != null && column.objects != null && row < size; row += step) {
+                Object value = column.objects[row];
+                if (value != null && seen.add(value)) {
+                    int content = value instanceof String text ? text.length() : value instanceof byte[] raw ? raw.length : 0;
+                    bytes += Schema.weigh("") + content;
+                }
+            }
+        }
+        return bytes * step;
     }
 
     void settle() {

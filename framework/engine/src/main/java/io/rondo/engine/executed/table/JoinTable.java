@@ -14,6 +14,7 @@ public final class JoinTable {
 
     private final Column[] values;
     private final KeyIndex index;
+private final long bytes;
 
     /** The rows, in the order of their keys' numbers. */
     private final int[] rows;
@@ -30,7 +31,8 @@ public final class JoinTable {
         this.values = buffer.size() == 0
                 ? valueShape.allocate(0)
                 : Arrays.copyOfRange(buffer.columns, keys.length, buffer.columns.length);
-        int[] keyed = new int[buffer.size()];
+        this.bytes = buffer.allocated() + buffer.objectBytes() + (long) ROW_OVERHEAD * buffer.size();
+int[] keyed = new int[buffer.size()];
         int count = 0;
         Column nulls = keyShape.nullsAmong(keys);
         for (int row = 0; row < keyed.length; row++) {
@@ -62,7 +64,10 @@ public final class JoinTable {
         return starts;
     }
 
-    public Column[] values() {
+    /** Estimates the memory that the table takes. */
+public long bytes() { return bytes; }
+
+public Column[] values() {
         return values;
     }
 
