@@ -135,7 +135,7 @@ public final class Codecs {
         if (raw.isEnum()) {
             Object[] constants = raw.getEnumConstants();
             return (Codec<T>) new NumberCodec<>(
-                    raw.getName(), 4, constant -> ((Enum<?>) constant).ordinal(), n -> constants[n.intValue()]);
+                    raw.getName(), 4, constant -> ((Enum<?>) constant).ordinal(), n -> constants[(int) n]);
         }
         Optional<Codec<Object>> singleton = SingletonCodec.of(raw);
         if (singleton.isPresent()) {

@@ -1,5 +1,8 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.plan.bytes.ByteScan;
+import java.util.stream.IntStream;
+
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.util.ArrayList;
@@ -13,7 +16,13 @@ import java.util.function.Function;
  * encodings.
  */
 final class CollectionCodec<T> implements Codec<T> {
-    private final String name;
+    /** Up to this many entries are sorted by insertion. */
+private static final int FEW = 32;
+
+/** Lets the last entry be compared and copied in whole words. */
+private static final int PADDING = 16;
+
+private final String name;
     private final List<Codec<Object>> codecs;
     private final List<Delimited<Object>> elements;
     private final boolean sorted;
@@ -53,16 +62,44 @@ final class CollectionCodec<T> implements Codec<T> {
         }
     }
 
-    private void writeSorted(List<?> all, ByteOutput out) {
-        List<byte[]> encoded = new ArrayList<>();
-        ByteOutput scratch = new ByteOutput(64);
-        for (int first = 0; first < all.size(); first += elements.size()) {
-            scratch.position = 0;
-            writeEntry(all, first, scratch);
-            encoded.add(Arrays.copyOf(scratch.bytes, scratch.position));
+    /** Writes the entries as they come, and then again over themselves in their order. */
+private void writeSorted(List<?> all, ByteOutput out) {
+        int first = out.position;
+        int[] starts = new int[all.size() / elements.size() + 1];
+        for (int entry = 0; entry < starts.length - 1; entry++) {
+            writeEntry(all, entry * elements.size(), out);
+            starts[entry + 1] = out.position - first;
         }
-        encoded.sort(Arrays::compareUnsigned);
-        encoded.forEach(entry -> out.write(entry, 0, entry.length));
+        byte[] entries = Arrays.copyOfRange(out.bytes, first, out.position + PADDING);
+        out.position = first;
+        for (int entry : inOrder(entries, starts)) {
+            out.write(entries, starts[entry], starts[entry + 1] - starts[entry]);
+        }
+    }
+
+    private static int[] inOrder(byte[] entries, int[] starts) {
+        int count = starts.length - 1;
+        if (count > FEW) {
+            return IntStream.range(0, count).boxed().sorted((one, other) -> compare(entries, starts, one, other)).mapToInt(Integer::intValue).toArray();
+        }
+        int[] order = new int[count];
+        for (int entry = 1; entry < count; entry++) {
+            int place = entry;
+            for (; place > 0 && compare(entries, starts, order[place - 1], entry) > 0; place--) {
+                order[place] = order[place - 1];
+            }
+            order[place] = entry;
+        }
+        return order;
+    }
+
+    /** No entry is a prefix of another, so the bytes after a short one decide only between equal entries. */
+    private static int compare(byte[] entries, int[] starts, int one, int other) {
+        long left = Long.reverseBytes(ByteScan.word(entries, starts[one]));
+        long right = Long.reverseBytes(ByteScan.word(entries, starts[other]));
+        return left != right
+                ? Long.compareUnsigned(left, right)
+                : Arrays.compareUnsigned(entries, starts[one], starts[one + 1], entries, starts[other], starts[other + 1]);
     }
 
     private void writeEntry(List<?> all, int first, ByteOutput out) {

@@ -1,5 +1,7 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.plan.bytes.Utf8;
+
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.ByteScan;
@@ -20,6 +22,7 @@ final class KeyComponent implements Codec<Object> {
 
     private final Codec<Object> codec;
     private final String what;
+private final boolean isText;
 
     /** What all bytes are inverted by: 0, or all bits. */
     private final byte flip;
@@ -40,6 +43,7 @@ final class KeyComponent implements Codec<Object> {
     KeyComponent(Codec<Object> codec, String what, boolean descending, boolean primitive) {
         this.codec = codec;
         this.what = what;
+this.isText = (Object) codec == BytesCodec.STRING;
         this.flip = (byte) (descending ? -1 : 0);
         this.fixed = codec.fixedLength();
         this.mark = primitive || fixed < 0 ? 0 : 1;
@@ -97,7 +101,8 @@ final class KeyComponent implements Codec<Object> {
             return null;
         } else if (fixed >= 0 && flip == 0) {
             return codec.read(nested.reset(in.bytes, from, fixed));
-        }
+        } else if (isText && flip == 0 && find(NULL, in.bytes, from, end) == end - 2) {
+return Utf8.decode(in.bytes, from, end - 2 - from); }
         // A new array each time, since the component's value may be a view of it.
         byte[] plain = new byte[fixed < 0 ? end - 2 - from : fixed];
         int length = 0;

@@ -1,5 +1,7 @@
 package io.rondo.engine.data.codec;
 
+import java.util.function.LongFunction;
+
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.lang.invoke.MethodHandles;
@@ -12,7 +14,7 @@ import java.util.function.ToLongFunction;
  * The codec of types that map to whole numbers of one to eight bytes. They are big-endian with a flipped sign bit, so
  * that unsigned bytes have the order of the numbers.
  */
-record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, Function<Long, T> fromLong)
+record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, LongFunction<T> fromLong)
         implements Codec<T> {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
@@ -44,7 +46,7 @@ record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, Fu
         if (fixedLength == Long.BYTES) {
             writeLong(toLong.applyAsLong(value), out);
             return;
-        }
+        } else if (fixedLength == Integer.BYTES) { writeInt((int) toLong.applyAsLong(value), out); return; }
         out.ensure(fixedLength);
         long number = toLong.applyAsLong(value) ^ 1L << 8 * fixedLength - 1;
         for (int shift = 8 * (fixedLength - 1); shift >= 0; shift -= 8) {
@@ -56,7 +58,7 @@ record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, Fu
     public T read(ByteInput in) {
         if (fixedLength == Long.BYTES) {
             return fromLong.apply(readLong(in));
-        }
+        } else if (fixedLength == Integer.BYTES) { return fromLong.apply(readInt(in)); }
         long number = 0;
         for (int i = 0; i < fixedLength; i++) {
             number = number << 8 | in.bytes[in.position++] & 0xFF;

@@ -52,14 +52,14 @@ final class ScalarCodecs {
     private static Map<Class<?>, Codec<?>> all() {
         Map<Class<?>, Codec<?>> codecs = new HashMap<>();
         codecs.put(Long.class, LONG);
-        codecs.put(Integer.class, new NumberCodec<>("int", 4, Integer::longValue, Long::intValue));
-        codecs.put(Short.class, new NumberCodec<>("short", 2, Short::longValue, Long::shortValue));
-        codecs.put(Byte.class, new NumberCodec<>("byte", 1, Byte::longValue, Long::byteValue));
+        codecs.put(Integer.class, new NumberCodec<>("int", 4, Integer::longValue, n -> (int) n));
+        codecs.put(Short.class, new NumberCodec<>("short", 2, Short::longValue, n -> (short) n));
+        codecs.put(Byte.class, new NumberCodec<>("byte", 1, Byte::longValue, n -> (byte) n));
         codecs.put(Boolean.class, new NumberCodec<>("boolean", 1, b -> b ? 1 : 0, n -> n != 0));
         codecs.put(Double.class, new NumberCodec<>("double", 8, NumberCodec::sortable, NumberCodec::unsortable));
         codecs.put(Float.class, new NumberCodec<>("float", 8, f -> NumberCodec.sortable(f), n ->
                 (float) NumberCodec.unsortable(n)));
-        codecs.put(Character.class, new NumberCodec<>("char", 4, c -> c, n -> (char) n.intValue()));
+        codecs.put(Character.class, new NumberCodec<>("char", 4, c -> c, n -> (char) n));
         codecs.put(String.class, BytesCodec.STRING);
         codecs.put(byte[].class, BytesCodec.BYTES);
         codecs.put(ByteView.class, BytesCodec.VIEW);
@@ -84,7 +84,7 @@ final class ScalarCodecs {
     private static void addTimes(Map<Class<?>, Codec<?>> codecs) {
         codecs.put(LocalDate.class, new NumberCodec<>("date", 8, LocalDate::toEpochDay, LocalDate::ofEpochDay));
         codecs.put(LocalTime.class, new NumberCodec<>("time", 8, LocalTime::toNanoOfDay, LocalTime::ofNanoOfDay));
-        codecs.put(Year.class, new NumberCodec<>("year", 4, Year::getValue, n -> Year.of(n.intValue())));
+        codecs.put(Year.class, new NumberCodec<>("year", 4, Year::getValue, n -> Year.of((int) n)));
         codecs.put(
                 YearMonth.class,
                 new NumberCodec<>(
@@ -100,7 +100,7 @@ final class ScalarCodecs {
                         day -> 100L * day.getMonthValue() + day.getDayOfMonth(),
                         n -> MonthDay.of((int) (n / 100), (int) (n % 100))));
         codecs.put(
-                DayOfWeek.class, new NumberCodec<>("weekday", 1, DayOfWeek::getValue, n -> DayOfWeek.of(n.intValue())));
+                DayOfWeek.class, new NumberCodec<>("weekday", 1, DayOfWeek::getValue, n -> DayOfWeek.of((int) n)));
         codecs.put(
                 Instant.class,
                 new NumbersCodec<>(
@@ -145,7 +145,7 @@ final class ScalarCodecs {
                         "offset",
                         4,
                         offset -> -offset.getTotalSeconds(),
-                        n -> ZoneOffset.ofTotalSeconds(-n.intValue())));
+                        n -> ZoneOffset.ofTotalSeconds((int) -n)));
         codecs.put(
                 OffsetDateTime.class,
                 new NumbersCodec<>(
