@@ -26,7 +26,7 @@ final class EarlierJobs {
         if (file.sizes() == null || !job.statesLevel()) {
             throw refusal("an earlier master has accepted it. Submit it again once all masters are upgraded.");
         }
-        StageGraph graph = PhysicalPlanner.plan(plan, file.sizes().migrated());
+        StageGraph graph = PhysicalPlanner.plan(plan, file.sizes().migrated(), job.level());
         if (!Replanning.isUsedBy(job) && !structure(specs(graph, file)).equals(structure(job.stages()))) {
             throw refusal(
                     "has other stages than this version gives it. Upgrade the client, or submit it again once the upgrade is finalised.");

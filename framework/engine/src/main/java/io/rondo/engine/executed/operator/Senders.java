@@ -1,5 +1,8 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.engine.recorded.graph.Action;
+import io.rondo.engine.executed.shuffle.GroupingSender;
+
 import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
@@ -15,14 +18,16 @@ import java.io.UncheckedIOException;
 
 /** Makes the operators that cut rows into the chunks of a sorted shuffle, and the one that sends any chunks. */
 final class Senders {
-    private Senders() {}
+    private static final long MAX_BLOCK_BYTES = 64 << 20;
+
+private Senders() {}
 
     static Operator send(OperatorContext context) {
         Scatter.Buckets buckets = context.host().send(context.shuffle());
         return new ObjectOperator() {
             @Override
             public void emit(Object bucket, Object chunk) {
-                rows += Chunks.rowsOf((ByteView) chunk);
+                rows += Chunks.recordsOf((ByteView) chunk);
                 try {
                     buckets.add((Integer) bucket, (ByteView) chunk);
                 } catch (IOException e) {
@@ -41,11 +46,10 @@ final class Senders {
         boolean views = task.host().passesViews() && shuffle.content() != Shuffle.Content.STATISTICS;
         int first = shuffle.content() == Shuffle.Content.UNRANGED ? context.ownPartition(shuffle.partitions()) : 0;
         Emitter<Object, Object> out = context.objects();
-        long allowed = context.buffers().foldBuffer() / task.stage().sends().size();
+        
         RowSender<Object, Object> sender = new RowSender<>(
                 views ? shape.ofViews() : shape,
-                flat,
-                allowed,
+                flat, allowed(context),
                 (partition, chunk) -> out.emit(first + partition, chunk));
         task.host().reserve(sender.memory());
         return sender;
@@ -53,8 +57,21 @@ final class Senders {
 
     static Operator encode(OperatorContext context) {
         RowSender<Object, Object> sender = sender(context, FlatRows.of(context.shuffle(), context.plan()));
-        return new SinkOperator(context.host().guard(context.shuffle(), sender), sender::flush);
-    }
+        if (!groups(context)) { return new SinkOperator(context.host().guard(context.shuffle(), sender), sender::flush);
+    } GroupingSender<Object, Object> grouping = sender.grouping(Math.min(MAX_BLOCK_BYTES, 2 * allowed(context)), context.host()::reserve);
+return new SinkOperator(context.host().guard(context.shuffle(), grouping), grouping::finish); }
+
+private static long allowed(OperatorContext context) {
+return context.buffers().foldBuffer() / context.task().stage().sends().size(); }
+
+/** Whether the records go to a reducer under their own keys, which may repeat since no fold has merged them. */
+private static boolean groups(OperatorContext context) {
+Shuffle shuffle = context.shuffle();
+return context.task().graph().physical().version() >= GroupingSender.SINCE_LEVEL
+&& shuffle.content() == Shuffle.Content.RECORDS
+&& context.plan().steps().get(shuffle.step()).action() instanceof Action.Gather gather
+&& gather.reduces() && !gather.format().callsFunctions() && !gather.format().isRaw()
+&& shuffle.sortKey(context.plan()).isEmpty(); }
 
     static Operator scatter(OperatorContext context) {
         FlatRows flat = FlatRows.of(context.shuffle(), context.plan());

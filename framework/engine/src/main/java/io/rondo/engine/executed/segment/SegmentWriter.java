@@ -46,7 +46,7 @@ public final class SegmentWriter {
 
     public void write(int bucket, ByteView chunk) throws IOException {
         append(chunk.length, bucket, chunk);
-        rows += Chunks.rowsOf(chunk);
+        rows += Chunks.recordsOf(chunk);
     }
 
     private void append(int statedLength, int bucket, ByteView content) throws IOException {

@@ -82,7 +82,7 @@ public final class Partition implements Closeable {
         if (format.receivedKeys().isPresent()) {
             Codec<Object> keys = format.receivedKeys().get();
             return new Partition(
-                    segments, Order.SORT, flat, keys, new KeyRecoding(flat, format.keys(), keys), settings);
+                    segments, Order.SORT, flat, keys, new KeyRecoding(flat.withLists(), format.keys(), keys), settings);
         }
         Order order = shuffle.content() != Shuffle.Content.RECORDS
                 ? Order.AS_SENT
@@ -124,6 +124,7 @@ public final class Partition implements Closeable {
         try {
             run = run == null ? open() : run;
             int count = run.next();
+if (sorter != null) { sorter.countRevoked(); }
             return count == 0 ? null : withChanges(run.columns(), count);
         } catch (IOException e) {
             failure = e;
@@ -138,7 +139,8 @@ public final class Partition implements Closeable {
             return new StoredRun(segments, flat.schema());
         }
         sorter = new Sorter(flat, keys, settings);
-        return order == Order.SORT ? sorter.sort(segments, recoding) : sorter.merge(segments);
+        Run sorted = order == Order.SORT ? sorter.sort(segments, recoding) : sorter.merge(segments);
+return flat.layout().values().isPacked() ? new UngroupedRun(sorted) : sorted;
     }
 
     private SortedBatch withChanges(Column[] columns, int count) {

@@ -41,7 +41,7 @@ public final class PartitionRecords<K, V> implements Received {
             throws IOException {
         ByteView key = new ByteView();
         ByteView value = new ByteView();
-        try (Run run = new StoredRun(segments, FlatRows.schemaOfEncodings())) {
+        try (Run run = new UngroupedRun(new StoredRun(segments, FlatRows.schemaOfEncodings()))) {
             for (int count = run.next(); count > 0; count = run.next()) {
                 Column keys = run.columns()[FlatRows.KEYS];
                 Column values = run.columns()[FlatRows.VALUES];

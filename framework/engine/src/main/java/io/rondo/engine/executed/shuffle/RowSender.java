@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.shuffle;
 
+import java.util.function.LongConsumer;
+
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
@@ -24,16 +26,15 @@ public final class RowSender<K, V> implements Emitter<K, V> {
     private static final long MAX_BYTES = 8 << 20;
 
     private final ShuffleShape<K, V> shape;
-    private final Scatter scatter;
+    private final FlatRows flat;
+private final Scatter scatter;
     private final Scatter.Buckets target;
     private final long maxBytes;
     private final ColumnBuffer batches;
 
-    // The encodings of single records.
-    private final Column keys = Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS);
-    private final Column values = Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS);
+    private final EncodedRecords records = new EncodedRecords();
 
-    private int[] partitions = new int[Column.BATCH_ROWS];
+private int[] partitions = new int[Column.BATCH_ROWS];
     private int size;
 
     public RowSender(ShuffleShape<K, V> shape, FlatRows flat, Scatter.Buckets target) {
@@ -43,15 +44,26 @@ public final class RowSender<K, V> implements Emitter<K, V> {
     /** @param allowed the bytes of rows that may wait; it decides where chunks end */
     public RowSender(ShuffleShape<K, V> shape, FlatRows flat, long allowed, Scatter.Buckets target) {
         this.shape = shape;
+this.flat = flat;
         this.scatter = Scatter.ofChosen(flat.schema(), shape.partitions());
         this.target = target;
         this.maxBytes =
                 Math.max(MIN_BYTES, Math.min(Math.min(allowed, MAX_BYTES), BYTES_PER_PARTITION * shape.partitions()));
         this.batches = new ColumnBuffer(flat.width(), Column.BATCH_ROWS);
-        values.packed = keys.packed;
+        
     }
 
-    /** That of the waiting rows, of their arrays' room to grow, and of their chunks. */
+    /**
+     * Returns a sender that takes this one's place, and sends a repeated key once for each block of records. The shape
+     * must have no partitioner, which would have to see each record.
+     *
+     * @param blockBytes decides where chunks end
+     * @param account is told the memory of a block before the first is made
+     */
+public GroupingSender<K, V> grouping(long blockBytes, LongConsumer account) {
+return new GroupingSender<>(shape, flat, this, blockBytes, account, target); }
+
+/** That of the waiting rows, of their arrays' room to grow, and of their chunks. */
     public long memory() {
         return 3 * maxBytes;
     }
@@ -61,35 +73,28 @@ public final class RowSender<K, V> implements Emitter<K, V> {
     public void emit(K key, V value) {
         if (size == partitions.length) {
             partitions = Arrays.copyOf(partitions, 2 * size);
-            keys.resize(2 * size);
-            values.resize(2 * size);
-        }
-        ByteOutput out = keys.packed;
-        int start = out.position;
-        shape.writeKey(key, out);
-        int middle = out.position;
-        shape.writeValue(value, out);
-        partitions[size] =
-                key instanceof RawKey raw ? raw.partition : shape.partition(out.bytes, start, middle - start);
-        keys.numbers[size] = Column.span(start, middle);
-        values.numbers[size++] = Column.span(middle, out.position);
-        if (out.position + 2L * Long.BYTES * size >= maxBytes) {
+            }
+records.truncate(size); // the partitioner may have refused the last record
+records.encode(shape, key, value);
+partitions[size] = key instanceof RawKey raw ? raw.partition : records.partition(shape, size);
+size++;
+if (records.bytes() + 2L * Long.BYTES * size >= maxBytes) {
             flush();
         }
     }
 
     /** Adds the listed rows of a batch. If the partitioner throws, the cursor stands at its row. */
-    public void add(Column[] flat, int[] rows, int count, Cursor cursor) {
+    public void add(Column[] columns, int[] rows, int count, Cursor cursor) {
         if (size + count > partitions.length) {
             partitions = Arrays.copyOf(partitions, 2 * (size + count));
         }
-        Column normalised = flat[FlatRows.KEYS];
+        Column normalised = columns[FlatRows.KEYS];
         for (int i = 0; i < count; i++) {
             cursor.row = rows[i];
             partitions[size + i] =
                     shape.partition(normalised.packed.bytes, normalised.start(rows[i]), normalised.length(rows[i]));
         }
-        batches.append(flat, rows, count);
+        batches.append(columns, rows, count);
         size += count;
         if (batches.bytes() >= maxBytes) {
             flush();
@@ -98,18 +103,21 @@ public final class RowSender<K, V> implements Emitter<K, V> {
 
     /** Sends the rows that wait. */
     public void flush() {
-        try {
-            scatter.write(
-                    batches.size() > 0 ? batches.columns() : new Column[] {keys, values}, 0, size, partitions, target);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        batches.clear();
-        size = 0;
-        keys.packed.position = 0;
-        if (keys.packed.limit > 4 * MAX_BYTES) { // after a very large record
-            keys.packed = new ByteOutput((int) MIN_BYTES);
-            values.packed = keys.packed;
-        }
-    }
+write(batches.size() > 0 ? batches.columns() : records.columns(), size, partitions);
+batches.clear();
+records.clear();
+size = 0;
+}
+
+/** Sends and removes records that were encoded elsewhere. No row may be waiting. */
+void send(EncodedRecords others) {
+int[] chosen = new int[others.size()];
+for (int row = 0; row < chosen.length; row++) { chosen[row] = others.partition(shape, row); }
+write(others.columns(), chosen.length, chosen);
+others.clear();
+}
+
+private void write(Column[] columns, int count, int[] chosen) {
+try { scatter.write(columns, 0, count, chosen, target); } catch (IOException e) { throw new UncheckedIOException(e); }
+}
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** Sorts pointers to encoded keys. Equal keys keep their order. For one thread. */
 public interface KeySort {
-    /** The keys by pointer. */
+    /** The keys by pointer. Several threads may read them during a sort. */
     interface Keys {
         byte[] bytes();
 

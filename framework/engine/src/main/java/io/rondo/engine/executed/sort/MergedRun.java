@@ -14,7 +14,7 @@ import java.util.Optional;
  * Merges sorted runs with a tree of losers (Knuth, TAOCP 3, 5.4.1) over cached key prefixes. Equal keys keep the order of
  * their runs. The tree only notes which rows win. They are copied later, column by column.
  */
-final class MergedRun implements Run {
+final class MergedRun extends ComputedRun {
     private final Run[] runs;
 
     // By run: its batch, the rows of that batch, and the one that is in the tree. A run without rows has ended.
@@ -33,7 +33,8 @@ final class MergedRun implements Run {
     /** Null if the keys' bytes sort. Otherwise no prefix is cached, so that each match is a tie which this order breaks. */
     private final EncodedOrder order;
 
-    private final Column[] merged;
+    /** By column: an empty column of its form, once a run has had it. */
+private final Column[] forms;
 
     // Where each row of the merged batch comes from.
     private final int[] wonRuns = new int[Column.BATCH_ROWS];
@@ -43,7 +44,8 @@ final class MergedRun implements Run {
 
     /** @param order empty for that of the keys' bytes */
     MergedRun(List<Run> runs, int width, Optional<EncodedOrder> order) {
-        this.runs = runs.toArray(new Run[0]);
+        super(width);
+this.runs = runs.toArray(new Run[0]);
         this.order = order.orElse(null);
         this.batches = new Column[runs.size()][];
         this.counts = new int[runs.size()];
@@ -51,11 +53,14 @@ final class MergedRun implements Run {
         this.firsts = new long[runs.size()];
         this.seconds = new long[runs.size()];
         this.tree = new int[runs.size()];
-        this.merged = new Column[width];
+        this.forms = new Column[width];
     }
 
-    @Override
-    public int next() throws IOException {
+    /** Whether the keys have an order of their own. */
+boolean callsOrder() { return order != null; }
+
+@Override
+    int fill(Column[] merged) throws IOException {
         if (runs.length == 0) {
             return 0;
         } else if (!started) {
@@ -70,14 +75,14 @@ final class MergedRun implements Run {
             wonRows[count++] = rows[run];
             bytes += Run.textBytes(batches[run], rows[run]);
             if (++rows[run] == counts[run]) {
-                copy(copied, count);
+                copy(merged, copied, count);
                 copied = count;
                 load(run);
             }
             cacheKey(run);
             replay(run);
         }
-        copy(copied, count);
+        copy(merged, copied, count);
         return count;
     }
 
@@ -85,23 +90,20 @@ final class MergedRun implements Run {
         counts[run] = runs[run].next();
         batches[run] = runs[run].columns();
         rows[run] = 0;
-        for (int i = 0; i < merged.length; i++) {
-            if (merged[i] == null && batches[run][i] != null) {
-                merged[i] = batches[run][i].alike(Column.BATCH_ROWS);
+        for (int i = 0; i < forms.length; i++) { if (forms[i] == null && batches[run][i] != null) { forms[i] = batches[run][i].alike(0);
             }
         }
     }
 
-    private void copy(int from, int to) {
+    private void copy(Column[] merged, int from, int to) {
         for (int i = 0; i < merged.length; i++) {
-            if (merged[i] != null) {
-                copy(i, from, to);
+            if (merged[i] == null && forms[i] != null) { merged[i] = forms[i].alike(Column.BATCH_ROWS); }
+if (merged[i] != null) { copy(merged[i], i, from, to);
             }
         }
     }
 
-    private void copy(int column, int from, int to) {
-        Column target = merged[column];
+    private void copy(Column target, int column, int from, int to) {
         ByteOutput texts = target.packed;
         if (texts != null && from == 0) {
             texts.position = 0;
@@ -204,10 +206,7 @@ final class MergedRun implements Run {
                 : order.compare(left, leftStart, leftLength, right, rightStart, rightLength);
     }
 
-    @Override
-    public Column[] columns() {
-        return merged;
-    }
+    
 
     @Override
     public void close() {

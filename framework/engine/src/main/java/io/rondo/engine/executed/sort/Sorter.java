@@ -28,6 +28,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>It loads a first megabyte, estimates from that what all rows will take, and asks for so much memory. If it gets
  * less, it sorts what fits, spills that as a run, and goes on. The runs are merged with the rows that are left in memory.
+ * If a table needs that memory, a sorter that is loading spills at its next chunk, and sorted rows are revoked.
  */
 public final class Sorter implements Closeable {
     private static final long FIRST_BYTES = 1 << 20;
@@ -50,11 +51,15 @@ public final class Sorter implements Closeable {
     private long rows;
     private Run result;
 
-    public Sorter(FlatRows flat, Codec<?> keys, DataSettings settings) {
-        this.flat = flat;
+/** Null unless rows have been sorted. */
+private RevocableRun inMemory;
+
+    /** @param flat the rows; those that come out are {@linkplain FlatRows#withLists with lists} */
+public Sorter(FlatRows flat, Codec<?> keys, DataSettings settings) {
+        this.flat = flat.withLists();
         this.keys = keys;
         this.settings = settings;
-        this.chunks = new Chunks(flat.schema());
+        this.chunks = new Chunks(this.flat.schema());
     }
 
     /** Sorts segments whose rows have any order. The result is closed with the sorter. */
@@ -69,25 +74,42 @@ public final class Sorter implements Closeable {
         try (BucketReader reader = new BucketReader(segments, 1)) {
             while (reader.next()) {
                 settings.progress().run();
-                if (load.isLopsided() || (load.isFull() && !load.grow())) {
-                    runs.add(spill(new SortedRun(load.buffer, keys)));
-                    load = new Load(load.expected - load.encoded);
-                }
-                load.add(change.apply(reader.chunk()), reader.chunk().length);
-            }
-        }
-        Run last = new SortedRun(load.buffer, keys);
-        result = runs.isEmpty() ? last : merged(fewEnough(runs), List.of(last));
-        return result;
-    }
+                boolean yields = granted > 0 && settings.share().isOverdrawn();
+if (yields || load.isLopsided() || (load.isFull() && !load.grow())) {
+runs.add(spill(new SortedRun(load.buffer, keys)));
+load = new Load(load.expected - load.encoded);
+}
+if (yields) { releaseGrant(); }
+load.add(change.apply(reader.chunk()), reader.chunk().length);
+rows += Chunks.recordsOf(reader.chunk());
+} }
+keep(new SortedRun(load.buffer, keys));
+result = readingAhead(runs.isEmpty() ? inMemory : merged(fewEnough(runs), List.of(inMemory)));
+return result; }
+
+/** Hands the last rows and the grant over to a run that can be revoked. */
+private void keep(SortedRun last) {
+inMemory = new RevocableRun(last, granted, flat, settings);
+granted = 0;
+settings.share().register(inMemory);
+if (settings.share().isOverdrawn()) { inMemory.revoke(); }
+}
+
+/** Gives the timer a spill that a revocation has caused, perhaps on another thread. */
+public void countRevoked() { if (inMemory != null) { inMemory.count(settings.timer()); } }
+
+/** An order of the keys' own is the user's code, which stays on the task's thread. */
+private Run readingAhead(ComputedRun run) { return run instanceof MergedRun merge && merge.callsOrder() ? run : new ReadAheadRun(run); }
+
+private void releaseGrant() { settings.share().release(granted); granted = 0; }
 
     /** The same for segments of which each is sorted. */
     public Run merge(List<? extends SegmentSource> segments) throws IOException {
-        result = merged(fewEnough(new ArrayList<>(segments)), List.of());
+        result = readingAhead(merged(fewEnough(new ArrayList<>(segments)), List.of()));
         return result;
     }
 
-    /** The rows that {@link #sort} has loaded. */
+    /** The records that {@link #sort} has loaded. */
     public long rows() {
         return rows;
     }
@@ -110,7 +132,7 @@ public final class Sorter implements Closeable {
         void add(ByteView chunk, int bytesInSegment) {
             chunks.decode(chunk, buffer);
             encoded += bytesInSegment;
-            rows += Chunks.rowsOf(chunk);
+            
         }
 
         private long bytes() {
@@ -159,19 +181,19 @@ public final class Sorter implements Closeable {
         return runs;
     }
 
-    private Run merged(List<SegmentSource> stored, List<Run> inMemory) {
+    private MergedRun merged(List<SegmentSource> stored, List<Run> others) {
         List<Run> all = new ArrayList<>();
         for (SegmentSource run : stored) {
             all.add(new StoredRun(List.of(run), flat.schema()));
         }
-        all.addAll(inMemory);
+        all.addAll(others);
         return new MergedRun(all, flat.width(), keys.order());
     }
 
-    private SegmentSource spill(Run run) throws IOException {
+    private SegmentSource spill(ComputedRun sorted) throws IOException {
         AttemptTimer.Work before = settings.timer().switchTo(AttemptTimer.Work.SPILLING);
-        PagedBytes file = new PagedBytes(new WorkerMemory(0, 1).open(), settings.scratch());
-        try (run) {
+        PagedBytes file = PagedBytes.onDisk( settings.scratch());
+        try (Run run = readingAhead(sorted)) {
             SegmentWriter.Written written = write(run, file);
             file.seal();
             spills.put(written.source(), file);
@@ -186,10 +208,16 @@ public final class Sorter implements Closeable {
 
     /** Writes a run as a segment. */
     public SegmentWriter.Written write(Run run, PagedBytes target) throws IOException {
-        SegmentWriter segment = new SegmentWriter(target);
-        for (int count = run.next(); count > 0; count = run.next()) {
-            settings.progress().run();
-            segment.write(0, chunks.encode(flat.trim(run.columns(), count), Column.ALL_ROWS, 0, count));
+        SegmentWriter.Written written = write(run, flat, target, settings.progress());
+countRevoked();
+return written; }
+
+static SegmentWriter.Written write(Run run, FlatRows flat, PagedBytes target, Runnable progress) throws IOException {
+SegmentWriter segment = new SegmentWriter(target);
+Chunks chunks = new Chunks(flat.schema());
+for (int count = run.next(); count > 0; count = run.next()) {
+progress.run();
+segment.write(0, flat.encode(run.columns(), count, chunks));
         }
         return segment.end();
     }
@@ -197,9 +225,8 @@ public final class Sorter implements Closeable {
     /** Returns the memory and deletes the spills. */
     @Override
     public void close() throws IOException {
-        settings.share().release(granted);
-        granted = 0;
-        Run open = result;
+        releaseGrant();
+Run open = result != null ? result : inMemory;
         try (Closer all = new Closer();
                 open) {
             spills.values().forEach(all::add);

@@ -20,7 +20,7 @@ import java.util.Map;
  * bytes follow from the values and from the forms of their columns, so a task that runs again writes the same. For one thread.
  *
  * <pre>
- * chunk    rows column... padding:8
+ * chunk    rows column... 0:int32 further:int32
  * column   MISSING | VALUES values | NULLABLE isNull:byte... numbers         only numbers are NULLABLE
  *          | COMPACT column [bytes]                                          the numbers of a text are its lengths
  * numbers  base:int64 width:byte (number - base):width...                    dates too, as year:month:day
@@ -28,7 +28,8 @@ import java.util.Map;
  * others   delimited...
  * </pre>
  *
- * The padding lets a number of any width be read as eight bytes.
+ * The last eight bytes let a number of any width be read as eight bytes, and one more column as MISSING. {@code further}
+ * counts the records beyond one for each row; see {@link FlatRows#withLists}.
  */
 public final class Chunks {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -296,7 +297,17 @@ public final class Chunks {
         return new ByteInput().reset(chunk.bytes, chunk.offset, chunk.length).readLength();
     }
 
-    /** Appends a chunk's rows, with as many of their first columns as the schema has. */
+    /** The number of records that a chunk's rows stand for. */
+public static int recordsOf(ByteView chunk) {
+long end = (long) LONGS.get(chunk.bytes, chunk.offset + chunk.length - Long.BYTES);
+return rowsOf(chunk) + (int) (end >>> Integer.SIZE);
+}
+
+static void setFurtherRecords(ByteView chunk, long further) {
+LONGS.set(chunk.bytes, chunk.offset + chunk.length - Long.BYTES, further << Integer.SIZE);
+}
+
+/** Appends a chunk's rows, with as many of their first columns as the schema has. */
     public void decode(ByteView chunk, ColumnBuffer target) {
         decode(chunk, target, target.extend(rowsOf(chunk)), true);
         target.settle();

@@ -1,5 +1,8 @@
 package io.rondo.engine.executed.table;
 
+import java.util.Arrays;
+import io.rondo.api.codec.ByteView;
+
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.codec.Codec;
@@ -31,7 +34,10 @@ public final class FlatRows {
     /** That of the column with the values, if these are {@linkplain #ofEncodings encoded whole}. */
     public static final int VALUES = 1;
 
-    private static final Shape BYTES = Shape.of(String.class);
+    /** The index of the column that only rows {@linkplain #withLists with lists} have. */
+public static final int FURTHER = 2;
+
+private static final Shape BYTES = Shape.of(String.class);
     private static final Shape NUMBERS = Shape.of(Long.class);
 
     private final Layout layout;
@@ -45,7 +51,9 @@ public final class FlatRows {
     /** By column of the layout; null for one that does not travel. */
     private final List<Conversion> conversions = new ArrayList<>();
 
-    /** For values of any type, each as its encoding. */
+    private boolean hasLists;
+
+/** For values of any type, each as its encoding. */
     public static FlatRows ofEncodings(Codec<Object> values) {
         return new FlatRows(new Layout(Shape.NOTHING, Shape.packed(values)));
     }
@@ -57,8 +65,9 @@ public final class FlatRows {
                 .orElseGet(() -> ofEncodings(shuffle.format(plan).values()));
     }
 
-    public static Schema schemaOfEncodings() {
-        return new Schema(List.of(Shape.NOTHING, BYTES, BYTES));
+    /** Reads values that are encoded whole, {@linkplain #withLists with lists} or without. */
+public static Schema schemaOfEncodings() {
+        return new Schema(List.of(Shape.NOTHING, BYTES, BYTES, NUMBERS));
     }
 
     /** Reads only the normalised keys of chunks. */
@@ -101,6 +110,35 @@ public final class FlatRows {
         sparse.set(width(), isSparse);
         shapes.add(column);
         return width() - 1;
+    }
+
+    /**
+     * The same rows, where one may stand for several records with equal keys. The column {@link #FURTHER} counts a row's
+     * records beyond the first. Unless that is 0, the row's value is a list of encodings, each with its length before it.
+     * Sorts, spills and merges treat a list like any other value.
+     *
+     * @return this object, unless the values are encoded whole
+     */
+    public FlatRows withLists() {
+        if (!layout.values().isPacked()) {
+            return this;
+        }
+        FlatRows wider = new FlatRows(layout);
+        wider.add(NUMBERS, true);
+        wider.hasLists = true;
+        return wider;
+    }
+
+    /** Encodes the first rows as a chunk. One without a list has the bytes of feature level 6. Thread-safe. */
+    public ByteView encode(Column[] flat, int count, Chunks chunks) {
+        Column[] trimmed = trim(flat, count);
+        long further = 0;
+        for (int row = 0; hasLists && trimmed[FURTHER] != null && row < count; row++) {
+            further += trimmed[FURTHER].numbers[row];
+        }
+        ByteView chunk = chunks.encode(hasLists && further == 0 ? Arrays.copyOf(trimmed, FURTHER) : trimmed, Column.ALL_ROWS, 0, count);
+        Chunks.setFurtherRecords(chunk, further);
+        return chunk;
     }
 
     public int width() {

@@ -20,13 +20,16 @@ public final class PhysicalPlanner {
     private PhysicalPlanner() {}
 
     /** @throws io.rondo.api.IllegalPlan if records must be held for a lookup, and their types are not known */
-    public static StageGraph plan(JobPlan plan, JobSizes sizes) {
+    public static StageGraph plan(JobPlan plan, JobSizes sizes) { return plan(plan, sizes, JobLevel.CURRENT); }
+
+/** Plans a job of this feature level, whose other tasks may run on workers that have no later one. */
+public static StageGraph plan(JobPlan plan, JobSizes sizes, int level) {
         Layouts layouts = new Layouts(plan, sizes.objectSteps());
         GraphDraft graph = new StageCutter(plan, sizes, layouts).cut();
         Wiring wiring = new Wiring(graph.nodes(), JoinChoice::needsRows);
         Reasons reasons = new Reasons(plan, sizes.objectSteps(), layouts);
         graph.nodes().forEach(new OperatorChoice(plan, graph.nodes(), layouts, reasons, wiring)::choose);
-        return finish(plan, sizes, graph, wiring);
+        return finish(plan, sizes, graph, wiring, level);
     }
 
     /**
@@ -52,7 +55,7 @@ public final class PhysicalPlanner {
                 wiring.feed(node, sampling(node, wiring));
             }
         }
-        return finish(plan, sizes, graph, wiring);
+        return finish(plan, sizes, graph, wiring, JobLevel.CURRENT);
     }
 
     private static NodeDraft sampling(LogicalNode node, Wiring wiring) {
@@ -63,7 +66,7 @@ public final class PhysicalPlanner {
         return wiring.add(node, OperatorKind.ENCODE).with(((Operation.Send) node.operation()).shuffle());
     }
 
-    private static StageGraph finish(JobPlan plan, JobSizes sizes, GraphDraft graph, Wiring wiring) {
+    private static StageGraph finish(JobPlan plan, JobSizes sizes, GraphDraft graph, Wiring wiring, int level) {
         IntUnaryOperator physical = wiring::firstOperator;
         List<PlanNode> nodes =
                 wiring.finish().stream().map(node -> node.finish(physical)).toList();
@@ -71,8 +74,7 @@ public final class PhysicalPlanner {
         graph.lookups.forEach((step, shuffle) -> lookups.put(step, shuffle.id()));
         return new StageGraph(
                 plan,
-                new PhysicalPlan(
-                        JobLevel.CURRENT,
+                new PhysicalPlan(level,
                         StageDraft.finish(graph.stages(), physical),
                         nodes,
                         sizes.splits(),

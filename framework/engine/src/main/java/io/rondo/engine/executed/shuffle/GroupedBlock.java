@@ -1,0 +1,216 @@
+package io.rondo.engine.executed.shuffle;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import io.rondo.plan.bytes.ByteInput;
+import io.rondo.engine.executed.table.ByteKeys;
+import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.engine.executed.table.Chunks;
+import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.batch.Compact;
+import io.rondo.engine.executed.table.FlatRows;
+import java.io.IOException;
+import java.util.List;
+import io.rondo.engine.executed.sort.Run;
+import io.rondo.engine.executed.table.Scatter;
+import io.rondo.engine.data.shuffle.ShuffleShape;
+
+/**
+ * Groups a block of a sender's records, so that each key crosses the shuffle once, with its values side by side as
+ * {@linkplain FlatRows#withLists lists}. For one thread at a time.
+ *
+ * <p>A hash table numbers the keys in the order of their arrival, and a log has each record's value and the number of its
+ * key. When the block is sent, a counting sort moves each value to its key's place. The values of a key keep their order.
+ */
+final class GroupedBlock {
+    /** A key's values are cut into lists of about this size, so that no row of a sort is large. */
+    private static final int LIST_BYTES = 4 << 10;
+
+    /** A key's bytes in the arrays of {@link #send}. */
+    private static final int KEY_BYTES = 20;
+
+    /** A block of this many keys shows whether keys repeat at all. */
+    private static final int TRIAL_KEYS = 1 << 16;
+
+    // The records for each key with which a block may go on after its trial, and with which it has paid.
+    private static final double PROMISING = 1.04;
+    private static final double PAYING = 1.5;
+
+    private final ShuffleShape<?, ?> shape;
+    private final FlatRows flat;
+    private final Chunks chunks;
+    private final long maxBytes;
+    private final ByteKeys table = new ByteKeys(false);
+    private final Column batch = Column.ofNumbers(Column.BATCH_ROWS);
+    private final List<Logged> log = new ArrayList<>();
+    private final ByteOutput values = new ByteOutput(256);
+    private final ByteInput in = new ByteInput();
+    private int records;
+    private int valueBytes;
+
+    /** By key: the bytes of its values. While the block is sent: where its next value goes. */
+    private int[] places = new int[Column.BATCH_ROWS];
+
+    /** The rows of the next chunk. */
+    private final Column[] chunk = {
+        Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS), Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS), Column.ofNumbers(Column.BATCH_ROWS)
+    };
+
+    private int chunkRows;
+    private long chunkBytes;
+
+    /** A batch of records: the numbers of their keys, and their values with a length before each. */
+    @SuppressWarnings("ArrayRecordComponent") // batches are never compared
+    private record Logged(int[] keys, byte[] values) {}
+
+    GroupedBlock(ShuffleShape<?, ?> shape, FlatRows flat, long maxBytes) {
+        this.shape = shape;
+        this.flat = flat.withLists();
+        this.chunks = new Chunks(this.flat.schema());
+        this.maxBytes = maxBytes;
+    }
+
+    /** Adds copies of the first records of two columns of encodings. */
+    void add(Column[] encoded, int count) {
+        for (int from = 0; from < count; from += Column.BATCH_ROWS) {
+            add(encoded[FlatRows.KEYS], encoded[FlatRows.VALUES], from, Math.min(Column.BATCH_ROWS, count - from));
+        }
+    }
+
+    private void add(Column allKeys, Column allValues, int from, int count) {
+        int[] keys = new int[count];
+        batch.packed = allKeys.packed;
+        System.arraycopy(allKeys.numbers, from, batch.numbers, 0, count);
+        table.add(new Column[] {batch}, Column.ALL_ROWS, count, keys);
+        if (table.size() > places.length) {
+            places = Arrays.copyOf(places, 2 * table.size());
+        }
+        values.position = 0;
+        for (int i = 0; i < count; i++) {
+            int start = values.position;
+            values.writeLength(allValues.length(from + i));
+            values.write(allValues.packed.bytes, allValues.start(from + i), allValues.length(from + i));
+            places[keys[i]] += values.position - start;
+        }
+        log.add(new Logged(keys, Arrays.copyOf(values.bytes, values.position)));
+        records += count;
+        valueBytes += values.position;
+    }
+
+    int records() {
+        return records;
+    }
+
+    /** Whether the block should be sent now. That follows from its records alone. */
+    boolean isComplete() {
+        long bytes = table.bytes() + (long) KEY_BYTES * table.size() + (long) Integer.BYTES * records + 2L * valueBytes;
+        return bytes >= maxBytes || (table.size() >= TRIAL_KEYS && records < PROMISING * table.size());
+    }
+
+    /** Whether the receivers save more than the grouping has cost. */
+    boolean hasPaid() {
+        return records >= PAYING * table.size();
+    }
+
+    /** Gives the records to the partitions of their keys, and empties the block. */
+    void send(Scatter.Buckets target) throws IOException {
+        if (records == 0) {
+            return;
+        }
+        Column keys = table.columns()[0];
+        int[] ends = new int[shape.partitions() + 1];
+        int[] order = byPartition(keys, ends);
+        byte[] lists = valuesBy(order);
+        chunk[FlatRows.KEYS].packed = keys.packed;
+        chunk[FlatRows.VALUES].packed = new ByteOutput(lists, valueBytes, valueBytes);
+        in.reset(lists, 0, valueBytes);
+        for (int partition = 0, next = 0; partition < shape.partitions(); partition++) {
+            for (; next < ends[partition]; next++) {
+                addRows(keys.numbers[order[next]], places[order[next]], partition, target);
+            }
+            sendChunk(partition, target);
+        }
+        Arrays.fill(places, 0, table.size(), 0);
+        table.clear();
+        log.clear();
+        records = 0;
+        valueBytes = 0;
+    }
+
+    /** Returns the numbers of the keys in the order of their partitions, and notes where each partition ends. */
+    private int[] byPartition(Column keys, int[] ends) {
+        int[] partitions = new int[table.size()];
+        for (int key = 0; key < partitions.length; key++) {
+            partitions[key] = shape.partition(keys.packed.bytes, keys.start(key), keys.length(key));
+            ends[partitions[key] + 1]++;
+        }
+        for (int partition = 1; partition < ends.length; partition++) {
+            ends[partition] += ends[partition - 1];
+        }
+        int[] order = new int[partitions.length];
+        for (int key = 0; key < partitions.length; key++) {
+            order[ends[partitions[key]]++] = key;
+        }
+        return order;
+    }
+
+    /** Returns all values in this order of their keys. Afterwards a key's place is the end of its values. */
+    private byte[] valuesBy(int[] order) {
+        int start = 0;
+        for (int key : order) {
+            int bytes = places[key];
+            places[key] = start;
+            start += bytes;
+        }
+        byte[] last = chunk[FlatRows.VALUES].packed.bytes;
+        byte[] lists = last.length >= valueBytes ? last : new byte[valueBytes + valueBytes / 8];
+        for (Logged some : log) {
+            move(some, lists);
+        }
+        return lists;
+    }
+
+    private void move(Logged some, byte[] lists) {
+        in.reset(some.values, 0, some.values.length);
+        for (int key : some.keys) {
+            int start = in.position;
+            skipValue();
+            System.arraycopy(some.values, start, lists, places[key], in.position - start);
+            places[key] += in.position - start;
+        }
+    }
+
+    /** Returns where the value's encoding has begun. */
+    private int skipValue() {
+        int length = in.readLength();
+        in.position += length;
+        return in.position - length;
+    }
+
+    /** Makes the rows of one key, whose values lie between the input's position and {@code end}. */
+    private void addRows(long keySpan, int end, int partition, Scatter.Buckets target) throws IOException {
+        while (in.position < end) {
+            int list = in.position;
+            int first = skipValue();
+            int further = 0;
+            for (int limit = Math.min(end, list + LIST_BYTES); in.position < limit; further++) {
+                skipValue();
+            }
+            chunk[FlatRows.KEYS].numbers[chunkRows] = keySpan;
+            chunk[FlatRows.VALUES].numbers[chunkRows] = Column.span(further == 0 ? first : list, in.position);
+            chunk[FlatRows.FURTHER].numbers[chunkRows] = further;
+            chunkBytes += (long) chunk[FlatRows.KEYS].length(chunkRows) + in.position - list;
+            if (++chunkRows == Column.BATCH_ROWS || chunkBytes > Run.BATCH_BYTES) {
+                sendChunk(partition, target);
+            }
+        }
+    }
+
+    private void sendChunk(int partition, Scatter.Buckets target) throws IOException {
+        if (chunkRows > 0) {
+            target.add(partition, flat.encode(chunk, chunkRows, chunks));
+        }
+        chunkRows = 0;
+        chunkBytes = 0;
+    }
+}

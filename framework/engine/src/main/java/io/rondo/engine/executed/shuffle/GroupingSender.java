@@ -1,0 +1,113 @@
+package io.rondo.engine.executed.shuffle;
+
+import io.rondo.engine.data.batch.Column;
+import io.rondo.api.Emitter;
+import io.rondo.engine.executed.table.FlatRows;
+import io.rondo.plan.cores.Fork;
+import java.io.IOException;
+import io.rondo.plan.cores.IdleCores;
+import java.util.function.LongConsumer;
+import io.rondo.engine.executed.table.Scatter;
+import io.rondo.engine.data.shuffle.ShuffleShape;
+import java.io.UncheckedIOException;
+
+/**
+ * Sends records through a {@link GroupedBlock} as long as their keys repeat, and otherwise row by row. For one thread.
+ *
+ * <p>The task's thread encodes a piece of records, and an idle core adds that to the block while the next is encoded. All
+ * decisions are made between two pieces, after the earlier has been added, so the chunks do not depend on the threads.
+ */
+public final class GroupingSender<K, V> implements Emitter<K, V> {
+    /** Workers of earlier feature levels cannot read lists. */
+    public static final int SINCE_LEVEL = 7;
+
+    private static final int PIECE_BYTES = 256 << 10;
+    private static final int PIECE_ROWS = 16 * Column.BATCH_ROWS;
+
+    /** Larger records gain too little for the two copies that a block makes of them. */
+    private static final int MAX_AVERAGE_BYTES = 256;
+
+    /** After a block that has not paid, this many times its records go row by row. */
+    private static final int PAUSE = 15;
+
+    private final ShuffleShape<K, V> shape;
+    private final FlatRows flat;
+    private final RowSender<K, V> rows;
+    private final Scatter.Buckets target;
+    private final long blockBytes;
+    private final LongConsumer account;
+
+    /** Null until a piece is full. It and the earlier piece belong to {@link #adding} until that has been joined. */
+    private GroupedBlock block;
+
+    private Fork<Void> adding;
+    private EncodedRecords earlier = new EncodedRecords();
+    private EncodedRecords piece = new EncodedRecords();
+
+    /** The records that are still to go row by row. */
+    private long paused;
+
+    /** See {@link RowSender#grouping}. */
+GroupingSender(ShuffleShape<K, V> shape, FlatRows flat, RowSender<K, V> rows, long blockBytes, LongConsumer account, Scatter.Buckets target) {
+        this.shape = shape;
+        this.flat = flat;
+        this.rows = rows;
+        this.blockBytes = blockBytes;
+        this.account = account;
+        this.target = target;
+    }
+
+    @Override
+    public void emit(K key, V value) {
+        if (paused > 0) {
+            rows.emit(key, value);
+            if (--paused == 0) {
+                rows.flush();
+            }
+            return;
+        }
+        piece.encode(shape, key, value);
+        if (piece.bytes() >= PIECE_BYTES || piece.size() == PIECE_ROWS) {
+            try { endPiece(); } catch (IOException e) { throw new UncheckedIOException(e); }
+        }
+    }
+
+    private void endPiece() throws IOException {
+        awaitBlock();
+        boolean large = piece.bytes() > (long) MAX_AVERAGE_BYTES * piece.size();
+        paused = large ? PIECE_ROWS : 0;
+        if (block != null && (large || block.isComplete())) {
+            paused += block.hasPaid() ? 0 : (long) PAUSE * block.records();
+            block.send(target);
+        }
+        if (paused > 0) {
+            rows.send(piece);
+            return;
+        } else if (block == null) {
+            account.accept(blockBytes);
+            block = new GroupedBlock(shape, flat, blockBytes);
+        }
+        EncodedRecords full = piece;
+        piece = earlier;
+        earlier = full;
+        adding = IdleCores.current().fork(() -> {
+            block.add(full.columns(), full.size());
+            full.clear();
+return null; });
+if (IdleCores.current().count() == 0) { awaitBlock(); // while the piece is in the cache
+}
+    }
+
+    private void awaitBlock() throws IOException {
+        Fork<Void> open = adding; adding = null; if (open != null) { open.join(); }
+    }
+
+    
+
+    /** Sends the records that wait. To be called last. */
+    public void finish() {
+        try { awaitBlock(); if (block != null) { block.send(target); block = null; } } catch (IOException e) { throw new UncheckedIOException(e); }
+        rows.flush();
+        rows.send(piece);
+    }
+}
