@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Records an as-of join. One shuffle sorts both sides of each key by time, and its reducer remembers only the last value
- * of the right side.
+ * of the right side. If both sides lie in columns, operators do the same by its {@link Form.Asof}.
  *
  * @param outer whether left records without a match are kept
  */
@@ -64,14 +64,22 @@ record AsofSteps(String verb, boolean outer, Side left, Side right, Function2<Ob
                 List.of(sent(left, true).step().id(), sent(right, false).step().id());
         PlanRecorder plan = left.records.plan();
         Step both = plan.add(verb, List.of(), sides, new Action.Union(), Flow.INTERNAL);
-        Action gather = new Action.Gather(format, Optional.of(() -> new Matching(this)), Code.KEEPS_KEYS);
+        Form form = new Form.Asof(rank(left), rank(right), outer, key -> ((Moment<?, ?>) key).key, this::ties, result);
+Action gather = new Action.Gather(format, Optional.of(() -> new Matching(this)), Code.KEEPS_KEYS, form);
         StepTypes types = left.records.types().withValues(() -> ResultTypes.of(result, verb));
         return new Flow(plan, both, Flow.Keys.SCATTERED)
                 .then(verb, gather, types, result)
                 .with(Flow.Keys.ADJACENT);
     }
 
-    private DataType timeType() {
+    private Form.Rank rank(Side side) {
+Function1<Object, Object> time = side.time;
+Class<?> type = timeType().type();
+return new Form.Rank(type == OffsetDateTime.class || type == ZonedDateTime.class ? value -> inUtc(time.apply(value)) : time, type); }
+
+private Comparator<Object> ties() { return Orders.byBytes(Codecs.value(right.records.valueType())); }
+
+private DataType timeType() {
         DataType type = ResultTypes.of(left.time, verb);
         // For two different types, the compiler infers what they have in common, and accepts the program.
         boolean inferred = Modifier.isAbstract(type.type().getModifiers())
@@ -122,7 +130,7 @@ record AsofSteps(String verb, boolean outer, Side left, Side right, Function2<Ob
         Matching(AsofSteps join) {
             this.join = join;
             this.keys = Codecs.shuffleKey(join.left.records.keyType());
-            this.ties = Orders.byBytes(Codecs.value(join.right.records.valueType()));
+            this.ties = join.ties();
             this.copy = Copies.of(join.right.records.valueType());
         }
 

@@ -1,5 +1,7 @@
 package io.rondo.iceberg.read;
 
+import io.rondo.engine.executed.resources.ConnectorMemory;
+
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import java.io.IOException;
@@ -68,6 +70,7 @@ public final class KeyIndex<V> {
 
     /** Adds the rows whose digests pass a test. The batch keeps only these. */
     public void add(StoredBatch batch, LongPredicate share, Merger<V> merger) throws IOException {
+ConnectorMemory.grownTo(bytes());
         long[] digests = digests(batch, width);
         int kept = 0;
         for (int i = 0; i < batch.count; i++) {

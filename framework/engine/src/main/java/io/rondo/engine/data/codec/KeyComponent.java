@@ -51,17 +51,24 @@ this.isText = (Object) codec == BytesCodec.STRING;
 
     @Override
     public void write(Object component, ByteOutput out) {
-        int start = out.position;
-        if (mark > 0) {
-            out.writeByte(component == null ? NULL : PRESENT);
-        }
-        if (component != null) {
-            codec.write(component, out);
-        }
-        if (fixed < 0) {
+int start = open(component == null, out);
+if (component != null) { codec.write(component, out); }
+close(start, component == null, out); }
+
+Codec<Object> content() { return codec; }
+
+/** Writes what precedes the content, and returns where the component starts. */
+int open(boolean isNull, ByteOutput out) {
+int start = out.position;
+if (mark > 0) { out.writeByte(isNull ? NULL : PRESENT); }
+return start; }
+
+/** Completes a component whose content has been written. */
+void close(int start, boolean isNull, ByteOutput out) {
+if (fixed < 0) {
             escape(start, out);
             out.writeByte(0);
-            out.writeByte(component == null ? NULL : END);
+            out.writeByte(isNull ? NULL : END);
         }
         for (int i = start; flip != 0 && i < out.position; i++) {
             out.bytes[i] ^= flip;

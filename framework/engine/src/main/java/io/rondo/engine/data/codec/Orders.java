@@ -1,5 +1,7 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.plan.bytes.ByteInput;
+
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.codec.Descending;
 import io.rondo.plan.bytes.ByteOutput;
@@ -65,12 +67,16 @@ public final class Orders {
     /** The codec whose bytes have the opposite order, with null last. */
     public static Codec<Object> reversed(DataType type) {
         Codec<Reversed<Object>> codec = Codecs.sortKey(new DataType(Reversed.class, List.of(type)));
-        return new FunctionCodec<>(
-                codec.name(),
-                codec.ordered(),
-                (value, out) -> codec.write(new Reversed<>(value), out),
-                in -> codec.read(in).value);
-    }
+        return new ReversedCodec(codec); }
+
+record ReversedCodec(Codec<Reversed<Object>> wrapped) implements Codec<Object> {
+@Override public void write(Object value, ByteOutput out) { wrapped.write(new Reversed<>(value), out); }
+
+@Override public Object read(ByteInput in) { return wrapped.read(in).value; }
+
+@Override public boolean ordered() { return wrapped.ordered(); }
+
+@Override public String name() { return wrapped.name(); } }
 
     /** Compares as {@link #codec} sorts. It encodes no common type, and no record of such types. For one thread. */
     @SuppressWarnings("unchecked")

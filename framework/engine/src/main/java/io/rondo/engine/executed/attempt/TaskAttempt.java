@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.attempt;
 
+import io.rondo.engine.executed.resources.ConnectorMemory;
+
 import io.rondo.api.Emitter;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -62,6 +64,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
     private final AttemptBatches batches;
     private final RecordLimit.Use limit;
     private final Warnings.Watch warnings;
+private final ConnectorMemory connectors;
     private final List<CheckedEmitter<Object, Object>> sent = new ArrayList<>();
     private final List<CheckedEmitter<Object, Object>> written = new ArrayList<>();
     private final Map<Integer, CheckedEmitter<Object, Object>> emitterOfOutput = new HashMap<>();
@@ -92,6 +95,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
                 Settings.ofJob(SettingKey.FAIL_ON_WARNING, job.settings()).flag(SettingKey.FAIL_ON_WARNING);
         this.limit = RecordLimits.use(job.settings());
         this.warnings = Warnings.watch(fails);
+this.connectors = ConnectorMemory.use(host.memory(), attempt::checkCancelled);
     }
 
     /**
@@ -396,7 +400,7 @@ host.memory().pin(List.of(job.shared(), shuffle.id()), bytes, attempt::checkCanc
 
     @Override
     public void close() throws IOException {
-        try (limit;
+        try (connectors; limit;
                 warnings) {
             shuffles.close();
         }

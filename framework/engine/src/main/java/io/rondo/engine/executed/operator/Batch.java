@@ -49,7 +49,7 @@ record Batch(int[] rows, int count, Columns keys, Columns values, Cursor.Origins
                 columns[i] = columns[i].asObjects(rows, count);
             }
         }
-        return TextKeys.canonical(shape, columns, rows, count);
+        return columns;
     }
 
     /** The keys as a join's table compares them. */

@@ -1,5 +1,7 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.engine.executed.table.TextKeys;
+
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Cursor;
@@ -133,7 +135,7 @@ final class FoldSender implements BatchOperator {
 
     /** Sends the rows of a top as they are, since each is its own state. */
     private void pass(Batch batch) throws Exception {
-        passingKeys = batch.groupKeys(fold.keys());
+        passingKeys = TextKeys.canonical(fold.keys(), batch.groupKeys(fold.keys()), batch.rows(), batch.count());
         merge.accept(batch);
         passingKeys = null;
         if (rows >= CACHED_GROUPS) {
@@ -152,7 +154,7 @@ final class FoldSender implements BatchOperator {
         }
 
         table.group(
-                table.comparesBytes() ? batch.keysInAnyForm(fold.keys()) : batch.groupKeys(fold.keys()),
+                 batch.groupKeys(fold.keys()),
                 batch.rows(),
                 batch.count(),
                 unsearched == 0);

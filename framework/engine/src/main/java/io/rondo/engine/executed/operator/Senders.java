@@ -38,7 +38,7 @@ private Senders() {}
     }
 
     /** Rows that wait for their key ranges all go to one partition, so that they keep their order. */
-    private static RowSender<Object, Object> sender(OperatorContext context, FlatRows flat) {
+    static RowSender<Object, Object> sender(OperatorContext context, FlatRows flat) {
         OperatorContext.Task task = context.task();
         Shuffle shuffle = context.shuffle();
         ShuffleShape<Object, Object> shape = shuffle.sending(
@@ -76,7 +76,7 @@ return context.task().graph().physical().version() >= GroupingSender.SINCE_LEVEL
     static Operator scatter(OperatorContext context) {
         FlatRows flat = FlatRows.of(context.shuffle(), context.plan());
         RowSender<Object, Object> sender = sender(context, flat);
-        SortKeys keys = new SortKeys(context);
+        SortKeys keys = SortKeys.create(context);
         BatchHost host = context.batchHost();
         Column[] others =
                 new Column[flat.layout().keys().width() + flat.layout().values().width()];

@@ -1,5 +1,8 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.engine.data.codec.Codec;
+import java.util.List;
+
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.loop.Cursor;
@@ -10,38 +13,47 @@ import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.recorded.graph.Form;
 import java.util.Optional;
 
-/** Makes the normalised keys of batches. Only the components that the order reads become objects. */
-final class SortKeys {
-    private final Layout read;
-    private final RowGetter keys;
-    private final RowGetter values;
-    private final Column normalised;
-    private final PairLoop loop;
-    private final Cursor cursor;
+/**
+ * Makes the normalised keys of batches. Records that are sorted by a component need no object. Otherwise only the
+ * components that the order reads become objects.
+ */
+interface SortKeys {
+    /** The keys in the rows of the batch, valid until the next call. */
+    Column of(Batch batch) throws Exception;
 
-    SortKeys(OperatorContext context) {
+    static SortKeys create(OperatorContext context) {
         Optional<Form.SortKey> form = context.shuffle().sortKey(context.plan());
+        Codec<Object> codec = context.shuffle().format(context.plan()).keys();
         Layout in = context.input();
-        NarrowSteps.Results results = NarrowSteps.Results.of(
-                Shape.packed(context.shuffle().format(context.plan()).keys()));
-        this.read = new Layout(
-                form.isPresent() && form.get().ownKey().isEmpty() ? Shape.NOTHING : in.keys(),
-                form.isEmpty() ? Shape.NOTHING : Argument.readBy(form.get().readers(), in.values()));
-        this.keys = read.keys().getter();
-        this.values = read.values().getter();
-        this.normalised = results.columns()[0];
-        this.loop =
-                PairLoop.of(form.isEmpty() ? (key, value) -> key : form.get().key(), keys, values, results.setter());
-        this.cursor = context.cursor();
-        normalised.compact = Compact.TEXT;
+        Cursor cursor = context.cursor();
+        Argument rank = form.isEmpty() ? null : Argument.of(form.get().rank().function(), in.values());
+        Shape ranks = rank == null || rank.component().isEmpty() ? null : rank.resultsAsColumn();
+        if (ranks == null || ranks.type() != form.get().rank().type()) {
+            return throughObjects(form, codec, in, cursor);
+        } else if (form.get().ownKey().isEmpty()) {
+            KeysFromColumns keys = new KeysFromColumns(codec, List.of(ranks));
+            return batch -> keys.of(batch, cursor, rank.results(batch, cursor));
+        }
+        KeysFromColumns keys = new KeysFromColumns(codec, List.of(in.keys(), ranks));
+        return batch -> keys.of(batch, cursor, batch.keysInAnyForm(in.keys()), rank.results(batch, cursor));
     }
 
-    /** The keys in the rows of the batch, valid until the next call. */
-    Column of(Batch batch) throws Exception {
-        keys.bind(batch.keysInAnyForm(read.keys()));
-        values.bind(batch.values(read.values()));
-        normalised.packed.position = 0;
-        loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), batch.enter(cursor));
-        return normalised;
+    private static SortKeys throughObjects(Optional<Form.SortKey> form, Codec<Object> codec, Layout in, Cursor cursor) {
+        NarrowSteps.Results results = NarrowSteps.Results.of(Shape.packed(codec));
+        Layout read = new Layout(
+                form.isPresent() && form.get().ownKey().isEmpty() ? Shape.NOTHING : in.keys(),
+                form.isEmpty() ? Shape.NOTHING : Argument.readBy(form.get().readers(), in.values()));
+        RowGetter keys = read.keys().getter();
+        RowGetter values = read.values().getter();
+        PairLoop loop = PairLoop.of(form.isEmpty() ? (key, value) -> key : form.get().key(), keys, values, results.setter());
+        Column normalised = results.columns()[0];
+        normalised.compact = Compact.TEXT;
+        return batch -> {
+            keys.bind(batch.keysInAnyForm(read.keys()));
+            values.bind(batch.values(read.values()));
+            normalised.packed.position = 0;
+            loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), batch.enter(cursor));
+            return normalised;
+        };
     }
 }

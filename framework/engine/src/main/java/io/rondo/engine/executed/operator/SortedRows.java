@@ -26,7 +26,8 @@ final class SortedRows implements Batch.Columns, Cursor.Origins {
     private final NarrowSteps.Results keys;
 
     private SortedBatch batch;
-    private boolean hasKeys;
+    private Column[] columns;
+private boolean hasKeys;
 
     /** For each row, the first row of its group. */
     private final int[] firstRows = new int[Column.BATCH_ROWS];
@@ -43,8 +44,7 @@ final class SortedRows implements Batch.Columns, Cursor.Origins {
         this.flat = FlatRows.of(context.shuffle(), context.plan());
         this.shape = context.shuffle().receiving(context.plan());
         this.partition = context.task().index();
-        this.ownKey =
-                form.isEmpty() ? UnaryOperator.identity() : form.get().ownKey().orElse(null);
+        this.ownKey = context.step().form() instanceof Form.Asof asof ? asof.ownKey() : form.isEmpty() ? UnaryOperator.identity() : form.get().ownKey().orElse(null);
         this.keys = context.node().output().isPresent()
                 ? NarrowSteps.Results.of(context.output().keys())
                 : null;
@@ -87,7 +87,7 @@ final class SortedRows implements Batch.Columns, Cursor.Origins {
         }
         openAtStart = openAtEnd;
         openAtEnd = first == EARLIER_BATCH ? openAtEnd : next.key(first);
-        Column[] columns = flat.restore(next.columns(), next.count());
+        columns = flat.restore(next.columns(), next.count());
         Column[] values = Arrays.copyOfRange(columns, flat.layout().keys().width(), columns.length);
         return new Batch(
                 Column.ALL_ROWS,
@@ -97,7 +97,10 @@ final class SortedRows implements Batch.Columns, Cursor.Origins {
                 this);
     }
 
-    /** The key of a row's group. */
+    /** The columns of the last batch, in the layout of its flat rows. */
+Column[] columns() { return columns; }
+
+/** The key of a row's group. */
     Object key(int row) {
         return ownKey.apply(place(row));
     }

@@ -41,7 +41,7 @@ final class WindowResults {
         form.windows().forEach(window -> queues.add(new ArrayList<>()));
         Shape read = Argument.readBy(List.of(new Form.Reader(form.result(), 0)), values);
         this.call = context.node().output().isPresent()
-                ? toColumns(read, context.output().values(), context.batches())
+                ? new RowResults(form.result(), values, windows, cursor, this::failedAt).toColumns( context.output().values(), context.batches())
                 : toObjects(read, context.objects());
     }
 
@@ -58,40 +58,6 @@ final class WindowResults {
         for (List<Object> queue : queues) {
             queue.subList(0, next.count()).clear();
         }
-    }
-
-    /** The components that the function only copies pass it by. */
-    private BatchOperator toColumns(Shape read, Shape shape, BatchOperator next) {
-        NarrowSteps.Results results = NarrowSteps.Results.of(shape);
-        PassingColumns passing = PassingColumns.of(
-                        form.result(),
-                        List.of(read, Shape.of(Object.class)),
-                        shape,
-                        CopiedComponents.NONE,
-                        results.columns())
-                .orElse(null);
-        BatchOperator whole = loop(read, results.setter());
-        BatchOperator rest = passing == null ? null : loop(passing.read(0, read), passing.setter());
-        return new BatchSizer(shape).around(results.columns(), next, sized -> batch -> {
-            boolean passes = passing != null && !PassingColumns.mayHaveNull(batch, read);
-            (passes ? rest : whole).accept(batch);
-            sized.accept(batch.withValues(
-                    passes ? passing.results(0, batch.values()) : Batch.Columns.of(results.columns())));
-        });
-    }
-
-    private BatchOperator loop(Shape read, RowSetter results) {
-        RowGetter getter = read.getter();
-        PairLoop loop = PairLoop.of(form.result(), getter, windows, results);
-        return batch -> {
-            getter.bind(batch.values(read));
-            try {
-                loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), batch.enter(cursor));
-            } catch (Exception | Error e) {
-                e.addSuppressed(failedAt(batch, cursor.row));
-                throw e;
-            }
-        };
     }
 
     private BatchOperator toObjects(Shape read, Emitter<Object, Object> out) {

@@ -7,14 +7,14 @@ import io.rondo.engine.data.shuffle.ShuffleShape;
 
 /** Single records as two columns, of their encoded keys and values. For one thread at a time. */
 final class EncodedRecords {
-    /** A larger array, which a very large record has left, is not used again. */
-    private static final int MAX_KEPT_BYTES = 32 << 20;
+    private final long maxKeptBytes;
 
     private final Column keys = Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS);
     private final Column values = Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS);
     private int size;
 
-    EncodedRecords() {
+    /** @param maxKeptBytes a larger array, which a very large record has left, is not used again */
+EncodedRecords(long maxKeptBytes) { this.maxKeptBytes = maxKeptBytes;
         values.packed = keys.packed;
     }
 
@@ -57,7 +57,7 @@ final class EncodedRecords {
     void clear() {
         size = 0;
         keys.packed.position = 0;
-        if (keys.packed.limit > MAX_KEPT_BYTES) {
+        if (keys.packed.limit > maxKeptBytes) {
             keys.packed = new ByteOutput(Column.BATCH_ROWS);
             values.packed = keys.packed;
         }

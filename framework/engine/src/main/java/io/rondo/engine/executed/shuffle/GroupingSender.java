@@ -41,8 +41,8 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
     private GroupedBlock block;
 
     private Fork<Void> adding;
-    private EncodedRecords earlier = new EncodedRecords();
-    private EncodedRecords piece = new EncodedRecords();
+    private EncodedRecords earlier = new EncodedRecords(4 * PIECE_BYTES);
+    private EncodedRecords piece = new EncodedRecords(4 * PIECE_BYTES);
 
     /** The records that are still to go row by row. */
     private long paused;

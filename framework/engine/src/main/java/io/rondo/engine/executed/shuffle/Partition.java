@@ -79,7 +79,7 @@ public final class Partition implements Closeable {
     public static Partition of(List<SegmentSource> segments, Shuffle shuffle, JobPlan plan, DataSettings settings) {
         ShuffleFormat format = shuffle.format(plan);
         FlatRows flat = FlatRows.of(shuffle, plan);
-        if (format.receivedKeys().isPresent()) {
+        if (format.receivedKeys().isPresent() && !shuffle.isAsofInColumns(plan)) {
             Codec<Object> keys = format.receivedKeys().get();
             return new Partition(
                     segments, Order.SORT, flat, keys, new KeyRecoding(flat.withLists(), format.keys(), keys), settings);

@@ -32,7 +32,7 @@ private final Scatter scatter;
     private final long maxBytes;
     private final ColumnBuffer batches;
 
-    private final EncodedRecords records = new EncodedRecords();
+    private final EncodedRecords records = new EncodedRecords(4 * MAX_BYTES);
 
 private int[] partitions = new int[Column.BATCH_ROWS];
     private int size;

@@ -11,7 +11,7 @@ import io.rondo.plan.cores.IdleCores;
  * an idle core, each batch is made when it is asked for, and so is still in the cache. For one thread.
  */
 final class ReadAheadRun implements Run {
-    /** So many batches, or fewer with so many bytes of texts, are worth waking a thread. */
+    /** So many batches, or fewer with so many bytes, are worth waking a thread. */
     private static final int BATCHES = 16;
 
     private static final int BYTES = 1 << 20;
@@ -33,7 +33,9 @@ private final ComputedRun source;
         final Column[][] columns = new Column[BATCHES][source.columns().length];
         final int[] counts = new int[BATCHES];
         int size;
-        long bytes;
+        
+/** The bytes of their texts. */
+long bytes;
         
 
         Batches make(int most) throws IOException {
@@ -47,7 +49,7 @@ private final ComputedRun source;
                     for (Column column : columns[size]) {
                         bytes += column == null || column.packed == null ? 0 : column.packed.position;
                     }
-                } while (counts[size++] > 0 && size < most && bytes < BYTES);
+                } while (counts[size++] > 0 && size < most && bytes + (long) size * Long.BYTES * Column.BATCH_ROWS * columns[0].length < BYTES);
             return this;
         }
 

@@ -63,7 +63,7 @@ final class RowOrder {
     private int nextRange;
     private int sorted;
 
-    private record Spans(Column keys) implements KeySort.Keys {
+    record Spans(Column keys) implements KeySort.Keys {
         @Override
         public byte[] bytes() {
             return keys.packed.bytes;

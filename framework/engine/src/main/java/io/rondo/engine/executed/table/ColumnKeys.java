@@ -28,7 +28,11 @@ final class ColumnKeys implements KeyTable {
     private final Schema schema;
     private final ColumnBuffer keys;
     private final ColumnBuffer range;
-    private KeyHashes function = KeyHashes.QUICK;
+    
+/** Null unless the keys are records with components. */
+private final RecentCodes recent;
+
+private KeyHashes function = KeyHashes.QUICK;
     private long[] hashes;
     private int[] slots;
 
@@ -50,6 +54,7 @@ final class ColumnKeys implements KeyTable {
 
     ColumnKeys(Shape shape, int expected) {
         this.shape = shape;
+this.recent = shape.isRecord() && shape.width() > 1 ? new RecentCodes(shape.width() - 1) : null;
         this.schema = new Schema(List.of(shape));
         this.keys = new ColumnBuffer(shape.width(), expected);
         this.range = new ColumnBuffer(shape.width(), 0);
@@ -78,6 +83,11 @@ final class ColumnKeys implements KeyTable {
 
     @Override
     public void add(Column[] batch, int[] rows, int count, int[] found) {
+if (recent == null) { search(batch, rows, count, found); } else {
+recent.find(batch, rows, count, found, (others, some, places) -> search(batch, others, some, places)); } }
+
+private void search(Column[] given, int[] rows, int count, int[] found) {
+Column[] batch = canonical(given, rows, count);
         function.hash(shape, batch, rows, count, batchHashes);
         reserve(count);
         numbers &= KeyHashes.areNumbers(shape, batch);
@@ -89,7 +99,9 @@ final class ColumnKeys implements KeyTable {
         }
     }
 
-    long passes() {
+    private Column[] canonical(Column[] batch, int[] rows, int count) { return TextKeys.canonical(shape, batch.clone(), rows, count); }
+
+long passes() {
         return passes;
     }
 
@@ -225,7 +237,7 @@ final class ColumnKeys implements KeyTable {
         for (int i = 0; i < count; i++) {
             found[i] = size() + i;
         }
-        keys.append(batch, rows, count);
+        keys.append(canonical(batch, rows, count), rows, count);
     }
 
     private void reserve(int more) {
@@ -264,6 +276,7 @@ final class ColumnKeys implements KeyTable {
         weighed = 0;
         bytes = 0;
         keys.clear();
+if (recent != null) { recent.clear(); }
         Arrays.fill(slots, 0);
         numbers = true;
     }

@@ -40,7 +40,10 @@ public static final int FURTHER = 2;
 private static final Shape BYTES = Shape.of(String.class);
     private static final Shape NUMBERS = Shape.of(Long.class);
 
-    private final Layout layout;
+    private static final Column NO_TEXTS = Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS);
+private static final Column ZEROS = Column.ofNumbers(Column.BATCH_ROWS);
+
+private final Layout layout;
 
     /** Of the flat columns. They follow one without a column, since a schema treats its first shape as hashed keys. */
     private final List<Shape> shapes = new ArrayList<>(List.of(Shape.NOTHING, BYTES));
@@ -169,7 +172,13 @@ public static Schema schemaOfEncodings() {
         return flat;
     }
 
-    /** The reverse, for the first rows. */
+    /** Gives flat rows 0 or an empty text in each column that their layout has, and that they lack. Returns the array. */
+public Column[] complete(Column[] flat) {
+for (int i = 0; i < flat.length; i++) {
+if (flat[i] == null && !sparse.get(i)) { flat[i] = shapes.get(i + 1) == BYTES ? NO_TEXTS : ZEROS; } }
+return flat; }
+
+/** The reverse, for the first rows. */
     public Column[] restore(Column[] flat, int count) {
         Column[] trimmed = trim(flat, count);
         Column[] columns = new Column[conversions.size()];

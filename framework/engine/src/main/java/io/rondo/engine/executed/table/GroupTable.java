@@ -57,10 +57,7 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
         return keys.size();
     }
 
-    /** Whether it compares all strings by their bytes, so that they need not be {@linkplain TextKeys canonical}. */
-    public final boolean comparesBytes() {
-        return keys instanceof ByteKeys;
-    }
+    
 
     /**
      * Finds the groups of a batch's rows, which are to be merged next.

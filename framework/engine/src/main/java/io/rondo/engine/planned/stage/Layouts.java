@@ -32,7 +32,11 @@ import java.util.stream.IntStream;
  * up to the first step that does more than read it, which gets an object of its own.
  */
 public final class Layouts {
-    private final JobPlan plan;
+    /** Workers of earlier feature levels lack the operators of an as-of join. */
+private static final int ASOF_LEVEL = 7;
+
+private final JobPlan plan;
+private final int level;
     private final NeededComponents needed;
 
     /** The steps whose records reach an output or a user's mapper without another shuffle. */
@@ -51,7 +55,9 @@ public final class Layouts {
     /** The shuffles of folds and sorts, by the ids of the steps that start them. */
     private final Map<Integer, Step> shuffles = new HashMap<>();
 
-    public Layouts(JobPlan plan, List<ObjectStep> objectSteps) {
+    public Layouts(JobPlan plan, List<ObjectStep> objectSteps) { this(plan, objectSteps, JobLevel.CURRENT); }
+
+Layouts(JobPlan plan, List<ObjectStep> objectSteps, int level) { this.level = level;
         this.plan = plan;
         objectSteps.forEach(found -> takingObjects.set(found.step()));
         plan.steps().stream()
@@ -207,7 +213,7 @@ public final class Layouts {
     }
 
     /** The columns in which the records of a sorted shuffle travel. Empty if each value is encoded whole. */
-    Optional<RowColumns> sortedColumns(Step step) {
+    Optional<RowColumns> sortedColumns(Step step) { if (step.form() instanceof Form.Asof asof) { return asofColumns(step, asof); }
         if (!(step.action() instanceof Action.Gather gather)
                 || takesRowsInTurn(step)
                 || gather.format().fold().isPresent()
@@ -222,7 +228,14 @@ public final class Layouts {
                         start, 0, new Layout(in.keys(), in.values().with(needed.ofSide(step.id(), 0)))));
     }
 
-    /** Whether a step has windows whose functions must all have seen a row before any sees the next. */
+    private Optional<RowColumns> asofColumns(Step step, Form.Asof asof) {
+if (level < ASOF_LEVEL || after(step).isEmpty() || !Shape.of(asof.leftTime().type()).isImmutable()) { return Optional.empty(); }
+return records(Form.Asof.side(plan, step, false)).flatMap(right -> records(Form.Asof.side(plan, step, true)).map(left -> new RowColumns(right, left))); }
+
+private Optional<RowColumns.Part> records(Step side) {
+return before(side, 0).map(Layout::values).filter(Shape::isRecord).map(values -> RowColumns.Part.of(side, 0, values)); }
+
+/** Whether a step has windows whose functions must all have seen a row before any sees the next. */
     boolean takesRowsInTurn(Step step) {
         return takingObjects.get(step.id())
                 && step.form() instanceof Form.Windows windows

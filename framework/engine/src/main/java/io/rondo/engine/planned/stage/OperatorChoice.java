@@ -175,7 +175,10 @@ final class OperatorChoice {
             wiring.leavesObjects(node, wiring.add(node, OperatorKind.RECEIVE).with(shuffle));
         } else if (receive.reduces() && step.form() instanceof Form.Windows) {
             receiveSorted(node, shuffle, window(node));
-        } else if (shuffle.columns().isPresent() && Layouts.passesOn((Action.Gather) step.action())) {
+        } else if (shuffle.isAsofInColumns(plan)) {
+NodeDraft join = wiring.add(node, OperatorKind.ASOF_JOIN).leaving(after(step));
+receiveSorted(node, shuffle, wiring.leavesColumns(node, join.because(reasons.ofLoop(step))));
+} else if (shuffle.columns().isPresent() && Layouts.passesOn((Action.Gather) step.action())) {
             NodeDraft restore = wiring.add(node, OperatorKind.RESTORE_COLUMNS).leaving(after(layouts.endOfSort(step)));
             receiveSorted(node, shuffle, wiring.leavesColumns(node, restore));
         } else if (receive.reduces()) {
@@ -211,7 +214,11 @@ final class OperatorChoice {
 
     private void each(LogicalNode node, Action.Code code) {
         Step step = node.step();
-        if (Layouts.isStart(step) && layouts.fold(step).isPresent()) {
+        Optional<Shuffle> asof = asofAfter(node);
+if (asof.isPresent()) {
+NodeDraft side = wiring.add(node, OperatorKind.ASOF_SCATTER).with(asof.get()).taking(before(step));
+wiring.feed(node, wiring.leavesObjects(node, side.because(reasons.ofLoop(step))));
+} else if (Layouts.isStart(step) && layouts.fold(step).isPresent()) {
             startFold(node);
         } else if (Layouts.isEnd(step) && wiring.producer(node).operator == OperatorKind.FINAL_FOLD) {
             endFold(node, wiring.producer(node));
@@ -229,7 +236,13 @@ final class OperatorChoice {
         }
     }
 
-    private static boolean hasRecords(Optional<Layout> layout) {
+    /** The shuffle of an as-of join in columns, if only the union of its sides lies between it and the node. */
+private Optional<Shuffle> asofAfter(LogicalNode node) {
+for (int next : node.consumers()) { for (int second : nodes.get(next).consumers()) {
+if (nodes.get(second).operation() instanceof Operation.Send send && send.shuffle().isAsofInColumns(plan)) { return Optional.of(send.shuffle()); } } }
+return Optional.empty(); }
+
+private static boolean hasRecords(Optional<Layout> layout) {
         return layout.isPresent() && layout.get().values().isRecord();
     }
 
@@ -288,7 +301,7 @@ final class OperatorChoice {
     private void send(LogicalNode node, Shuffle shuffle) {
         Step step = node.step();
         NodeDraft send = wiring.add(node, OperatorKind.SEND).with(shuffle).because(reasons.ofShuffle(step, shuffle));
-        if (!shuffle.inChunks()) {
+        if (shuffle.isAsofInColumns(plan)) { wiring.feed(node, send); } else if (!shuffle.inChunks()) {
             sendSorted(node, shuffle, send);
         } else if (step.action() instanceof Action.Gather) {
             wiring.feed(node, layouts.isFolded(step) ? send : foldBefore(node, shuffle, send));

@@ -24,7 +24,7 @@ public final class PhysicalPlanner {
 
 /** Plans a job of this feature level, whose other tasks may run on workers that have no later one. */
 public static StageGraph plan(JobPlan plan, JobSizes sizes, int level) {
-        Layouts layouts = new Layouts(plan, sizes.objectSteps());
+        Layouts layouts = new Layouts(plan, sizes.objectSteps(), level);
         GraphDraft graph = new StageCutter(plan, sizes, layouts).cut();
         Wiring wiring = new Wiring(graph.nodes(), JoinChoice::needsRows);
         Reasons reasons = new Reasons(plan, sizes.objectSteps(), layouts);

@@ -1,0 +1,59 @@
+package io.rondo.engine.executed.operator;
+
+import io.rondo.engine.planned.usage.CopiedComponents;
+import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.recorded.FailedAt;
+import io.rondo.engine.recorded.graph.Form;
+import io.rondo.api.Function2;
+import java.io.IOException;
+import java.util.List;
+import io.rondo.engine.data.loop.PairLoop;
+import io.rondo.engine.data.loop.RowGetter;
+import io.rondo.engine.data.loop.RowSetter;
+import io.rondo.engine.data.loop.Shape;
+
+/**
+ * Calls a function for the values of sorted rows, and for what a window or an as-of join has found for each.
+ *
+ * @param found gives the function's second argument for a row of the present batch
+ */
+record RowResults(Function2<Object, Object, Object> function, Shape values, RowGetter found, Cursor cursor, Naming naming) {
+/** Names the row at which the function has failed. */
+interface Naming { FailedAt failedAt(Batch batch, int row) throws IOException; }
+
+    /** The components that the function only copies pass it by. */
+    BatchOperator toColumns(Shape shape, BatchOperator next) {
+Shape read = Argument.readBy(List.of(new Form.Reader(function, 0)), values);
+        NarrowSteps.Results results = NarrowSteps.Results.of(shape);
+        PassingColumns passing = PassingColumns.of(
+                        function,
+                        List.of(read, Shape.of(Object.class)),
+                        shape,
+                        CopiedComponents.NONE,
+                        results.columns())
+                .orElse(null);
+        BatchOperator whole = loop(read, results.setter());
+        BatchOperator rest = passing == null ? null : loop(passing.read(0, read), passing.setter());
+        return new BatchSizer(shape).around(results.columns(), next, sized -> batch -> {
+            boolean passes = passing != null && !PassingColumns.mayHaveNull(batch, read);
+            (passes ? rest : whole).accept(batch);
+            sized.accept(batch.withValues(
+                    passes ? passing.results(0, batch.values()) : Batch.Columns.of(results.columns())));
+        });
+    }
+
+    private BatchOperator loop(Shape read, RowSetter results) {
+        RowGetter getter = read.getter();
+        PairLoop loop = PairLoop.of(function, getter, found, results);
+        return batch -> {
+            getter.bind(batch.values(read));
+            try {
+                loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), batch.enter(cursor));
+            } catch (Exception | Error e) {
+                e.addSuppressed(naming.failedAt(batch, cursor.row));
+                throw e;
+            }
+        };
+    }
+
+}
