@@ -65,7 +65,7 @@ record AsofSteps(String verb, boolean outer, Side left, Side right, Function2<Ob
         PlanRecorder plan = left.records.plan();
         Step both = plan.add(verb, List.of(), sides, new Action.Union(), Flow.INTERNAL);
         Form form = new Form.Asof(rank(left), rank(right), outer, key -> ((Moment<?, ?>) key).key, this::ties, result);
-Action gather = new Action.Gather(format, Optional.of(() -> new Matching(this)), Code.KEEPS_KEYS, form);
+        Action gather = new Action.Gather(format, Optional.of(() -> new Matching(this)), Code.KEEPS_KEYS, form);
         StepTypes types = left.records.types().withValues(() -> ResultTypes.of(result, verb));
         return new Flow(plan, both, Flow.Keys.SCATTERED)
                 .then(verb, gather, types, result)
@@ -73,13 +73,18 @@ Action gather = new Action.Gather(format, Optional.of(() -> new Matching(this)),
     }
 
     private Form.Rank rank(Side side) {
-Function1<Object, Object> time = side.time;
-Class<?> type = timeType().type();
-return new Form.Rank(type == OffsetDateTime.class || type == ZonedDateTime.class ? value -> inUtc(time.apply(value)) : time, type); }
+        Function1<Object, Object> time = side.time;
+        Class<?> type = timeType().type();
+        return new Form.Rank(
+                type == OffsetDateTime.class || type == ZonedDateTime.class ? value -> inUtc(time.apply(value)) : time,
+                type);
+    }
 
-private Comparator<Object> ties() { return Orders.byBytes(Codecs.value(right.records.valueType())); }
+    private Comparator<Object> ties() {
+        return Orders.byBytes(Codecs.value(right.records.valueType()));
+    }
 
-private DataType timeType() {
+    private DataType timeType() {
         DataType type = ResultTypes.of(left.time, verb);
         // For two different types, the compiler infers what they have in common, and accepts the program.
         boolean inferred = Modifier.isAbstract(type.type().getModifiers())

@@ -54,7 +54,11 @@ record GroupOrder(Function1<Object, Object> rank, boolean descending) {
     }
 
     Form.SortKey form() {
-        return new Form.SortKey(this::compose, OrderRanks.readersOf(rank), Optional.of(GroupOrder::ownKey), new Form.Rank(rank, ResultTypes.of(rank, verb()).type()));
+        return new Form.SortKey(
+                this::compose,
+                OrderRanks.readersOf(rank),
+                Optional.of(GroupOrder::ownKey),
+                new Form.Rank(rank, ResultTypes.of(rank, verb()).type()));
     }
 
     Object compose(Object key, Object value) throws Exception {

@@ -12,7 +12,8 @@ import io.rondo.engine.data.codec.ResultTypes;
  * @param type of the ranks
  * @param function the user's function that {@code rank} calls; null if there is none
  */
-record RecordOrder(Function2<Object, Object, Object> rank, DataType type, boolean descending, Function1<Object, Object> function) {
+record RecordOrder(
+        Function2<Object, Object, Object> rank, DataType type, boolean descending, Function1<Object, Object> function) {
     static RecordOrder byValues(String verb, Function1<Object, Object> function, boolean descending) {
         return new RecordOrder(
                 (key, value) -> function.apply(value), ResultTypes.of(function, verb), descending, function);

@@ -94,7 +94,11 @@ final class WholeDatasetSteps {
                         verb,
                         Flow.INTERNAL,
                         order.function(),
-                        new Form.SortKey(rank, OrderRanks.readersOf(order.function()), Optional.empty(), new Form.Rank(order.function(), order.type().type())),
+                        new Form.SortKey(
+                                rank,
+                                OrderRanks.readersOf(order.function()),
+                                Optional.empty(),
+                                new Form.Rank(order.function(), order.type().type())),
                         (key, value, out) -> out.emit(rank.apply(key, value), new Pair(key, value)))
                 .gather(verb, format, Flow.INTERNAL)
                 .mapKeys(verb, flow.types(), null, new Form.Unpair(), Pair::unpack)

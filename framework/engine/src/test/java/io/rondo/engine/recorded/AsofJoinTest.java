@@ -1,29 +1,28 @@
 package io.rondo.engine.recorded;
 
-import io.rondo.engine.planned.physical.Buffers;
-import java.util.Comparator;
-import java.util.stream.IntStream;
-import io.rondo.engine.recorded.graph.JobPlan;
-import io.rondo.engine.planned.stage.JobSizes;
-import io.rondo.engine.planned.physical.OperatorKind;
-import io.rondo.engine.planned.physical.PhysicalPlan;
-import io.rondo.engine.planned.stage.PhysicalPlanner;
-import java.util.Random;
-import java.util.Set;
-import io.rondo.api.Text;
-
 import static io.rondo.api.local.LocalJobRunner.collect;
 import static io.rondo.engine.recorded.TestRows.assertRefused;
 import static io.rondo.engine.recorded.TestRows.numbers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.api.Function2;
+import io.rondo.api.Text;
+import io.rondo.engine.planned.physical.Buffers;
+import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.planned.physical.PhysicalPlan;
+import io.rondo.engine.planned.stage.JobSizes;
+import io.rondo.engine.planned.stage.PhysicalPlanner;
+import io.rondo.engine.recorded.graph.JobPlan;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AsofJoinTest {
@@ -128,25 +127,47 @@ class AsofJoinTest {
         });
     }
 
-@Test
-void matchesAndTiesHoldAcrossBatches() throws Exception {
-Random random = new Random(1);
-List<Event> all = IntStream.range(10_000, 15_000).mapToObj(i -> event("k" + random.nextInt(3), (double) random.nextInt(i < 12_000 ? 40 : 9), "n" + i)).toList();
-List<Event> left = all.subList(0, 2_000);
-List<Event> right = new ArrayList<>(all.subList(2_000, all.size()));
-right.sort(Comparator.comparing(Event::time).reversed());
-List<String> expected = left.stream().map(one -> one.name + right.stream().filter(other -> other.time <= one.time && other.key.equals(one.key)).findFirst().orElseThrow().name).toList();
-Collections.shuffle(right, random);
-assertEquals(expected, joined(left, right, false)); }
+    @Test
+    void matchesAndTiesHoldAcrossBatches() throws Exception {
+        Random random = new Random(1);
+        List<Event> all = IntStream.range(10_000, 15_000)
+                .mapToObj(i -> event("k" + random.nextInt(3), (double) random.nextInt(i < 12_000 ? 40 : 9), "n" + i))
+                .toList();
+        List<Event> left = all.subList(0, 2_000);
+        List<Event> right = new ArrayList<>(all.subList(2_000, all.size()));
+        right.sort(Comparator.comparing(Event::time).reversed());
+        List<String> expected = left.stream()
+                .map(one -> one.name
+                        + right.stream()
+                                .filter(other -> other.time <= one.time && other.key.equals(one.key))
+                                .findFirst()
+                                .orElseThrow()
+                                .name)
+                .toList();
+        Collections.shuffle(right, random);
+        assertEquals(expected, joined(left, right, false));
+    }
 
-@Test
-void onlyJobsThatNoEarlierWorkerRunsJoinInColumns() {
-JobPlan job = Plans.define((plan, args) -> {
-var all = plan.createDataset(List.of(event("x", 1.0, "a")), Event.class);
-all.asofJoin(all, Event::key, Event::key, Event::time, Event::time, (a, b) -> b.name()).write(Text.values("out")); }, List.of());
-JobSizes sizes = new JobSizes(List.of(1), Collections.nCopies(job.steps().size(), new JobSizes.StepSize(1, 1, List.of())), new Buffers(0, 0, 1), List.of(), Set.of());
-for (int level : List.of(6, 7)) {
-PhysicalPlan physical = PhysicalPlanner.plan(job, sizes, level).physical();
-assertEquals(level, physical.version());
-assertEquals(level == 7, physical.nodes().stream().anyMatch(node -> node.operator() == OperatorKind.ASOF_JOIN)); } }
+    @Test
+    void onlyJobsThatNoEarlierWorkerRunsJoinInColumns() {
+        JobPlan job = Plans.define(
+                (plan, args) -> {
+                    var all = plan.createDataset(List.of(event("x", 1.0, "a")), Event.class);
+                    all.asofJoin(all, Event::key, Event::key, Event::time, Event::time, (a, b) -> b.name())
+                            .write(Text.values("out"));
+                },
+                List.of());
+        JobSizes sizes = new JobSizes(
+                List.of(1),
+                Collections.nCopies(job.steps().size(), new JobSizes.StepSize(1, 1, List.of())),
+                new Buffers(0, 0, 1),
+                List.of(),
+                Set.of());
+        for (int level : List.of(6, 7)) {
+            PhysicalPlan physical = PhysicalPlanner.plan(job, sizes, level).physical();
+            assertEquals(level, physical.version());
+            assertEquals(
+                    level == 7, physical.nodes().stream().anyMatch(node -> node.operator() == OperatorKind.ASOF_JOIN));
+        }
+    }
 }

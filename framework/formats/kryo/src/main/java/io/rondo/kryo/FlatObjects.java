@@ -1,26 +1,26 @@
 package io.rondo.kryo;
 
-import java.util.ArrayList;
-import io.rondo.engine.data.batch.Column;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
-import com.esotericsoftware.kryo.serializers.FieldSerializer;
-import com.esotericsoftware.kryo.io.Input;
-import java.time.Instant;
 import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.KryoException;
-import java.util.List;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
+import com.esotericsoftware.kryo.Serializer;
+import com.esotericsoftware.kryo.io.Input;
+import com.esotericsoftware.kryo.io.Output;
+import com.esotericsoftware.kryo.serializers.FieldSerializer;
+import io.rondo.engine.data.batch.Column;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import com.esotericsoftware.kryo.io.Output;
-import com.esotericsoftware.kryo.Serializer;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Writes and reads arrays of primitives, and objects whose fields hold no other objects of the job, without reflection and
@@ -41,7 +41,8 @@ final class FlatObjects {
     /** A reference is found by comparing it with all earlier fields. */
     private static final int MAX_FIELDS = 64;
 
-    private static final Set<Class<?>> LEAVES = Set.of(String.class, UUID.class, Instant.class, LocalDate.class, LocalTime.class, LocalDateTime.class);
+    private static final Set<Class<?>> LEAVES =
+            Set.of(String.class, UUID.class, Instant.class, LocalDate.class, LocalTime.class, LocalDateTime.class);
     private static final MethodHandles.Lookup LOOKUP = MethodHandles.lookup();
     private static final MethodType STEP = MethodType.methodType(void.class, Object.class);
 
@@ -63,7 +64,9 @@ final class FlatObjects {
     /** Returns null if only Kryo can take the type apart. */
     static FlatObjects of(Class<?> type, Kryo kryo, Output output, Input input) {
         try {
-            return (type.isArray() ? isLeaf(type, kryo) : isFlat(type, kryo)) ? new FlatObjects(type, kryo, output, input) : null;
+            return (type.isArray() ? isLeaf(type, kryo) : isFlat(type, kryo))
+                    ? new FlatObjects(type, kryo, output, input)
+                    : null;
         } catch (ReflectiveOperationException closed) {
             return null;
         }
@@ -72,21 +75,31 @@ final class FlatObjects {
     private static boolean isFlat(Class<?> type, Kryo kryo) {
         return kryo.getSerializer(type).getClass() == FieldSerializer.class
                 && fieldsOf(type, kryo).size() <= MAX_FIELDS
-                && fieldsOf(type, kryo).stream().allMatch(field -> !instructsKryo(field) && field.trySetAccessible() && (field.getType().isPrimitive() || isLeaf(field.getType(), kryo)));
+                && fieldsOf(type, kryo).stream()
+                        .allMatch(field -> !instructsKryo(field)
+                                && field.trySetAccessible()
+                                && (field.getType().isPrimitive() || isLeaf(field.getType(), kryo)));
     }
 
     private static List<Field> fieldsOf(Class<?> type, Kryo kryo) {
-        return Stream.of(((FieldSerializer<?>) kryo.getSerializer(type)).getFields()).map(FieldSerializer.CachedField::getField).toList();
+        return Stream.of(((FieldSerializer<?>) kryo.getSerializer(type)).getFields())
+                .map(FieldSerializer.CachedField::getField)
+                .toList();
     }
 
     private static boolean instructsKryo(Field field) {
-        return Stream.of(field.getAnnotations()).anyMatch(mark -> mark.annotationType().getName().startsWith(Kryo.class.getPackageName()));
+        return Stream.of(field.getAnnotations())
+                .anyMatch(mark -> mark.annotationType().getName().startsWith(Kryo.class.getPackageName()));
     }
 
     /** Whether the type tells the class of its objects, and Kryo's own serializer writes them without further objects. */
     private static boolean isLeaf(Class<?> type, Kryo kryo) {
-        boolean simple = type.isArray() ? type.componentType().isPrimitive() : LEAVES.contains(type) || type.isEnum() || Column.holdsNumbers(type);
-        return simple && kryo.isFinal(type) && kryo.getSerializer(type).getClass().getPackageName().equals(FieldSerializer.class.getPackageName());
+        boolean simple = type.isArray()
+                ? type.componentType().isPrimitive()
+                : LEAVES.contains(type) || type.isEnum() || Column.holdsNumbers(type);
+        return simple
+                && kryo.isFinal(type)
+                && kryo.getSerializer(type).getClass().getPackageName().equals(FieldSerializer.class.getPackageName());
     }
 
     private FlatObjects(Class<?> type, Kryo kryo, Output output, Input input) throws ReflectiveOperationException {
@@ -101,17 +114,23 @@ final class FlatObjects {
         List<MethodHandle> writes = new ArrayList<>(List.of(LOOKUP.bind(this, "beginWriting", STEP)));
         List<MethodHandle> reads = new ArrayList<>(List.of(LOOKUP.bind(this, "beginReading", STEP)));
         for (Field field : fieldsOf(type, kryo)) {
-            writes.add(MethodHandles.filterReturnValue(LOOKUP.unreflectGetter(field), writerOf(field.getType())).asType(STEP));
-            reads.add(MethodHandles.collectArguments(LOOKUP.unreflectSetter(field), 1, readerOf(field.getType())).asType(STEP));
+            writes.add(MethodHandles.filterReturnValue(LOOKUP.unreflectGetter(field), writerOf(field.getType()))
+                    .asType(STEP));
+            reads.add(MethodHandles.collectArguments(LOOKUP.unreflectSetter(field), 1, readerOf(field.getType()))
+                    .asType(STEP));
         }
         this.writer = inTurn(writes);
-        this.reader = MethodHandles.filterReturnValue(creatorOf(type), MethodHandles.foldArguments(MethodHandles.identity(Object.class), inTurn(reads)));
+        this.reader = MethodHandles.filterReturnValue(
+                creatorOf(type), MethodHandles.foldArguments(MethodHandles.identity(Object.class), inTurn(reads)));
     }
 
     /** Joins steps as a balanced tree, since the compiler inlines only to a certain depth. */
     private static MethodHandle inTurn(List<MethodHandle> steps) {
         int half = steps.size() / 2;
-        return half == 0 ? steps.get(0) : MethodHandles.foldArguments(inTurn(steps.subList(half, steps.size())), inTurn(steps.subList(0, half)));
+        return half == 0
+                ? steps.get(0)
+                : MethodHandles.foldArguments(
+                        inTurn(steps.subList(half, steps.size())), inTurn(steps.subList(0, half)));
     }
 
     private MethodHandle creatorOf(Class<?> type) throws ReflectiveOperationException {
@@ -120,7 +139,8 @@ final class FlatObjects {
                 return LOOKUP.unreflectConstructor(constructor).asType(MethodType.methodType(Object.class));
             }
         }
-        return LOOKUP.bind(kryo, "newInstance", MethodType.methodType(Object.class, Class.class)).bindTo(type);
+        return LOOKUP.bind(kryo, "newInstance", MethodType.methodType(Object.class, Class.class))
+                .bindTo(type);
     }
 
     private MethodHandle writerOf(Class<?> type) throws ReflectiveOperationException {
@@ -128,25 +148,33 @@ final class FlatObjects {
         if (!type.isPrimitive()) {
             return LOOKUP.bind(new Leaf(type), "write", STEP).asType(takes);
         } else if (type == int.class || type == long.class) {
-            MethodHandle varying = LOOKUP.bind(output, "writeVar" + nameOf(type), MethodType.methodType(int.class, type, boolean.class));
+            MethodHandle varying = LOOKUP.bind(
+                    output, "writeVar" + nameOf(type), MethodType.methodType(int.class, type, boolean.class));
             return MethodHandles.insertArguments(varying, 1, false).asType(takes);
         }
-        return LOOKUP.bind(output, "write" + nameOf(type), type == short.class ? takes.changeParameterType(0, int.class) : takes).asType(takes);
+        return LOOKUP.bind(
+                        output,
+                        "write" + nameOf(type),
+                        type == short.class ? takes.changeParameterType(0, int.class) : takes)
+                .asType(takes);
     }
 
     private MethodHandle readerOf(Class<?> type) throws ReflectiveOperationException {
         MethodType gives = MethodType.methodType(type);
         if (!type.isPrimitive()) {
-            return LOOKUP.bind(new Leaf(type), "read", MethodType.methodType(Object.class)).asType(gives);
+            return LOOKUP.bind(new Leaf(type), "read", MethodType.methodType(Object.class))
+                    .asType(gives);
         } else if (type == int.class || type == long.class) {
-            MethodHandle varying = LOOKUP.bind(input, "readVar" + nameOf(type), gives.appendParameterTypes(boolean.class));
+            MethodHandle varying =
+                    LOOKUP.bind(input, "readVar" + nameOf(type), gives.appendParameterTypes(boolean.class));
             return MethodHandles.insertArguments(varying, 0, false);
         }
         return LOOKUP.bind(input, "read" + nameOf(type), gives);
     }
 
     private static String nameOf(Class<?> primitive) {
-        return Character.toUpperCase(primitive.getName().charAt(0)) + primitive.getName().substring(1);
+        return Character.toUpperCase(primitive.getName().charAt(0))
+                + primitive.getName().substring(1);
     }
 
     /** Writes an object of exactly this type to the output. */

@@ -113,9 +113,9 @@ public final class KryoCodecs implements FallbackCodecs {
         private static final byte SUBCLASS = 0;
 
         /** The values that pass before method handles are made, so that a small job does not wait for them. */
-private static final int BEFORE_FLAT = 4096;
+        private static final int BEFORE_FLAT = 4096;
 
-private final Class<T> type;
+        private final Class<T> type;
         private final FieldSerializers fields = new FieldSerializers();
         private final TimestampSerializer timestamps = new TimestampSerializer();
         private final Kryo kryo;
@@ -124,24 +124,30 @@ private final Class<T> type;
 
         private long values;
 
-/** Null during the first values, and unless the type is flat. */
-private FlatObjects flat;
+        /** Null during the first values, and unless the type is flat. */
+        private FlatObjects flat;
 
-KryoCodec(Class<T> type) {
+        KryoCodec(Class<T> type) {
             this.type = type;
             this.kryo = kryo(type, fields, timestamps);
         }
 
-private boolean isFlat() {
-if (flat == null && ++values == BEFORE_FLAT) { flat = FlatObjects.of(type, kryo, output, input); }
-return flat != null; }
+        private boolean isFlat() {
+            if (flat == null && ++values == BEFORE_FLAT) {
+                flat = FlatObjects.of(type, kryo, output, input);
+            }
+            return flat != null;
+        }
 
         @Override
         public void write(T value, ByteOutput out) {
             output.reset();
             timestamps.reset();
             try {
-                if (value.getClass() == type && isFlat()) { flat.write(value); } else if (value.getClass() != type && kryo.getRegistration(value.getClass()) != kryo.getRegistration(type)) {
+                if (value.getClass() == type && isFlat()) {
+                    flat.write(value);
+                } else if (value.getClass() != type
+                        && kryo.getRegistration(value.getClass()) != kryo.getRegistration(type)) {
                     output.writeByte(SUBCLASS);
                     kryo.writeClassAndObject(output, value);
                 } else {
@@ -168,8 +174,10 @@ return flat != null; }
         private T readObject(ByteInput in) {
             input.setBuffer(in.bytes, in.position, in.remaining());
             boolean ofSubclass = in.remaining() > 0 && in.bytes[in.position] == SUBCLASS;
-            if (!ofSubclass && isFlat()) { return type.cast(flat.read()); }
-input.skip(ofSubclass ? 1 : 0);
+            if (!ofSubclass && isFlat()) {
+                return type.cast(flat.read());
+            }
+            input.skip(ofSubclass ? 1 : 0);
             return ofSubclass ? type.cast(kryo.readClassAndObject(input)) : kryo.readObject(input, type);
         }
 

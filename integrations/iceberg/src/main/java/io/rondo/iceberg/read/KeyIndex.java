@@ -1,9 +1,8 @@
 package io.rondo.iceberg.read;
 
-import io.rondo.engine.executed.resources.ConnectorMemory;
-
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
+import io.rondo.engine.executed.resources.ConnectorMemory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -70,7 +69,7 @@ public final class KeyIndex<V> {
 
     /** Adds the rows whose digests pass a test. The batch keeps only these. */
     public void add(StoredBatch batch, LongPredicate share, Merger<V> merger) throws IOException {
-ConnectorMemory.grownTo(bytes());
+        ConnectorMemory.grownTo(bytes());
         long[] digests = digests(batch, width);
         int kept = 0;
         for (int i = 0; i < batch.count; i++) {

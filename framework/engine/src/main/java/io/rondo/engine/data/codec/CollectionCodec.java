@@ -1,14 +1,13 @@
 package io.rondo.engine.data.codec;
 
-import io.rondo.plan.bytes.ByteScan;
-import java.util.stream.IntStream;
-
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.ByteScan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * The codec of lists, sets, maps and optionals. It writes the number of elements, and each element with its length
@@ -17,12 +16,12 @@ import java.util.function.Function;
  */
 final class CollectionCodec<T> implements Codec<T> {
     /** Up to this many entries are sorted by insertion. */
-private static final int FEW = 32;
+    private static final int FEW = 32;
 
-/** Lets the last entry be compared and copied in whole words. */
-private static final int PADDING = 16;
+    /** Lets the last entry be compared and copied in whole words. */
+    private static final int PADDING = 16;
 
-private final String name;
+    private final String name;
     private final List<Codec<Object>> codecs;
     private final List<Delimited<Object>> elements;
     private final boolean sorted;
@@ -63,7 +62,7 @@ private final String name;
     }
 
     /** Writes the entries as they come, and then again over themselves in their order. */
-private void writeSorted(List<?> all, ByteOutput out) {
+    private void writeSorted(List<?> all, ByteOutput out) {
         int first = out.position;
         int[] starts = new int[all.size() / elements.size() + 1];
         for (int entry = 0; entry < starts.length - 1; entry++) {
@@ -80,7 +79,11 @@ private void writeSorted(List<?> all, ByteOutput out) {
     private static int[] inOrder(byte[] entries, int[] starts) {
         int count = starts.length - 1;
         if (count > FEW) {
-            return IntStream.range(0, count).boxed().sorted((one, other) -> compare(entries, starts, one, other)).mapToInt(Integer::intValue).toArray();
+            return IntStream.range(0, count)
+                    .boxed()
+                    .sorted((one, other) -> compare(entries, starts, one, other))
+                    .mapToInt(Integer::intValue)
+                    .toArray();
         }
         int[] order = new int[count];
         for (int entry = 1; entry < count; entry++) {
@@ -99,7 +102,8 @@ private void writeSorted(List<?> all, ByteOutput out) {
         long right = Long.reverseBytes(ByteScan.word(entries, starts[other]));
         return left != right
                 ? Long.compareUnsigned(left, right)
-                : Arrays.compareUnsigned(entries, starts[one], starts[one + 1], entries, starts[other], starts[other + 1]);
+                : Arrays.compareUnsigned(
+                        entries, starts[one], starts[one + 1], entries, starts[other], starts[other + 1]);
     }
 
     private void writeEntry(List<?> all, int first, ByteOutput out) {

@@ -1,10 +1,9 @@
 package io.rondo.engine.data.codec;
 
-import io.rondo.plan.bytes.Utf8;
-
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.ByteScan;
+import io.rondo.plan.bytes.Utf8;
 
 /**
  * Encodes one component of a key so that others can follow, and the order is kept. For one thread.
@@ -22,7 +21,7 @@ final class KeyComponent implements Codec<Object> {
 
     private final Codec<Object> codec;
     private final String what;
-private final boolean isText;
+    private final boolean isText;
 
     /** What all bytes are inverted by: 0, or all bits. */
     private final byte flip;
@@ -43,7 +42,7 @@ private final boolean isText;
     KeyComponent(Codec<Object> codec, String what, boolean descending, boolean primitive) {
         this.codec = codec;
         this.what = what;
-this.isText = (Object) codec == BytesCodec.STRING;
+        this.isText = (Object) codec == BytesCodec.STRING;
         this.flip = (byte) (descending ? -1 : 0);
         this.fixed = codec.fixedLength();
         this.mark = primitive || fixed < 0 ? 0 : 1;
@@ -51,21 +50,29 @@ this.isText = (Object) codec == BytesCodec.STRING;
 
     @Override
     public void write(Object component, ByteOutput out) {
-int start = open(component == null, out);
-if (component != null) { codec.write(component, out); }
-close(start, component == null, out); }
+        int start = open(component == null, out);
+        if (component != null) {
+            codec.write(component, out);
+        }
+        close(start, component == null, out);
+    }
 
-Codec<Object> content() { return codec; }
+    Codec<Object> content() {
+        return codec;
+    }
 
-/** Writes what precedes the content, and returns where the component starts. */
-int open(boolean isNull, ByteOutput out) {
-int start = out.position;
-if (mark > 0) { out.writeByte(isNull ? NULL : PRESENT); }
-return start; }
+    /** Writes what precedes the content, and returns where the component starts. */
+    int open(boolean isNull, ByteOutput out) {
+        int start = out.position;
+        if (mark > 0) {
+            out.writeByte(isNull ? NULL : PRESENT);
+        }
+        return start;
+    }
 
-/** Completes a component whose content has been written. */
-void close(int start, boolean isNull, ByteOutput out) {
-if (fixed < 0) {
+    /** Completes a component whose content has been written. */
+    void close(int start, boolean isNull, ByteOutput out) {
+        if (fixed < 0) {
             escape(start, out);
             out.writeByte(0);
             out.writeByte(isNull ? NULL : END);
@@ -109,7 +116,8 @@ if (fixed < 0) {
         } else if (fixed >= 0 && flip == 0) {
             return codec.read(nested.reset(in.bytes, from, fixed));
         } else if (isText && flip == 0 && find(NULL, in.bytes, from, end) == end - 2) {
-return Utf8.decode(in.bytes, from, end - 2 - from); }
+            return Utf8.decode(in.bytes, from, end - 2 - from);
+        }
         // A new array each time, since the component's value may be a view of it.
         byte[] plain = new byte[fixed < 0 ? end - 2 - from : fixed];
         int length = 0;

@@ -1,10 +1,10 @@
 package io.rondo.engine.data.codec;
 
-import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.plan.bytes.ByteOutput;
 import java.time.Instant;
-import java.util.List;
 import java.time.LocalDateTime;
+import java.util.List;
 
 /**
  * Encodes one part of a sort's keys straight from a column, with the bytes that its codec gives the object. Texts, times and
@@ -31,7 +31,10 @@ public final class KeyPart {
             return List.of(new KeyPart(null, whole.codec()));
         }
         Codec<?> record = keys instanceof Orders.ReversedCodec reversed ? reversed.wrapped() : keys;
-        return ((RecordCodec<?>) record).components().stream().map(component -> new KeyPart(component, component.content())).toList();
+        return ((RecordCodec<?>) record)
+                .components().stream()
+                        .map(component -> new KeyPart(component, component.content()))
+                        .toList();
     }
 
     /** Writes an object, which may be null. */

@@ -1,13 +1,11 @@
 package io.rondo.engine.data.codec;
 
-import java.util.function.LongFunction;
-
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -46,7 +44,10 @@ record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, Lo
         if (fixedLength == Long.BYTES) {
             writeLong(toLong.applyAsLong(value), out);
             return;
-        } else if (fixedLength == Integer.BYTES) { writeInt((int) toLong.applyAsLong(value), out); return; }
+        } else if (fixedLength == Integer.BYTES) {
+            writeInt((int) toLong.applyAsLong(value), out);
+            return;
+        }
         out.ensure(fixedLength);
         long number = toLong.applyAsLong(value) ^ 1L << 8 * fixedLength - 1;
         for (int shift = 8 * (fixedLength - 1); shift >= 0; shift -= 8) {
@@ -58,7 +59,9 @@ record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, Lo
     public T read(ByteInput in) {
         if (fixedLength == Long.BYTES) {
             return fromLong.apply(readLong(in));
-        } else if (fixedLength == Integer.BYTES) { return fromLong.apply(readInt(in)); }
+        } else if (fixedLength == Integer.BYTES) {
+            return fromLong.apply(readInt(in));
+        }
         long number = 0;
         for (int i = 0; i < fixedLength; i++) {
             number = number << 8 | in.bytes[in.position++] & 0xFF;

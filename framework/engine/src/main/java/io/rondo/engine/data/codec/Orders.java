@@ -1,9 +1,8 @@
 package io.rondo.engine.data.codec;
 
-import io.rondo.plan.bytes.ByteInput;
-
 import io.rondo.api.IllegalPlan;
 import io.rondo.api.codec.Descending;
+import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -67,16 +66,30 @@ public final class Orders {
     /** The codec whose bytes have the opposite order, with null last. */
     public static Codec<Object> reversed(DataType type) {
         Codec<Reversed<Object>> codec = Codecs.sortKey(new DataType(Reversed.class, List.of(type)));
-        return new ReversedCodec(codec); }
+        return new ReversedCodec(codec);
+    }
 
-record ReversedCodec(Codec<Reversed<Object>> wrapped) implements Codec<Object> {
-@Override public void write(Object value, ByteOutput out) { wrapped.write(new Reversed<>(value), out); }
+    record ReversedCodec(Codec<Reversed<Object>> wrapped) implements Codec<Object> {
+        @Override
+        public void write(Object value, ByteOutput out) {
+            wrapped.write(new Reversed<>(value), out);
+        }
 
-@Override public Object read(ByteInput in) { return wrapped.read(in).value; }
+        @Override
+        public Object read(ByteInput in) {
+            return wrapped.read(in).value;
+        }
 
-@Override public boolean ordered() { return wrapped.ordered(); }
+        @Override
+        public boolean ordered() {
+            return wrapped.ordered();
+        }
 
-@Override public String name() { return wrapped.name(); } }
+        @Override
+        public String name() {
+            return wrapped.name();
+        }
+    }
 
     /** Compares as {@link #codec} sorts. It encodes no common type, and no record of such types. For one thread. */
     @SuppressWarnings("unchecked")

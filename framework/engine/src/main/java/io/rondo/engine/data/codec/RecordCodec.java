@@ -44,9 +44,11 @@ final class RecordCodec<T> implements Codec<T> {
         return components.isEmpty() ? 0 : -1;
     }
 
-    List<KeyComponent> components() { return components; }
+    List<KeyComponent> components() {
+        return components;
+    }
 
-/** The same codec, but grouping by the first components, which must be named in their order. */
+    /** The same codec, but grouping by the first components, which must be named in their order. */
     RecordCodec<T> groupedBy(List<String> first) {
         List<String> names =
                 properties.all().stream().map(Properties.Property::name).toList();

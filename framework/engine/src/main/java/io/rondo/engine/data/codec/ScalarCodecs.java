@@ -99,8 +99,7 @@ final class ScalarCodecs {
                         4,
                         day -> 100L * day.getMonthValue() + day.getDayOfMonth(),
                         n -> MonthDay.of((int) (n / 100), (int) (n % 100))));
-        codecs.put(
-                DayOfWeek.class, new NumberCodec<>("weekday", 1, DayOfWeek::getValue, n -> DayOfWeek.of((int) n)));
+        codecs.put(DayOfWeek.class, new NumberCodec<>("weekday", 1, DayOfWeek::getValue, n -> DayOfWeek.of((int) n)));
         codecs.put(
                 Instant.class,
                 new NumbersCodec<>(
@@ -142,10 +141,7 @@ final class ScalarCodecs {
         codecs.put(
                 ZoneOffset.class, // compareTo puts the largest offset first
                 new NumberCodec<>(
-                        "offset",
-                        4,
-                        offset -> -offset.getTotalSeconds(),
-                        n -> ZoneOffset.ofTotalSeconds((int) -n)));
+                        "offset", 4, offset -> -offset.getTotalSeconds(), n -> ZoneOffset.ofTotalSeconds((int) -n)));
         codecs.put(
                 OffsetDateTime.class,
                 new NumbersCodec<>(

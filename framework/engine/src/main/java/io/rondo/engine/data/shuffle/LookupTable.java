@@ -1,7 +1,5 @@
 package io.rondo.engine.data.shuffle;
 
-import java.util.function.LongConsumer;
-
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Copies;
@@ -12,6 +10,7 @@ import io.rondo.plan.bytes.ByteScan;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
 /**
@@ -43,7 +42,7 @@ public final class LookupTable {
     private final byte[][] pages;
     private final long[] slots;
     private final long pageBytes;
-private byte[] repeatedKey;
+    private byte[] repeatedKey;
 
     /** The records need more memory than their table may have. */
     public static final class TooLarge extends IllegalStateException {
@@ -66,23 +65,31 @@ private byte[] repeatedKey;
 
         private final long maxBytes;
         private final LongConsumer account;
-private long pageBytes;
-private long announced;
+        private long pageBytes;
+        private long announced;
 
-public Builder() { this(Long.MAX_VALUE, bytes -> {}); }
+        public Builder() {
+            this(Long.MAX_VALUE, bytes -> {});
+        }
 
-/**
+        /**
          * @param maxBytes the memory above which {@link TooLarge} is thrown
          * @param account is told the table's size before the table grows to it
          */
-public Builder(long maxBytes, LongConsumer account) { this.account = account;
+        public Builder(long maxBytes, LongConsumer account) {
+            this.account = account;
             this.maxBytes = maxBytes;
         }
 
         /** Throws {@link TooLarge} if this many more bytes of records would not fit. */
         public void requireRoom(long bytes) {
             long needed = pageBytes + records * INDEX_BYTES + bytes;
-if (needed > maxBytes) { throw new TooLarge(maxBytes); } else if (needed > announced) { announced = needed; account.accept(needed); }
+            if (needed > maxBytes) {
+                throw new TooLarge(maxBytes);
+            } else if (needed > announced) {
+                announced = needed;
+                account.accept(needed);
+            }
         }
 
         /** Adds a copy of a record. */
@@ -124,7 +131,7 @@ if (needed > maxBytes) { throw new TooLarge(maxBytes); } else if (needed > annou
 
     /** At most three quarters of the slots will be used. */
     private LookupTable(byte[][] pages, long pageBytes, int records) {
-this.pageBytes = pageBytes;
+        this.pageBytes = pageBytes;
         this.pages = pages;
         this.slots = new long[2 * Integer.highestOneBit(records + records / 3 + 1)];
     }
@@ -208,9 +215,11 @@ this.pageBytes = pageBytes;
     }
 
     /** The memory that the table takes. */
-public long bytes() { return pageBytes + (long) Long.BYTES * slots.length; }
+    public long bytes() {
+        return pageBytes + (long) Long.BYTES * slots.length;
+    }
 
-/** A reader for one thread. */
+    /** A reader for one thread. */
     public Reader reader(Codec<Object> keyCodec, Codec<Object> valueCodec) {
         return new Reader(keyCodec, valueCodec);
     }

@@ -68,9 +68,11 @@ final class AttemptBatches implements BatchHost {
     }
 
     @Override
-public void pinTable(Shuffle shuffle, long bytes) { task.pinTable(shuffle, bytes); }
+    public void pinTable(Shuffle shuffle, long bytes) {
+        task.pinTable(shuffle, bytes);
+    }
 
-@Override
+    @Override
     public List<SegmentSource> allSegments(Shuffle shuffle) throws Exception {
         return shuffles.allSegments(shuffle);
     }

@@ -1,7 +1,5 @@
 package io.rondo.engine.executed.attempt;
 
-import io.rondo.engine.executed.resources.ConnectorMemory;
-
 import io.rondo.api.Emitter;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -13,6 +11,7 @@ import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.operator.BatchHost;
 import io.rondo.engine.executed.operator.TaskHost;
 import io.rondo.engine.executed.resources.AttemptTimer.Work;
+import io.rondo.engine.executed.resources.ConnectorMemory;
 import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.shuffle.MapOutputBuilder;
 import io.rondo.engine.executed.shuffle.Partition;
@@ -64,7 +63,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
     private final AttemptBatches batches;
     private final RecordLimit.Use limit;
     private final Warnings.Watch warnings;
-private final ConnectorMemory connectors;
+    private final ConnectorMemory connectors;
     private final List<CheckedEmitter<Object, Object>> sent = new ArrayList<>();
     private final List<CheckedEmitter<Object, Object>> written = new ArrayList<>();
     private final Map<Integer, CheckedEmitter<Object, Object>> emitterOfOutput = new HashMap<>();
@@ -95,7 +94,7 @@ private final ConnectorMemory connectors;
                 Settings.ofJob(SettingKey.FAIL_ON_WARNING, job.settings()).flag(SettingKey.FAIL_ON_WARNING);
         this.limit = RecordLimits.use(job.settings());
         this.warnings = Warnings.watch(fails);
-this.connectors = ConnectorMemory.use(host.memory(), attempt::checkCancelled);
+        this.connectors = ConnectorMemory.use(host.memory(), attempt::checkCancelled);
     }
 
     /**
@@ -351,13 +350,16 @@ this.connectors = ConnectorMemory.use(host.memory(), attempt::checkCancelled);
 
     @Override
     public LookupTable table(Shuffle shuffle) throws Exception {
-        LookupTable table = job.shared().tables().get(shuffle.id(), LookupTable.class, threads -> load(shuffle), attempt::checkCancelled);
-pinTable(shuffle, table.bytes());
-return table; }
+        LookupTable table = job.shared()
+                .tables()
+                .get(shuffle.id(), LookupTable.class, threads -> load(shuffle), attempt::checkCancelled);
+        pinTable(shuffle, table.bytes());
+        return table;
+    }
 
-void pinTable(Shuffle shuffle, long bytes) {
-host.memory().pin(List.of(job.shared(), shuffle.id()), bytes, attempt::checkCancelled);
-}
+    void pinTable(Shuffle shuffle, long bytes) {
+        host.memory().pin(List.of(job.shared(), shuffle.id()), bytes, attempt::checkCancelled);
+    }
 
     private LookupTable load(Shuffle shuffle) throws Exception {
         try {
@@ -400,7 +402,8 @@ host.memory().pin(List.of(job.shared(), shuffle.id()), bytes, attempt::checkCanc
 
     @Override
     public void close() throws IOException {
-        try (connectors; limit;
+        try (connectors;
+                limit;
                 warnings) {
             shuffles.close();
         }

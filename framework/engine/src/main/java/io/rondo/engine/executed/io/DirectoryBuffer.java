@@ -1,18 +1,13 @@
 package io.rondo.engine.executed.io;
 
 import io.rondo.engine.executed.segment.PagedBytes;
-
 import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -38,7 +33,6 @@ final class DirectoryBuffer implements Closeable {
     private final UnaryOperator<String> paths;
     private final Map<String, Directory> directories = new LinkedHashMap<>();
     private long buffered;
-    
 
     /** Takes the records of a directory. */
     interface Target {
@@ -74,7 +68,7 @@ final class DirectoryBuffer implements Closeable {
     }
 
     private void spill() throws IOException {
-        
+
         for (Directory directory : directories.values()) {
             directory.spill();
         }
@@ -118,10 +112,11 @@ final class DirectoryBuffer implements Closeable {
 
         private void spill() throws IOException {
             if (tail.position > 0) {
-                ByteBuffer header = ByteBuffer.allocate(HEADER).putLong(lastBlock).putInt(tail.position);
-lastBlock = file.length();
-file.append(header.array(), 0, HEADER);
-file.append(tail.bytes, 0, tail.position);
+                ByteBuffer header =
+                        ByteBuffer.allocate(HEADER).putLong(lastBlock).putInt(tail.position);
+                lastBlock = file.length();
+                file.append(header.array(), 0, HEADER);
+                file.append(tail.bytes, 0, tail.position);
                 tail = new ByteOutput(FIRST_CAPACITY);
             }
         }
@@ -130,7 +125,7 @@ file.append(tail.bytes, 0, tail.position);
         void copyTo(Target writer, Runnable progress) throws IOException {
             record Block(long position, int length) {}
             file.seal();
-Deque<Block> blocks = new ArrayDeque<>();
+            Deque<Block> blocks = new ArrayDeque<>();
             for (long at = lastBlock; at >= 0; ) {
                 ByteBuffer header = ByteBuffer.wrap(file.read(at, HEADER));
                 blocks.push(new Block(at + HEADER, header.getInt(Long.BYTES)));
@@ -149,7 +144,5 @@ Deque<Block> blocks = new ArrayDeque<>();
                 writer.write(keys.read(in), values.read(in));
             }
         }
-
-        
     }
 }

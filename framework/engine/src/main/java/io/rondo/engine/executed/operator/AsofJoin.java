@@ -1,16 +1,16 @@
 package io.rondo.engine.executed.operator;
 
-import java.util.Arrays;
-import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.batch.Column;
-import java.util.Comparator;
+import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.loop.Cursor;
-import io.rondo.engine.recorded.FailedAt;
-import io.rondo.engine.executed.table.FlatRows;
-import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.shuffle.SortedBatch;
+import io.rondo.engine.executed.table.FlatRows;
+import io.rondo.engine.recorded.FailedAt;
+import io.rondo.engine.recorded.graph.Form;
+import java.util.Arrays;
+import java.util.Comparator;
 
 /**
  * Matches the sides of an as-of join in one pass. The rows of a key come in the order of their times, and at one time the
@@ -51,7 +51,8 @@ final class AsofJoin extends ObjectOperator implements Cursor.Origins {
         RowGetter partners = Shape.of(Object.class).getter();
         partners.bind(new Column[] {matches});
         Shape left = sorted.flat().layout().values();
-        this.call = new RowResults(form.result(), left, partners, cursor, (failed, row) -> FailedAt.row(failed.value(left, row)))
+        this.call = new RowResults(
+                        form.result(), left, partners, cursor, (failed, row) -> FailedAt.row(failed.value(left, row)))
                 .toColumns(context.output().values(), context.batches());
     }
 
@@ -61,7 +62,8 @@ final class AsofJoin extends ObjectOperator implements Cursor.Origins {
         rows += batch.count();
         try {
             Batch all = sorted.restore(batch);
-            rights.bind(Arrays.copyOf(sorted.columns(), sorted.flat().layout().keys().width()));
+            rights.bind(Arrays.copyOf(
+                    sorted.columns(), sorted.flat().layout().keys().width()));
             int count = match();
             if (count > 0) {
                 call.accept(new Batch(leftRows, count, all.keys(), all.values(), this));
@@ -79,9 +81,11 @@ final class AsofJoin extends ObjectOperator implements Cursor.Origins {
         int count = 0;
         for (int row = 0; row < batch.count(); row++) {
             found &= batch.changes()[row] != SortedBatch.NEW_GROUP;
-            boolean isLeft = (keys.packed.bytes[keys.start(row) + keys.length(row) - 1] & 1) == 1; // the key's last part
+            boolean isLeft =
+                    (keys.packed.bytes[keys.start(row) + keys.length(row) - 1] & 1) == 1; // the key's last part
             if (!isLeft) {
-                boolean wins = batch.changes()[row] != SortedBatch.SAME_KEY || ties.compare(rights.get(row), latest()) < 0;
+                boolean wins =
+                        batch.changes()[row] != SortedBatch.SAME_KEY || ties.compare(rights.get(row), latest()) < 0;
                 latestRow = wins ? row : latestRow;
                 found = true;
             } else if (found || form.outer()) {

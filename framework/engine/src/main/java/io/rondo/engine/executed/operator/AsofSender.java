@@ -1,16 +1,16 @@
 package io.rondo.engine.executed.operator;
 
-import java.util.Arrays;
 import io.rondo.engine.data.batch.Column;
-import io.rondo.engine.executed.table.FlatRows;
-import io.rondo.engine.recorded.graph.Form;
-import java.io.IOException;
-import io.rondo.engine.planned.physical.Layout;
-import java.util.List;
-import io.rondo.engine.executed.shuffle.RowSender;
-import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.shuffle.RowSender;
+import io.rondo.engine.executed.table.FlatRows;
+import io.rondo.engine.executed.table.Schema;
+import io.rondo.engine.planned.physical.Layout;
+import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.Step;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
 
 /** Scatters one side of an as-of join. Its rows have the columns of both sides, and those of the other side are empty. */
 final class AsofSender implements BatchOperator {
@@ -36,7 +36,8 @@ final class AsofSender implements BatchOperator {
     AsofSender(OperatorContext context) {
         Step gather = context.plan().steps().get(context.shuffle().step());
         Form.Asof form = (Form.Asof) gather.form();
-        this.left = Form.Asof.side(context.plan(), gather, true).id() == context.step().id();
+        this.left = Form.Asof.side(context.plan(), gather, true).id()
+                == context.step().id();
         Form.Rank time = left ? form.leftTime() : form.rightTime();
         this.keepsAll = left && form.outer();
         this.host = context.batchHost();
@@ -44,16 +45,18 @@ final class AsofSender implements BatchOperator {
         this.times = Shape.of(time.type());
         this.flat = FlatRows.of(context.shuffle(), context.plan());
         this.sender = Senders.sender(context, flat);
-        this.normalised = new KeysFromColumns(context.shuffle().format(context.plan()).keys(), List.of(in.keys(), times, Shape.of(Boolean.class)));
+        this.normalised = new KeysFromColumns(
+                context.shuffle().format(context.plan()).keys(), List.of(in.keys(), times, Shape.of(Boolean.class)));
         Arrays.fill(side[0].numbers, left ? 1 : 0);
         BatchOperator timing = context.loops().keyBy(time.function(), in.values(), times, this::send);
         // Rows may share one large object, whose bytes each of them then gets.
-        this.inParts = new BatchSizer(in.values()).around(new Column[0], () -> values, sent -> {}, weighing -> batch -> {
-            keys = batch.keysInAnyForm(in.keys());
-            values = batch.values(in.values());
-            timing.accept(batch);
-            weighing.accept(batch);
-        });
+        this.inParts = new BatchSizer(in.values())
+                .around(new Column[0], () -> values, sent -> {}, weighing -> batch -> {
+                    keys = batch.keysInAnyForm(in.keys());
+                    values = batch.values(in.values());
+                    timing.accept(batch);
+                    weighing.accept(batch);
+                });
     }
 
     @Override
@@ -71,7 +74,8 @@ final class AsofSender implements BatchOperator {
         Column[] both = left
                 ? Schema.concat(new Column[flat.layout().keys().width()], values)
                 : Schema.concat(values, new Column[flat.layout().values().width()]);
-        Column[] rows = flat.flatten(normalised.of(batch, host.cursor(), keys, at, side), both, batch.rows(), batch.count());
+        Column[] rows =
+                flat.flatten(normalised.of(batch, host.cursor(), keys, at, side), both, batch.rows(), batch.count());
         sender.add(flat.complete(rows), batch.rows(), batch.count(), host.cursor());
         host.sent(batch.count());
     }

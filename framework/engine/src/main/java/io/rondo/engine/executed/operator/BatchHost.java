@@ -43,9 +43,9 @@ public interface BatchHost {
     default void reserve(long bytes) {}
 
     /** Charges the table of a shuffle, which attempts share, before it is loaded and again when its size is known. */
-default void pinTable(Shuffle shuffle, long bytes) {}
+    default void pinTable(Shuffle shuffle, long bytes) {}
 
-/** The segments of all partitions of a shuffle, in an order that is the same for each attempt. */
+    /** The segments of all partitions of a shuffle, in an order that is the same for each attempt. */
     List<SegmentSource> allSegments(Shuffle shuffle) throws Exception;
 
     /** The table of an operator, which one attempt of the process loads for all. */

@@ -26,16 +26,22 @@ final class BuildSide {
     private static final int CHUNKS_PER_RANGE = 256;
 
     /** Until a table is loaded, it is taken to have this many bytes for each byte of its chunks. */
-private static final int EXPANSION = 4;
+    private static final int EXPANSION = 4;
 
-private BuildSide() {}
+    private BuildSide() {}
 
     static JoinTable load(OperatorContext context, JoinType type, ParallelWork work) throws Exception {
         Layout layout = context.table();
         Shuffle shuffle = context.shuffle();
         List<SegmentSource> segments = context.batchHost().allSegments(shuffle);
-context.batchHost().pinTable(shuffle, EXPANSION * segments.stream().mapToLong(SegmentSource::length).sum());
-ColumnBuffer rows = shuffle.inChunks()
+        context.batchHost()
+                .pinTable(
+                        shuffle,
+                        EXPANSION
+                                * segments.stream()
+                                        .mapToLong(SegmentSource::length)
+                                        .sum());
+        ColumnBuffer rows = shuffle.inChunks()
                 ? ofChunks(layout, segments, context.batchHost(), work)
                 : ofRecords(layout, segments, shuffle.format(context.plan()), context.batchHost());
         return new JoinTable(layout.keys(), layout.values(), rows, type.filters(), work);
@@ -77,8 +83,8 @@ ColumnBuffer rows = shuffle.inChunks()
         return Schema.concat(batch.keys(layout.keys()), batch.values(layout.values()));
     }
 
-    private static ColumnBuffer ofRecords(Layout layout, List<SegmentSource> segments, ShuffleFormat format, BatchHost host)
-            throws Exception {
+    private static ColumnBuffer ofRecords(
+            Layout layout, List<SegmentSource> segments, ShuffleFormat format, BatchHost host) throws Exception {
         ColumnBuffer rows = new ColumnBuffer(Schema.of(layout).width(), Column.BATCH_ROWS);
         Collector collector =
                 new Collector(layout, host, batch -> rows.append(columns(batch, layout), batch.rows(), batch.count()));

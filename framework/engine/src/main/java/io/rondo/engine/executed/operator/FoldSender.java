@@ -1,7 +1,5 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.engine.executed.table.TextKeys;
-
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Cursor;
@@ -12,6 +10,7 @@ import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.table.FoldTable;
 import io.rondo.engine.executed.table.GroupTable;
 import io.rondo.engine.executed.table.Schema;
+import io.rondo.engine.executed.table.TextKeys;
 import io.rondo.engine.planned.physical.Fold;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.aggregate.Columnar;
@@ -153,11 +152,7 @@ final class FoldSender implements BatchOperator {
             return;
         }
 
-        table.group(
-                 batch.groupKeys(fold.keys()),
-                batch.rows(),
-                batch.count(),
-                unsearched == 0);
+        table.group(batch.groupKeys(fold.keys()), batch.rows(), batch.count(), unsearched == 0);
         merge.accept(batch);
 
         runs += table.size() > CACHED_GROUPS / 64 ? table.runs(batch.count()) : batch.count();

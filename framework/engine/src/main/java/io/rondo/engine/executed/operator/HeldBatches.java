@@ -3,7 +3,6 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.executed.shuffle.SortedBatch;
-
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.FlatRows;

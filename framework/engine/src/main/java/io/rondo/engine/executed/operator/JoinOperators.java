@@ -51,7 +51,8 @@ final class JoinOperators {
         BatchHost host = context.batchHost();
         return Optional.of(host.shared(context.node().id(), KeyFilter.class, threads -> {
             KeyFilter.Builder keys = new KeyFilter.Builder(context.table().keys());
-            BuildSide.readChunks(host.allSegments(context.task().graph().physical().shuffle(filter.shuffle())), host, keys::add);
+            BuildSide.readChunks(
+                    host.allSegments(context.task().graph().physical().shuffle(filter.shuffle())), host, keys::add);
             return keys.build();
         }));
     }
@@ -78,9 +79,13 @@ final class JoinOperators {
     }
 
     private static JoinTable sharedTable(OperatorContext context) throws Exception {
-        JoinTable table = context.batchHost().shared(context.node().id(), JoinTable.class, threads -> BuildSide.load(context, join(context).type(), threads));
-context.batchHost().pinTable(context.shuffle(), table.bytes());
-return table;
+        JoinTable table = context.batchHost()
+                .shared(
+                        context.node().id(),
+                        JoinTable.class,
+                        threads -> BuildSide.load(context, join(context).type(), threads));
+        context.batchHost().pinTable(context.shuffle(), table.bytes());
+        return table;
     }
 
     static Operator mergeJoin(OperatorContext context) throws Exception {

@@ -1,15 +1,15 @@
 package io.rondo.engine.executed.operator;
 
-import java.util.Arrays;
-import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
-import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.KeyPart;
-import java.util.List;
+import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.plan.bytes.ByteOutput;
+import java.util.Arrays;
+import java.util.List;
 
 /** Makes normalised keys whose parts lie in columns, without an object for a key. For one thread. */
 final class KeysFromColumns {

@@ -68,8 +68,8 @@ public final class Operators {
             case ENCODE -> Senders.encode(context);
             case SCATTER -> Senders.scatter(context);
             case RESCATTER -> Senders.rescatter(context);
-case ASOF_SCATTER -> new AsofSender(context);
-case ASOF_JOIN -> new AsofJoin(context);
+            case ASOF_SCATTER -> new AsofSender(context);
+            case ASOF_JOIN -> new AsofJoin(context);
             case SEND -> Senders.send(context);
             case RESTORE_COLUMNS -> SortedRows.restoring(context);
             case WINDOW, WINDOW_BY_ROW -> new WindowOperator(context);

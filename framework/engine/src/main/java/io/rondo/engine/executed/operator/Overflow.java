@@ -3,7 +3,6 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.loop.Shape;
-
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.table.Schema;
 import java.io.Closeable;
@@ -18,7 +17,7 @@ final class Overflow implements Scatter.Buckets, Closeable {
 
     private final BatchHost host;
     private final SpilledChunks chunks;
-private final long[] bytes = new long[BUCKETS];
+    private final long[] bytes = new long[BUCKETS];
     private final long seed;
 
     /**
@@ -33,7 +32,7 @@ private final long[] bytes = new long[BUCKETS];
     }
 
     private Overflow(BatchHost host, long seed) throws IOException {
-this.chunks = new SpilledChunks(host, BUCKETS);
+        this.chunks = new SpilledChunks(host, BUCKETS);
         this.host = host;
         this.seed = seed;
     }
@@ -51,7 +50,7 @@ this.chunks = new SpilledChunks(host, BUCKETS);
     public void add(int bucket, ByteView chunk) throws IOException {
         host.progress();
         chunks.add(bucket, chunk);
-bytes[bucket] += chunk.length;
+        bytes[bucket] += chunk.length;
     }
 
     /** The bytes of a bucket's chunks. */

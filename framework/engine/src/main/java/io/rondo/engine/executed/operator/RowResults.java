@@ -1,29 +1,32 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.engine.planned.usage.CopiedComponents;
-import io.rondo.engine.data.loop.Cursor;
-import io.rondo.engine.recorded.FailedAt;
-import io.rondo.engine.recorded.graph.Form;
 import io.rondo.api.Function2;
-import java.io.IOException;
-import java.util.List;
+import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.PairLoop;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.planned.usage.CopiedComponents;
+import io.rondo.engine.recorded.FailedAt;
+import io.rondo.engine.recorded.graph.Form;
+import java.io.IOException;
+import java.util.List;
 
 /**
  * Calls a function for the values of sorted rows, and for what a window or an as-of join has found for each.
  *
  * @param found gives the function's second argument for a row of the present batch
  */
-record RowResults(Function2<Object, Object, Object> function, Shape values, RowGetter found, Cursor cursor, Naming naming) {
-/** Names the row at which the function has failed. */
-interface Naming { FailedAt failedAt(Batch batch, int row) throws IOException; }
+record RowResults(
+        Function2<Object, Object, Object> function, Shape values, RowGetter found, Cursor cursor, Naming naming) {
+    /** Names the row at which the function has failed. */
+    interface Naming {
+        FailedAt failedAt(Batch batch, int row) throws IOException;
+    }
 
     /** The components that the function only copies pass it by. */
     BatchOperator toColumns(Shape shape, BatchOperator next) {
-Shape read = Argument.readBy(List.of(new Form.Reader(function, 0)), values);
+        Shape read = Argument.readBy(List.of(new Form.Reader(function, 0)), values);
         NarrowSteps.Results results = NarrowSteps.Results.of(shape);
         PassingColumns passing = PassingColumns.of(
                         function,
@@ -55,5 +58,4 @@ Shape read = Argument.readBy(List.of(new Form.Reader(function, 0)), values);
             }
         };
     }
-
 }

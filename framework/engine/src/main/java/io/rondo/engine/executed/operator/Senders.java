@@ -1,18 +1,17 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.engine.recorded.graph.Action;
-import io.rondo.engine.executed.shuffle.GroupingSender;
-
 import io.rondo.api.Emitter;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.shuffle.GroupingSender;
 import io.rondo.engine.executed.shuffle.RowSender;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.table.Schema;
 import io.rondo.engine.planned.physical.Shuffle;
+import io.rondo.engine.recorded.graph.Action;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -20,7 +19,7 @@ import java.io.UncheckedIOException;
 final class Senders {
     private static final long MAX_BLOCK_BYTES = 64 << 20;
 
-private Senders() {}
+    private Senders() {}
 
     static Operator send(OperatorContext context) {
         Scatter.Buckets buckets = context.host().send(context.shuffle());
@@ -46,10 +45,11 @@ private Senders() {}
         boolean views = task.host().passesViews() && shuffle.content() != Shuffle.Content.STATISTICS;
         int first = shuffle.content() == Shuffle.Content.UNRANGED ? context.ownPartition(shuffle.partitions()) : 0;
         Emitter<Object, Object> out = context.objects();
-        
+
         RowSender<Object, Object> sender = new RowSender<>(
                 views ? shape.ofViews() : shape,
-                flat, allowed(context),
+                flat,
+                allowed(context),
                 (partition, chunk) -> out.emit(first + partition, chunk));
         task.host().reserve(sender.memory());
         return sender;
@@ -57,21 +57,29 @@ private Senders() {}
 
     static Operator encode(OperatorContext context) {
         RowSender<Object, Object> sender = sender(context, FlatRows.of(context.shuffle(), context.plan()));
-        if (!groups(context)) { return new SinkOperator(context.host().guard(context.shuffle(), sender), sender::flush);
-    } GroupingSender<Object, Object> grouping = sender.grouping(Math.min(MAX_BLOCK_BYTES, 2 * allowed(context)), context.host()::reserve);
-return new SinkOperator(context.host().guard(context.shuffle(), grouping), grouping::finish); }
+        if (!groups(context)) {
+            return new SinkOperator(context.host().guard(context.shuffle(), sender), sender::flush);
+        }
+        GroupingSender<Object, Object> grouping =
+                sender.grouping(Math.min(MAX_BLOCK_BYTES, 2 * allowed(context)), context.host()::reserve);
+        return new SinkOperator(context.host().guard(context.shuffle(), grouping), grouping::finish);
+    }
 
-private static long allowed(OperatorContext context) {
-return context.buffers().foldBuffer() / context.task().stage().sends().size(); }
+    private static long allowed(OperatorContext context) {
+        return context.buffers().foldBuffer() / context.task().stage().sends().size();
+    }
 
-/** Whether the records go to a reducer under their own keys, which may repeat since no fold has merged them. */
-private static boolean groups(OperatorContext context) {
-Shuffle shuffle = context.shuffle();
-return context.task().graph().physical().version() >= GroupingSender.SINCE_LEVEL
-&& shuffle.content() == Shuffle.Content.RECORDS
-&& context.plan().steps().get(shuffle.step()).action() instanceof Action.Gather gather
-&& gather.reduces() && !gather.format().callsFunctions() && !gather.format().isRaw()
-&& shuffle.sortKey(context.plan()).isEmpty(); }
+    /** Whether the records go to a reducer under their own keys, which may repeat since no fold has merged them. */
+    private static boolean groups(OperatorContext context) {
+        Shuffle shuffle = context.shuffle();
+        return context.task().graph().physical().version() >= GroupingSender.SINCE_LEVEL
+                && shuffle.content() == Shuffle.Content.RECORDS
+                && context.plan().steps().get(shuffle.step()).action() instanceof Action.Gather gather
+                && gather.reduces()
+                && !gather.format().callsFunctions()
+                && !gather.format().isRaw()
+                && shuffle.sortKey(context.plan()).isEmpty();
+    }
 
     static Operator scatter(OperatorContext context) {
         FlatRows flat = FlatRows.of(context.shuffle(), context.plan());

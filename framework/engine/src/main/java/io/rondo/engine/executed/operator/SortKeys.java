@@ -1,16 +1,15 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.engine.data.codec.Codec;
-import java.util.List;
-
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
+import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.PairLoop;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.recorded.graph.Form;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -45,7 +44,8 @@ interface SortKeys {
                 form.isEmpty() ? Shape.NOTHING : Argument.readBy(form.get().readers(), in.values()));
         RowGetter keys = read.keys().getter();
         RowGetter values = read.values().getter();
-        PairLoop loop = PairLoop.of(form.isEmpty() ? (key, value) -> key : form.get().key(), keys, values, results.setter());
+        PairLoop loop =
+                PairLoop.of(form.isEmpty() ? (key, value) -> key : form.get().key(), keys, values, results.setter());
         Column normalised = results.columns()[0];
         normalised.compact = Compact.TEXT;
         return batch -> {

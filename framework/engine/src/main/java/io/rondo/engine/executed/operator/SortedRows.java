@@ -27,7 +27,7 @@ final class SortedRows implements Batch.Columns, Cursor.Origins {
 
     private SortedBatch batch;
     private Column[] columns;
-private boolean hasKeys;
+    private boolean hasKeys;
 
     /** For each row, the first row of its group. */
     private final int[] firstRows = new int[Column.BATCH_ROWS];
@@ -44,7 +44,11 @@ private boolean hasKeys;
         this.flat = FlatRows.of(context.shuffle(), context.plan());
         this.shape = context.shuffle().receiving(context.plan());
         this.partition = context.task().index();
-        this.ownKey = context.step().form() instanceof Form.Asof asof ? asof.ownKey() : form.isEmpty() ? UnaryOperator.identity() : form.get().ownKey().orElse(null);
+        this.ownKey = context.step().form() instanceof Form.Asof asof
+                ? asof.ownKey()
+                : form.isEmpty()
+                        ? UnaryOperator.identity()
+                        : form.get().ownKey().orElse(null);
         this.keys = context.node().output().isPresent()
                 ? NarrowSteps.Results.of(context.output().keys())
                 : null;
@@ -98,9 +102,11 @@ private boolean hasKeys;
     }
 
     /** The columns of the last batch, in the layout of its flat rows. */
-Column[] columns() { return columns; }
+    Column[] columns() {
+        return columns;
+    }
 
-/** The key of a row's group. */
+    /** The key of a row's group. */
     Object key(int row) {
         return ownKey.apply(place(row));
     }

@@ -1,15 +1,15 @@
 package io.rondo.engine.executed.operator;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import io.rondo.api.codec.ByteView;
-import java.io.Closeable;
-import java.io.IOException;
-import java.util.List;
 import io.rondo.engine.executed.segment.PagedBytes;
 import io.rondo.engine.executed.segment.SegmentCursor;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.segment.SegmentWriter;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 
 /** Chunks in buckets, which wait in one scratch file. All are added before any is read. For one thread. */
 final class SpilledChunks implements Closeable {

@@ -1,20 +1,14 @@
 package io.rondo.engine.executed.operator;
 
-import io.rondo.engine.executed.segment.PagedBytes;
-
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Delimited;
+import io.rondo.engine.executed.segment.PagedBytes;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -32,12 +26,13 @@ final class ValueBuffer implements Iterable<Object>, Closeable {
     private final ByteOutput tail = new ByteOutput(256);
     /** The lengths of the blocks in the file. */
     private final List<Integer> blocks = new ArrayList<>();
+
     private PagedBytes file;
 
     ValueBuffer(Codec<Object> codec, Path scratch) {
         this.values = new Delimited<>(codec);
         this.scratch = scratch;
-this.file = PagedBytes.onDisk(scratch);
+        this.file = PagedBytes.onDisk(scratch);
     }
 
     void add(Object value) throws IOException {
@@ -64,7 +59,7 @@ this.file = PagedBytes.onDisk(scratch);
         if (!blocks.isEmpty()) {
             blocks.clear();
             file.close();
-file = PagedBytes.onDisk(scratch);
+            file = PagedBytes.onDisk(scratch);
         }
     }
 
@@ -100,7 +95,11 @@ file = PagedBytes.onDisk(scratch);
             return values.read(in);
         }
 
-        private void read(int length) { try { file.seal(); in.reset(file.read(position, length), 0, length); } catch (IOException e) {
+        private void read(int length) {
+            try {
+                file.seal();
+                in.reset(file.read(position, length), 0, length);
+            } catch (IOException e) {
                 throw new UncheckedIOException("a join's temporary file cannot be read: " + e.getMessage(), e);
             }
             position += length;

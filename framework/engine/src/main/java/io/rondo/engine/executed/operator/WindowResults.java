@@ -4,12 +4,9 @@ import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.loop.Cursor;
-import io.rondo.engine.data.loop.PairLoop;
 import io.rondo.engine.data.loop.RowGetter;
-import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.shuffle.SortedBatch;
-import io.rondo.engine.planned.usage.CopiedComponents;
 import io.rondo.engine.recorded.FailedAt;
 import io.rondo.engine.recorded.aggregate.NamedResults;
 import io.rondo.engine.recorded.graph.Form;
@@ -41,7 +38,8 @@ final class WindowResults {
         form.windows().forEach(window -> queues.add(new ArrayList<>()));
         Shape read = Argument.readBy(List.of(new Form.Reader(form.result(), 0)), values);
         this.call = context.node().output().isPresent()
-                ? new RowResults(form.result(), values, windows, cursor, this::failedAt).toColumns( context.output().values(), context.batches())
+                ? new RowResults(form.result(), values, windows, cursor, this::failedAt)
+                        .toColumns(context.output().values(), context.batches())
                 : toObjects(read, context.objects());
     }
 

@@ -49,7 +49,7 @@ public final class WorkerMemory {
     /** @param bytes for all slots together */
     public WorkerMemory(long bytes, int slots) {
         this.total = bytes;
-this.slots = Math.max(1, slots);
+        this.slots = Math.max(1, slots);
         this.share = bytes / this.slots;
         this.guarantee = share / 2;
         this.free = bytes - guarantee * this.slots;
@@ -101,8 +101,8 @@ this.slots = Math.max(1, slots);
         private long own;
 
         private long borrowed;
-private long taken;
-private final Set<Object> ownPins = new HashSet<>();
+        private long taken;
+        private final Set<Object> ownPins = new HashSet<>();
         private boolean closed;
 
         private Share(long own) {
@@ -116,8 +116,8 @@ private final Set<Object> ownPins = new HashSet<>();
                 own -= bytes - borrow;
                 borrowed += borrow;
                 free -= borrow;
-taken += bytes;
-used += bytes;
+                taken += bytes;
+                used += bytes;
             }
         }
 
@@ -195,8 +195,8 @@ used += bytes;
                 borrowed -= back;
                 free += back;
                 own += bytes - back;
-used -= Math.min(bytes, taken);
-taken -= Math.min(bytes, taken);
+                used -= Math.min(bytes, taken);
+                taken -= Math.min(bytes, taken);
             }
         }
 

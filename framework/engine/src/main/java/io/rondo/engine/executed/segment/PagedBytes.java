@@ -1,11 +1,9 @@
 package io.rondo.engine.executed.segment;
 
-import java.io.EOFException;
-import org.slf4j.LoggerFactory;
 import io.rondo.engine.executed.resources.Revocable;
-
 import io.rondo.engine.executed.resources.WorkerMemory;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import org.slf4j.LoggerFactory;
 
 /**
  * The engine's spill buffer. Bytes are appended to pages of memory as long as a share grants them, and from there on to a
@@ -38,9 +37,9 @@ public final class PagedBytes implements Revocable, Closeable {
     private byte[] tail;
 
     private int filled;
-    
-/** The first bytes, which were granted pages. */
-private long paged;
+
+    /** The first bytes, which were granted pages. */
+    private long paged;
 
     private long inFile;
 
@@ -59,7 +58,8 @@ private long paged;
         return new PagedBytes(new WorkerMemory(0, 1).open(), directory);
     }
 
-    public long length() { return paged + inFile + filled;
+    public long length() {
+        return paged + inFile + filled;
     }
 
     /** The bytes for which memory was short. */
@@ -81,7 +81,8 @@ private long paged;
     }
 
     private void storeTail() throws IOException {
-        if (file == null && keepTail()) { tail = null;
+        if (file == null && keepTail()) {
+            tail = null;
         } else {
             writeTail();
         }
@@ -182,7 +183,7 @@ private long paged;
         private int done;
 
         private Path opened;
-private FileChannel channel;
+        private FileChannel channel;
         private byte[] buffer = {};
 
         Ranges(long[] starts, int[] lengths) {
@@ -198,7 +199,7 @@ private FileChannel channel;
             long position = starts[range] + done;
             int count = Math.min(PAGE, lengths[range] - done);
             byte[] page = position < paged ? pageAt(position) : null;
-if (page != null) {
+            if (page != null) {
                 int from = (int) (position % PAGE);
                 count = Math.min(count, PAGE - from);
                 refilled(page, from, from + count);
@@ -261,7 +262,9 @@ if (page != null) {
             if (file != null) {
                 Files.deleteIfExists(file);
             }
-if (pageFile != null) { Files.deleteIfExists(pageFile); }
+            if (pageFile != null) {
+                Files.deleteIfExists(pageFile);
+            }
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.rondo.engine.executed.shuffle;
 
-import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.plan.bytes.ByteOutput;
 
 /** Single records as two columns, of their encoded keys and values. For one thread at a time. */
 final class EncodedRecords {
@@ -14,7 +14,8 @@ final class EncodedRecords {
     private int size;
 
     /** @param maxKeptBytes a larger array, which a very large record has left, is not used again */
-EncodedRecords(long maxKeptBytes) { this.maxKeptBytes = maxKeptBytes;
+    EncodedRecords(long maxKeptBytes) {
+        this.maxKeptBytes = maxKeptBytes;
         values.packed = keys.packed;
     }
 

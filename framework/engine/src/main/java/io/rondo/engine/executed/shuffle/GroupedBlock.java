@@ -1,19 +1,19 @@
 package io.rondo.engine.executed.shuffle;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import io.rondo.plan.bytes.ByteInput;
-import io.rondo.engine.executed.table.ByteKeys;
-import io.rondo.plan.bytes.ByteOutput;
-import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
-import io.rondo.engine.executed.table.FlatRows;
-import java.io.IOException;
-import java.util.List;
-import io.rondo.engine.executed.sort.Run;
-import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.sort.Run;
+import io.rondo.engine.executed.table.ByteKeys;
+import io.rondo.engine.executed.table.Chunks;
+import io.rondo.engine.executed.table.FlatRows;
+import io.rondo.engine.executed.table.Scatter;
+import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * Groups a block of a sender's records, so that each key crosses the shuffle once, with its values side by side as
@@ -53,7 +53,9 @@ final class GroupedBlock {
 
     /** The rows of the next chunk. */
     private final Column[] chunk = {
-        Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS), Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS), Column.ofNumbers(Column.BATCH_ROWS)
+        Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS),
+        Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS),
+        Column.ofNumbers(Column.BATCH_ROWS)
     };
 
     private int chunkRows;

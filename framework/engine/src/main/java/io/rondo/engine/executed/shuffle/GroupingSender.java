@@ -1,15 +1,15 @@
 package io.rondo.engine.executed.shuffle;
 
-import io.rondo.engine.data.batch.Column;
 import io.rondo.api.Emitter;
-import io.rondo.engine.executed.table.FlatRows;
-import io.rondo.plan.cores.Fork;
-import java.io.IOException;
-import io.rondo.plan.cores.IdleCores;
-import java.util.function.LongConsumer;
-import io.rondo.engine.executed.table.Scatter;
+import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.table.FlatRows;
+import io.rondo.engine.executed.table.Scatter;
+import io.rondo.plan.cores.Fork;
+import io.rondo.plan.cores.IdleCores;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.LongConsumer;
 
 /**
  * Sends records through a {@link GroupedBlock} as long as their keys repeat, and otherwise row by row. For one thread.
@@ -48,7 +48,13 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
     private long paused;
 
     /** See {@link RowSender#grouping}. */
-GroupingSender(ShuffleShape<K, V> shape, FlatRows flat, RowSender<K, V> rows, long blockBytes, LongConsumer account, Scatter.Buckets target) {
+    GroupingSender(
+            ShuffleShape<K, V> shape,
+            FlatRows flat,
+            RowSender<K, V> rows,
+            long blockBytes,
+            LongConsumer account,
+            Scatter.Buckets target) {
         this.shape = shape;
         this.flat = flat;
         this.rows = rows;
@@ -68,7 +74,11 @@ GroupingSender(ShuffleShape<K, V> shape, FlatRows flat, RowSender<K, V> rows, lo
         }
         piece.encode(shape, key, value);
         if (piece.bytes() >= PIECE_BYTES || piece.size() == PIECE_ROWS) {
-            try { endPiece(); } catch (IOException e) { throw new UncheckedIOException(e); }
+            try {
+                endPiece();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 
@@ -93,20 +103,32 @@ GroupingSender(ShuffleShape<K, V> shape, FlatRows flat, RowSender<K, V> rows, lo
         adding = IdleCores.current().fork(() -> {
             block.add(full.columns(), full.size());
             full.clear();
-return null; });
-if (IdleCores.current().count() == 0) { awaitBlock(); // while the piece is in the cache
-}
+            return null;
+        });
+        if (IdleCores.current().count() == 0) {
+            awaitBlock(); // while the piece is in the cache
+        }
     }
 
     private void awaitBlock() throws IOException {
-        Fork<Void> open = adding; adding = null; if (open != null) { open.join(); }
+        Fork<Void> open = adding;
+        adding = null;
+        if (open != null) {
+            open.join();
+        }
     }
-
-    
 
     /** Sends the records that wait. To be called last. */
     public void finish() {
-        try { awaitBlock(); if (block != null) { block.send(target); block = null; } } catch (IOException e) { throw new UncheckedIOException(e); }
+        try {
+            awaitBlock();
+            if (block != null) {
+                block.send(target);
+                block = null;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         rows.flush();
         rows.send(piece);
     }

@@ -124,7 +124,9 @@ public final class Partition implements Closeable {
         try {
             run = run == null ? open() : run;
             int count = run.next();
-if (sorter != null) { sorter.countRevoked(); }
+            if (sorter != null) {
+                sorter.countRevoked();
+            }
             return count == 0 ? null : withChanges(run.columns(), count);
         } catch (IOException e) {
             failure = e;
@@ -140,7 +142,7 @@ if (sorter != null) { sorter.countRevoked(); }
         }
         sorter = new Sorter(flat, keys, settings);
         Run sorted = order == Order.SORT ? sorter.sort(segments, recoding) : sorter.merge(segments);
-return flat.layout().values().isPacked() ? new UngroupedRun(sorted) : sorted;
+        return flat.layout().values().isPacked() ? new UngroupedRun(sorted) : sorted;
     }
 
     private SortedBatch withChanges(Column[] columns, int count) {

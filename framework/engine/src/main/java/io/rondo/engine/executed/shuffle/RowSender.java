@@ -1,20 +1,17 @@
 package io.rondo.engine.executed.shuffle;
 
-import java.util.function.LongConsumer;
-
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.Column;
-import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.shuffle.RawKey;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.executed.table.Scatter;
-import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /**
  * Scatters {@link FlatRows} into the partitions of their normalised keys. It collects rows until each partition gets a
@@ -27,14 +24,14 @@ public final class RowSender<K, V> implements Emitter<K, V> {
 
     private final ShuffleShape<K, V> shape;
     private final FlatRows flat;
-private final Scatter scatter;
+    private final Scatter scatter;
     private final Scatter.Buckets target;
     private final long maxBytes;
     private final ColumnBuffer batches;
 
     private final EncodedRecords records = new EncodedRecords(4 * MAX_BYTES);
 
-private int[] partitions = new int[Column.BATCH_ROWS];
+    private int[] partitions = new int[Column.BATCH_ROWS];
     private int size;
 
     public RowSender(ShuffleShape<K, V> shape, FlatRows flat, Scatter.Buckets target) {
@@ -44,13 +41,12 @@ private int[] partitions = new int[Column.BATCH_ROWS];
     /** @param allowed the bytes of rows that may wait; it decides where chunks end */
     public RowSender(ShuffleShape<K, V> shape, FlatRows flat, long allowed, Scatter.Buckets target) {
         this.shape = shape;
-this.flat = flat;
+        this.flat = flat;
         this.scatter = Scatter.ofChosen(flat.schema(), shape.partitions());
         this.target = target;
         this.maxBytes =
                 Math.max(MIN_BYTES, Math.min(Math.min(allowed, MAX_BYTES), BYTES_PER_PARTITION * shape.partitions()));
         this.batches = new ColumnBuffer(flat.width(), Column.BATCH_ROWS);
-        
     }
 
     /**
@@ -60,10 +56,11 @@ this.flat = flat;
      * @param blockBytes decides where chunks end
      * @param account is told the memory of a block before the first is made
      */
-public GroupingSender<K, V> grouping(long blockBytes, LongConsumer account) {
-return new GroupingSender<>(shape, flat, this, blockBytes, account, target); }
+    public GroupingSender<K, V> grouping(long blockBytes, LongConsumer account) {
+        return new GroupingSender<>(shape, flat, this, blockBytes, account, target);
+    }
 
-/** That of the waiting rows, of their arrays' room to grow, and of their chunks. */
+    /** That of the waiting rows, of their arrays' room to grow, and of their chunks. */
     public long memory() {
         return 3 * maxBytes;
     }
@@ -73,12 +70,12 @@ return new GroupingSender<>(shape, flat, this, blockBytes, account, target); }
     public void emit(K key, V value) {
         if (size == partitions.length) {
             partitions = Arrays.copyOf(partitions, 2 * size);
-            }
-records.truncate(size); // the partitioner may have refused the last record
-records.encode(shape, key, value);
-partitions[size] = key instanceof RawKey raw ? raw.partition : records.partition(shape, size);
-size++;
-if (records.bytes() + 2L * Long.BYTES * size >= maxBytes) {
+        }
+        records.truncate(size); // the partitioner may have refused the last record
+        records.encode(shape, key, value);
+        partitions[size] = key instanceof RawKey raw ? raw.partition : records.partition(shape, size);
+        size++;
+        if (records.bytes() + 2L * Long.BYTES * size >= maxBytes) {
             flush();
         }
     }
@@ -103,21 +100,27 @@ if (records.bytes() + 2L * Long.BYTES * size >= maxBytes) {
 
     /** Sends the rows that wait. */
     public void flush() {
-write(batches.size() > 0 ? batches.columns() : records.columns(), size, partitions);
-batches.clear();
-records.clear();
-size = 0;
-}
+        write(batches.size() > 0 ? batches.columns() : records.columns(), size, partitions);
+        batches.clear();
+        records.clear();
+        size = 0;
+    }
 
-/** Sends and removes records that were encoded elsewhere. No row may be waiting. */
-void send(EncodedRecords others) {
-int[] chosen = new int[others.size()];
-for (int row = 0; row < chosen.length; row++) { chosen[row] = others.partition(shape, row); }
-write(others.columns(), chosen.length, chosen);
-others.clear();
-}
+    /** Sends and removes records that were encoded elsewhere. No row may be waiting. */
+    void send(EncodedRecords others) {
+        int[] chosen = new int[others.size()];
+        for (int row = 0; row < chosen.length; row++) {
+            chosen[row] = others.partition(shape, row);
+        }
+        write(others.columns(), chosen.length, chosen);
+        others.clear();
+    }
 
-private void write(Column[] columns, int count, int[] chosen) {
-try { scatter.write(columns, 0, count, chosen, target); } catch (IOException e) { throw new UncheckedIOException(e); }
-}
+    private void write(Column[] columns, int count, int[] chosen) {
+        try {
+            scatter.write(columns, 0, count, chosen, target);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 }

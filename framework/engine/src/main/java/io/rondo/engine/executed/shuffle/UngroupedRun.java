@@ -1,11 +1,11 @@
 package io.rondo.engine.executed.shuffle;
 
-import io.rondo.plan.bytes.ByteInput;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
-import io.rondo.engine.executed.table.FlatRows;
-import java.io.IOException;
 import io.rondo.engine.executed.sort.Run;
+import io.rondo.engine.executed.table.FlatRows;
+import io.rondo.plan.bytes.ByteInput;
+import java.io.IOException;
 
 /**
  * Gives each record of rows {@linkplain FlatRows#withLists with lists} a row of its own. No bytes are copied, and the
@@ -73,6 +73,8 @@ final class UngroupedRun implements Run {
         return batch;
     }
 
-@Override
-public void close() throws IOException { source.close(); }
+    @Override
+    public void close() throws IOException {
+        source.close();
+    }
 }

@@ -34,7 +34,7 @@ final class MergedRun extends ComputedRun {
     private final EncodedOrder order;
 
     /** By column: an empty column of its form, once a run has had it. */
-private final Column[] forms;
+    private final Column[] forms;
 
     // Where each row of the merged batch comes from.
     private final int[] wonRuns = new int[Column.BATCH_ROWS];
@@ -45,7 +45,7 @@ private final Column[] forms;
     /** @param order empty for that of the keys' bytes */
     MergedRun(List<Run> runs, int width, Optional<EncodedOrder> order) {
         super(width);
-this.runs = runs.toArray(new Run[0]);
+        this.runs = runs.toArray(new Run[0]);
         this.order = order.orElse(null);
         this.batches = new Column[runs.size()][];
         this.counts = new int[runs.size()];
@@ -57,9 +57,11 @@ this.runs = runs.toArray(new Run[0]);
     }
 
     /** Whether the keys have an order of their own. */
-boolean callsOrder() { return order != null; }
+    boolean callsOrder() {
+        return order != null;
+    }
 
-@Override
+    @Override
     int fill(Column[] merged) throws IOException {
         if (runs.length == 0) {
             return 0;
@@ -90,15 +92,20 @@ boolean callsOrder() { return order != null; }
         counts[run] = runs[run].next();
         batches[run] = runs[run].columns();
         rows[run] = 0;
-        for (int i = 0; i < forms.length; i++) { if (forms[i] == null && batches[run][i] != null) { forms[i] = batches[run][i].alike(0);
+        for (int i = 0; i < forms.length; i++) {
+            if (forms[i] == null && batches[run][i] != null) {
+                forms[i] = batches[run][i].alike(0);
             }
         }
     }
 
     private void copy(Column[] merged, int from, int to) {
         for (int i = 0; i < merged.length; i++) {
-            if (merged[i] == null && forms[i] != null) { merged[i] = forms[i].alike(Column.BATCH_ROWS); }
-if (merged[i] != null) { copy(merged[i], i, from, to);
+            if (merged[i] == null && forms[i] != null) {
+                merged[i] = forms[i].alike(Column.BATCH_ROWS);
+            }
+            if (merged[i] != null) {
+                copy(merged[i], i, from, to);
             }
         }
     }
@@ -205,8 +212,6 @@ if (merged[i] != null) { copy(merged[i], i, from, to);
                         left, leftStart, leftStart + leftLength, right, rightStart, rightStart + rightLength)
                 : order.compare(left, leftStart, leftLength, right, rightStart, rightLength);
     }
-
-    
 
     @Override
     public void close() {

@@ -1,14 +1,13 @@
 package io.rondo.engine.executed.sort;
 
-import java.util.ArrayList;
-import java.io.IOException;
-import io.rondo.plan.cores.IdleCores;
-import java.util.function.IntConsumer;
-import java.util.List;
-import java.io.UncheckedIOException;
-
 import io.rondo.engine.executed.table.SpareArrays;
+import io.rondo.plan.cores.IdleCores;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntConsumer;
 
 /**
  * Sorts pointers to keys by the keys' bytes. The sort is stable: a radix sort from the most significant digit,
@@ -33,18 +32,18 @@ final class PointerSort implements KeySort {
     private static final int RANGE = 3;
 
     /** A part of this many keys is worth a thread. */
-private static final int PART = 1 << 15;
+    private static final int PART = 1 << 15;
 
-private final Keys keys;
+    private final Keys keys;
     private long[] prefixes;
     private long[] otherPrefixes;
     private int[] pointers;
     private int[] otherPointers;
-    
-/** Where the room of this sort begins in the two other arrays, which the sorts of all parts share. */
-private int otherStart;
 
-private int[] ranges = new int[RANGE * 32];
+    /** Where the room of this sort begins in the two other arrays, which the sorts of all parts share. */
+    private int otherStart;
+
+    private int[] ranges = new int[RANGE * 32];
     private int pending;
 
     /** The bytes that all keys share, in a sort that has been begun. */
@@ -61,8 +60,11 @@ private int[] ranges = new int[RANGE * 32];
         }
         use(all);
         int depth = commonPrefix(from, to, 0);
-if (borrowsCores(to - from)) { sortInParts(from, to, depth, true); return; }
-sort(from, to, depth);
+        if (borrowsCores(to - from)) {
+            sortInParts(from, to, depth, true);
+            return;
+        }
+        sort(from, to, depth);
         sortPending();
     }
 
@@ -84,7 +86,10 @@ sort(from, to, depth);
     public void begin(int[] all, int size) {
         use(all);
         firstDepth = commonPrefix(0, size, 0);
-if (borrowsCores(size)) { sortInParts(0, size, firstDepth, false); return; }
+        if (borrowsCores(size)) {
+            sortInParts(0, size, firstDepth, false);
+            return;
+        }
         for (int from = 0; from < size; from += STRIDE) {
             loadPrefixes(from, Math.min(size, from + STRIDE), firstDepth);
         }
@@ -106,44 +111,65 @@ if (borrowsCores(size)) { sortInParts(0, size, firstDepth, false); return; }
         otherPointers = null;
     }
 
-    private static boolean borrowsCores(int size) { return size >= 2 * PART && IdleCores.current().count() > 0; }
+    private static boolean borrowsCores(int size) {
+        return size >= 2 * PART && IdleCores.current().count() > 0;
+    }
 
-/** @param ties whether keys with equal prefixes are sorted too */
-private void sortInParts(int from, int to, int depth, boolean ties) {
-inParallel((to - from - 1) / STRIDE + 1, i -> loadPrefixes(from + i * STRIDE, Math.min(to, from + (i + 1) * STRIDE), depth));
-List<Integer> borders = new ArrayList<>(List.of(from));
-makeRoom(to - from);
-cut(from, to, Math.max(PART, (to - from) / 2 / (IdleCores.current().count() + 1)), borders);
-inParallel(borders.size() - 1, i -> {
-int start = borders.get(i);
-int end = borders.get(i + 1);
-PointerSort part = part(start - from);
-part.radixSort(start, end);
-if (ties) { part.sortAllTies(start, end, end, depth); part.sortPending(); }
-});
-}
+    /** @param ties whether keys with equal prefixes are sorted too */
+    private void sortInParts(int from, int to, int depth, boolean ties) {
+        inParallel(
+                (to - from - 1) / STRIDE + 1,
+                i -> loadPrefixes(from + i * STRIDE, Math.min(to, from + (i + 1) * STRIDE), depth));
+        List<Integer> borders = new ArrayList<>(List.of(from));
+        makeRoom(to - from);
+        cut(from, to, Math.max(PART, (to - from) / 2 / (IdleCores.current().count() + 1)), borders);
+        inParallel(borders.size() - 1, i -> {
+            int start = borders.get(i);
+            int end = borders.get(i + 1);
+            PointerSort part = part(start - from);
+            part.radixSort(start, end);
+            if (ties) {
+                part.sortAllTies(start, end, end, depth);
+                part.sortPending();
+            }
+        });
+    }
 
-/** Orders a range by digits until each bucket has at most so many keys, or one prefix. Adds the buckets' ends. */
-private void cut(int from, int to, int most, List<Integer> borders) {
-int[] ends = to - from <= most ? null : byNextDigit(from, to);
-if (ends == null) { borders.add(to); return; }
-int start = from;
-for (int end : ends) { if (end > start) { cut(start, end, most, borders); } start = end; }
-}
+    /** Orders a range by digits until each bucket has at most so many keys, or one prefix. Adds the buckets' ends. */
+    private void cut(int from, int to, int most, List<Integer> borders) {
+        int[] ends = to - from <= most ? null : byNextDigit(from, to);
+        if (ends == null) {
+            borders.add(to);
+            return;
+        }
+        int start = from;
+        for (int end : ends) {
+            if (end > start) {
+                cut(start, end, most, borders);
+            }
+            start = end;
+        }
+    }
 
-private PointerSort part(int room) {
-PointerSort part = new PointerSort(keys);
-part.prefixes = prefixes;
-part.pointers = pointers;
-part.otherPrefixes = otherPrefixes;
-part.otherPointers = otherPointers;
-part.otherStart = room;
-return part; }
+    private PointerSort part(int room) {
+        PointerSort part = new PointerSort(keys);
+        part.prefixes = prefixes;
+        part.pointers = pointers;
+        part.otherPrefixes = otherPrefixes;
+        part.otherPointers = otherPointers;
+        part.otherStart = room;
+        return part;
+    }
 
-private static void inParallel(int pieces, IntConsumer piece) {
-try { IdleCores.current().forEach(pieces, piece::accept); } catch (IOException e) { throw new UncheckedIOException(e); } }
+    private static void inParallel(int pieces, IntConsumer piece) {
+        try {
+            IdleCores.current().forEach(pieces, piece::accept);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
-/** Sorts keys that share their first {@code depth} bytes, by the next prefix. Ties are sorted later. */
+    /** Sorts keys that share their first {@code depth} bytes, by the next prefix. Ties are sorted later. */
     private void sort(int from, int to, int depth) {
         if (to - from <= INSERTION) {
             insertionSort(from, to, depth);
@@ -257,26 +283,37 @@ try { IdleCores.current().forEach(pieces, piece::accept); } catch (IOException e
             return;
         }
         int[] ends = byNextDigit(from, to);
-for (int i = 0, start = from; ends != null && i < ends.length; start = ends[i++]) {
-if (ends[i] - start > 1) { radixSort(start, ends[i]); } } }
+        for (int i = 0, start = from; ends != null && i < ends.length; start = ends[i++]) {
+            if (ends[i] - start > 1) {
+                radixSort(start, ends[i]);
+            }
+        }
+    }
 
-/** Orders a range by its next digit. Returns where each bucket ends, or null if all prefixes are equal. */
-private int[] byNextDigit(int from, int to) {
-long differing = 0;
+    /** Orders a range by its next digit. Returns where each bucket ends, or null if all prefixes are equal. */
+    private int[] byNextDigit(int from, int to) {
+        long differing = 0;
         for (int i = from + 1; i < to; i++) {
             differing |= prefixes[i] ^ prefixes[from];
         }
-        if (differing == 0) { return null;
+        if (differing == 0) {
+            return null;
         }
         int digit = Math.min(MAX_DIGIT, Integer.SIZE - 1 - Integer.numberOfLeadingZeros(to - from));
         int shift = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(differing) - digit);
-        return distribute(from, to, shift, (1 << digit) - 1); }
+        return distribute(from, to, shift, (1 << digit) - 1);
+    }
 
-private void makeRoom(int size) {
-if (otherPrefixes == null || Math.min(otherPrefixes.length, otherPointers.length) < size) { otherPrefixes = SpareArrays.longs(size); otherPointers = SpareArrays.ints(size); } }
+    private void makeRoom(int size) {
+        if (otherPrefixes == null || Math.min(otherPrefixes.length, otherPointers.length) < size) {
+            otherPrefixes = SpareArrays.longs(size);
+            otherPointers = SpareArrays.ints(size);
+        }
+    }
 
     /** Orders a range by one digit, stably. Returns where each bucket ends. */
-    private int[] distribute(int from, int to, int shift, int mask) { makeRoom(to - from);
+    private int[] distribute(int from, int to, int shift, int mask) {
+        makeRoom(to - from);
         System.arraycopy(prefixes, from, otherPrefixes, otherStart, to - from);
         System.arraycopy(pointers, from, otherPointers, otherStart, to - from);
         int[] places = new int[mask + 1];

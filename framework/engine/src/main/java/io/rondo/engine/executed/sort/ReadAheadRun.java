@@ -1,10 +1,10 @@
 package io.rondo.engine.executed.sort;
 
-import java.util.Arrays;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.plan.cores.Fork;
-import java.io.IOException;
 import io.rondo.plan.cores.IdleCores;
+import java.io.IOException;
+import java.util.Arrays;
 
 /**
  * Lets an idle core sort ties, gather and merge the next batches of a run while the task works on the present ones. Without
@@ -17,9 +17,9 @@ final class ReadAheadRun implements Run {
     private static final int BYTES = 1 << 20;
 
     /** A run of so few batches starts no thread. */
-private static final int FIRST_BATCHES = 4;
+    private static final int FIRST_BATCHES = 4;
 
-private final ComputedRun source;
+    private final ComputedRun source;
     private Batches present;
 
     /** It and the source belong to {@link #making} until that has been joined. */
@@ -33,10 +33,9 @@ private final ComputedRun source;
         final Column[][] columns = new Column[BATCHES][source.columns().length];
         final int[] counts = new int[BATCHES];
         int size;
-        
-/** The bytes of their texts. */
-long bytes;
-        
+
+        /** The bytes of their texts. */
+        long bytes;
 
         Batches make(int most) throws IOException {
             if (hasLargeRow()) {
@@ -45,11 +44,13 @@ long bytes;
             size = 0;
             bytes = 0;
             do {
-                    counts[size] = source.fill(columns[size]);
-                    for (Column column : columns[size]) {
-                        bytes += column == null || column.packed == null ? 0 : column.packed.position;
-                    }
-                } while (counts[size++] > 0 && size < most && bytes + (long) size * Long.BYTES * Column.BATCH_ROWS * columns[0].length < BYTES);
+                counts[size] = source.fill(columns[size]);
+                for (Column column : columns[size]) {
+                    bytes += column == null || column.packed == null ? 0 : column.packed.position;
+                }
+            } while (counts[size++] > 0
+                    && size < most
+                    && bytes + (long) size * Long.BYTES * Column.BATCH_ROWS * columns[0].length < BYTES);
             return this;
         }
 
@@ -73,19 +74,21 @@ long bytes;
                 present.make(1);
             } else {
                 following = present;
-present = making.join();
-making = null;
+                present = making.join();
+                making = null;
             }
         }
-        
-        if (++given > FIRST_BATCHES && making == null && IdleCores.current().count() > 0 && present.counts[present.size - 1] > 0 && !present.hasLargeRow()) {
+
+        if (++given > FIRST_BATCHES
+                && making == null
+                && IdleCores.current().count() > 0
+                && present.counts[present.size - 1] > 0
+                && !present.hasLargeRow()) {
             Batches free = following;
             making = IdleCores.current().fork(() -> free.make(BATCHES));
         }
         return present.counts[index];
     }
-
-    
 
     @Override
     public Column[] columns() {

@@ -1,16 +1,16 @@
 package io.rondo.engine.executed.sort;
 
-import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
+import io.rondo.engine.executed.resources.Revocable;
+import io.rondo.engine.executed.resources.WorkerMemory;
+import io.rondo.engine.executed.segment.PagedBytes;
+import io.rondo.engine.executed.segment.SegmentWriter;
 import io.rondo.engine.executed.table.FlatRows;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import io.rondo.engine.executed.segment.PagedBytes;
-import io.rondo.engine.executed.resources.Revocable;
-import io.rondo.engine.executed.segment.SegmentWriter;
-import io.rondo.engine.executed.resources.WorkerMemory;
 
 /**
  * A sort's rows in memory, with the grant that pays for them. If the grant is revoked, the unread rows move to a file, and
@@ -61,7 +61,8 @@ final class RevocableRun extends ComputedRun implements Revocable {
             file.seal();
             release();
             // A merge of one run compares no keys, and only copies the rows.
-            rest = new MergedRun(List.of(new StoredRun(List.of(written.source()), flat.schema())), flat.width(), Optional.empty());
+            rest = new MergedRun(
+                    List.of(new StoredRun(List.of(written.source()), flat.schema())), flat.width(), Optional.empty());
             uncounted = written;
         } catch (IOException | RuntimeException | Error e) {
             failure = new IOException("a sort could not spill its rows to make room for a table: " + e, e);

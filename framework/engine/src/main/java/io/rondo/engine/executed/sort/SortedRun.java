@@ -1,13 +1,12 @@
 package io.rondo.engine.executed.sort;
 
-import io.rondo.plan.bytes.ByteOutput;
-
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.executed.table.SpareArrays;
 import io.rondo.engine.executed.table.Texts;
+import io.rondo.plan.bytes.ByteOutput;
 import java.util.BitSet;
 
 /**
@@ -17,7 +16,6 @@ import java.util.BitSet;
 final class SortedRun extends ComputedRun {
     private final ColumnBuffer rows;
     private final RowOrder order;
-    
 
     /** The columns whose texts are {@linkplain Texts#inline inlined}. */
     private final BitSet inlined = new BitSet();
@@ -28,15 +26,16 @@ final class SortedRun extends ComputedRun {
 
     SortedRun(ColumnBuffer rows, Codec<?> keys) {
         super(rows.columns().length);
-this.rows = rows;
+        this.rows = rows;
         this.order = rows.size() == 0 ? null : new RowOrder(rows.columns()[FlatRows.KEYS], rows.size(), keys);
         for (int i = FlatRows.KEYS + 1; i < rows.columns().length; i++) {
-Column column = rows.columns()[i];
-inlined.set(i, column != null && column.packed != null && Texts.inline(column, rows.size()));
-} }
+            Column column = rows.columns()[i];
+            inlined.set(i, column != null && column.packed != null && Texts.inline(column, rows.size()));
+        }
+    }
 
-@Override
-int fill(Column[] batch) {
+    @Override
+    int fill(Column[] batch) {
         int count = Math.min(Column.BATCH_ROWS, rows.size() - given);
         if (count == 0) {
             return 0;
@@ -44,8 +43,9 @@ int fill(Column[] batch) {
         order.list(given, count, listed);
         long bytes = 0;
         for (int i = 0; i < batch.length; i++) {
-            if (rows.columns()[i] != null) { batch[i] = batch[i] != null ? batch[i] : rows.columns()[i].alike(Column.BATCH_ROWS);
-gather(batch, i, count);
+            if (rows.columns()[i] != null) {
+                batch[i] = batch[i] != null ? batch[i] : rows.columns()[i].alike(Column.BATCH_ROWS);
+                gather(batch, i, count);
                 bytes += batch[i].packed == null ? 0 : textBytes(batch[i], count);
             }
         }
@@ -63,18 +63,21 @@ gather(batch, i, count);
     }
 
     /** Copies each key once, so that equal keys still have the same span. */
-private void copySharedKeys(Column keys, int count) {
-byte[] all = rows.columns()[FlatRows.KEYS].packed.bytes;
-ByteOutput out = keys.packed;
-out.position = 0;
-for (int row = 0; row < count; ) {
-long span = keys.numbers[row];
-int start = out.position;
-out.write(all, keys.start(row), keys.length(row));
-for (; row < count && keys.numbers[row] == span; row++) { keys.numbers[row] = Column.span(start, out.position); }
-} }
+    private void copySharedKeys(Column keys, int count) {
+        byte[] all = rows.columns()[FlatRows.KEYS].packed.bytes;
+        ByteOutput out = keys.packed;
+        out.position = 0;
+        for (int row = 0; row < count; ) {
+            long span = keys.numbers[row];
+            int start = out.position;
+            out.write(all, keys.start(row), keys.length(row));
+            for (; row < count && keys.numbers[row] == span; row++) {
+                keys.numbers[row] = Column.span(start, out.position);
+            }
+        }
+    }
 
-private void gather(Column[] batch, int column, int count) {
+    private void gather(Column[] batch, int column, int count) {
         if (column == FlatRows.KEYS && order.sharesKeys()) {
             order.listKeys(given, count, batch[column].numbers);
             return;
@@ -100,8 +103,6 @@ private void gather(Column[] batch, int column, int count) {
         }
         return count;
     }
-
-    
 
     /** Leaves the arrays of the rows to later sorts. */
     @Override

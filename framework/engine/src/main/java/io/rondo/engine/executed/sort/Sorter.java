@@ -6,7 +6,6 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.executed.resources.DataSettings;
-import io.rondo.engine.executed.resources.WorkerMemory;
 import io.rondo.engine.executed.segment.BucketReader;
 import io.rondo.engine.executed.segment.PagedBytes;
 import io.rondo.engine.executed.segment.SegmentSource;
@@ -51,11 +50,11 @@ public final class Sorter implements Closeable {
     private long rows;
     private Run result;
 
-/** Null unless rows have been sorted. */
-private RevocableRun inMemory;
+    /** Null unless rows have been sorted. */
+    private RevocableRun inMemory;
 
     /** @param flat the rows; those that come out are {@linkplain FlatRows#withLists with lists} */
-public Sorter(FlatRows flat, Codec<?> keys, DataSettings settings) {
+    public Sorter(FlatRows flat, Codec<?> keys, DataSettings settings) {
         this.flat = flat.withLists();
         this.keys = keys;
         this.settings = settings;
@@ -75,33 +74,48 @@ public Sorter(FlatRows flat, Codec<?> keys, DataSettings settings) {
             while (reader.next()) {
                 settings.progress().run();
                 boolean yields = granted > 0 && settings.share().isOverdrawn();
-if (yields || load.isLopsided() || (load.isFull() && !load.grow())) {
-runs.add(spill(new SortedRun(load.buffer, keys)));
-load = new Load(load.expected - load.encoded);
-}
-if (yields) { releaseGrant(); }
-load.add(change.apply(reader.chunk()), reader.chunk().length);
-rows += Chunks.recordsOf(reader.chunk());
-} }
-keep(new SortedRun(load.buffer, keys));
-result = readingAhead(runs.isEmpty() ? inMemory : merged(fewEnough(runs), List.of(inMemory)));
-return result; }
+                if (yields || load.isLopsided() || (load.isFull() && !load.grow())) {
+                    runs.add(spill(new SortedRun(load.buffer, keys)));
+                    load = new Load(load.expected - load.encoded);
+                }
+                if (yields) {
+                    releaseGrant();
+                }
+                load.add(change.apply(reader.chunk()), reader.chunk().length);
+                rows += Chunks.recordsOf(reader.chunk());
+            }
+        }
+        keep(new SortedRun(load.buffer, keys));
+        result = readingAhead(runs.isEmpty() ? inMemory : merged(fewEnough(runs), List.of(inMemory)));
+        return result;
+    }
 
-/** Hands the last rows and the grant over to a run that can be revoked. */
-private void keep(SortedRun last) {
-inMemory = new RevocableRun(last, granted, flat, settings);
-granted = 0;
-settings.share().register(inMemory);
-if (settings.share().isOverdrawn()) { inMemory.revoke(); }
-}
+    /** Hands the last rows and the grant over to a run that can be revoked. */
+    private void keep(SortedRun last) {
+        inMemory = new RevocableRun(last, granted, flat, settings);
+        granted = 0;
+        settings.share().register(inMemory);
+        if (settings.share().isOverdrawn()) {
+            inMemory.revoke();
+        }
+    }
 
-/** Gives the timer a spill that a revocation has caused, perhaps on another thread. */
-public void countRevoked() { if (inMemory != null) { inMemory.count(settings.timer()); } }
+    /** Gives the timer a spill that a revocation has caused, perhaps on another thread. */
+    public void countRevoked() {
+        if (inMemory != null) {
+            inMemory.count(settings.timer());
+        }
+    }
 
-/** An order of the keys' own is the user's code, which stays on the task's thread. */
-private Run readingAhead(ComputedRun run) { return run instanceof MergedRun merge && merge.callsOrder() ? run : new ReadAheadRun(run); }
+    /** An order of the keys' own is the user's code, which stays on the task's thread. */
+    private Run readingAhead(ComputedRun run) {
+        return run instanceof MergedRun merge && merge.callsOrder() ? run : new ReadAheadRun(run);
+    }
 
-private void releaseGrant() { settings.share().release(granted); granted = 0; }
+    private void releaseGrant() {
+        settings.share().release(granted);
+        granted = 0;
+    }
 
     /** The same for segments of which each is sorted. */
     public Run merge(List<? extends SegmentSource> segments) throws IOException {
@@ -132,7 +146,6 @@ private void releaseGrant() { settings.share().release(granted); granted = 0; }
         void add(ByteView chunk, int bytesInSegment) {
             chunks.decode(chunk, buffer);
             encoded += bytesInSegment;
-            
         }
 
         private long bytes() {
@@ -192,7 +205,7 @@ private void releaseGrant() { settings.share().release(granted); granted = 0; }
 
     private SegmentSource spill(ComputedRun sorted) throws IOException {
         AttemptTimer.Work before = settings.timer().switchTo(AttemptTimer.Work.SPILLING);
-        PagedBytes file = PagedBytes.onDisk( settings.scratch());
+        PagedBytes file = PagedBytes.onDisk(settings.scratch());
         try (Run run = readingAhead(sorted)) {
             SegmentWriter.Written written = write(run, file);
             file.seal();
@@ -209,15 +222,17 @@ private void releaseGrant() { settings.share().release(granted); granted = 0; }
     /** Writes a run as a segment. */
     public SegmentWriter.Written write(Run run, PagedBytes target) throws IOException {
         SegmentWriter.Written written = write(run, flat, target, settings.progress());
-countRevoked();
-return written; }
+        countRevoked();
+        return written;
+    }
 
-static SegmentWriter.Written write(Run run, FlatRows flat, PagedBytes target, Runnable progress) throws IOException {
-SegmentWriter segment = new SegmentWriter(target);
-Chunks chunks = new Chunks(flat.schema());
-for (int count = run.next(); count > 0; count = run.next()) {
-progress.run();
-segment.write(0, flat.encode(run.columns(), count, chunks));
+    static SegmentWriter.Written write(Run run, FlatRows flat, PagedBytes target, Runnable progress)
+            throws IOException {
+        SegmentWriter segment = new SegmentWriter(target);
+        Chunks chunks = new Chunks(flat.schema());
+        for (int count = run.next(); count > 0; count = run.next()) {
+            progress.run();
+            segment.write(0, flat.encode(run.columns(), count, chunks));
         }
         return segment.end();
     }
@@ -226,7 +241,7 @@ segment.write(0, flat.encode(run.columns(), count, chunks));
     @Override
     public void close() throws IOException {
         releaseGrant();
-Run open = result != null ? result : inMemory;
+        Run open = result != null ? result : inMemory;
         try (Closer all = new Closer();
                 open) {
             spills.values().forEach(all::add);

@@ -298,16 +298,16 @@ public final class Chunks {
     }
 
     /** The number of records that a chunk's rows stand for. */
-public static int recordsOf(ByteView chunk) {
-long end = (long) LONGS.get(chunk.bytes, chunk.offset + chunk.length - Long.BYTES);
-return rowsOf(chunk) + (int) (end >>> Integer.SIZE);
-}
+    public static int recordsOf(ByteView chunk) {
+        long end = (long) LONGS.get(chunk.bytes, chunk.offset + chunk.length - Long.BYTES);
+        return rowsOf(chunk) + (int) (end >>> Integer.SIZE);
+    }
 
-static void setFurtherRecords(ByteView chunk, long further) {
-LONGS.set(chunk.bytes, chunk.offset + chunk.length - Long.BYTES, further << Integer.SIZE);
-}
+    static void setFurtherRecords(ByteView chunk, long further) {
+        LONGS.set(chunk.bytes, chunk.offset + chunk.length - Long.BYTES, further << Integer.SIZE);
+    }
 
-/** Appends a chunk's rows, with as many of their first columns as the schema has. */
+    /** Appends a chunk's rows, with as many of their first columns as the schema has. */
     public void decode(ByteView chunk, ColumnBuffer target) {
         decode(chunk, target, target.extend(rowsOf(chunk)), true);
         target.settle();

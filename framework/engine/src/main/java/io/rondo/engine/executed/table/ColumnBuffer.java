@@ -1,13 +1,12 @@
 package io.rondo.engine.executed.table;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.Set;
-
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.plan.bytes.ByteOutput;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -199,7 +198,8 @@ public final class ColumnBuffer {
             for (int row = 0; column != null && column.objects != null && row < size; row += step) {
                 Object value = column.objects[row];
                 if (value != null && seen.add(value)) {
-                    int content = value instanceof String text ? text.length() : value instanceof byte[] raw ? raw.length : 0;
+                    int content =
+                            value instanceof String text ? text.length() : value instanceof byte[] raw ? raw.length : 0;
                     bytes += Schema.weigh("") + content;
                 }
             }

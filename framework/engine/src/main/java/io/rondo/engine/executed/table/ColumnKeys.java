@@ -28,11 +28,11 @@ final class ColumnKeys implements KeyTable {
     private final Schema schema;
     private final ColumnBuffer keys;
     private final ColumnBuffer range;
-    
-/** Null unless the keys are records with components. */
-private final RecentCodes recent;
 
-private KeyHashes function = KeyHashes.QUICK;
+    /** Null unless the keys are records with components. */
+    private final RecentCodes recent;
+
+    private KeyHashes function = KeyHashes.QUICK;
     private long[] hashes;
     private int[] slots;
 
@@ -54,7 +54,7 @@ private KeyHashes function = KeyHashes.QUICK;
 
     ColumnKeys(Shape shape, int expected) {
         this.shape = shape;
-this.recent = shape.isRecord() && shape.width() > 1 ? new RecentCodes(shape.width() - 1) : null;
+        this.recent = shape.isRecord() && shape.width() > 1 ? new RecentCodes(shape.width() - 1) : null;
         this.schema = new Schema(List.of(shape));
         this.keys = new ColumnBuffer(shape.width(), expected);
         this.range = new ColumnBuffer(shape.width(), 0);
@@ -83,11 +83,15 @@ this.recent = shape.isRecord() && shape.width() > 1 ? new RecentCodes(shape.widt
 
     @Override
     public void add(Column[] batch, int[] rows, int count, int[] found) {
-if (recent == null) { search(batch, rows, count, found); } else {
-recent.find(batch, rows, count, found, (others, some, places) -> search(batch, others, some, places)); } }
+        if (recent == null) {
+            search(batch, rows, count, found);
+        } else {
+            recent.find(batch, rows, count, found, (others, some, places) -> search(batch, others, some, places));
+        }
+    }
 
-private void search(Column[] given, int[] rows, int count, int[] found) {
-Column[] batch = canonical(given, rows, count);
+    private void search(Column[] given, int[] rows, int count, int[] found) {
+        Column[] batch = canonical(given, rows, count);
         function.hash(shape, batch, rows, count, batchHashes);
         reserve(count);
         numbers &= KeyHashes.areNumbers(shape, batch);
@@ -99,9 +103,11 @@ Column[] batch = canonical(given, rows, count);
         }
     }
 
-    private Column[] canonical(Column[] batch, int[] rows, int count) { return TextKeys.canonical(shape, batch.clone(), rows, count); }
+    private Column[] canonical(Column[] batch, int[] rows, int count) {
+        return TextKeys.canonical(shape, batch.clone(), rows, count);
+    }
 
-long passes() {
+    long passes() {
         return passes;
     }
 
@@ -276,7 +282,9 @@ long passes() {
         weighed = 0;
         bytes = 0;
         keys.clear();
-if (recent != null) { recent.clear(); }
+        if (recent != null) {
+            recent.clear();
+        }
         Arrays.fill(slots, 0);
         numbers = true;
     }

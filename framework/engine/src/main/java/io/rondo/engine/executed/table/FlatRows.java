@@ -1,8 +1,6 @@
 package io.rondo.engine.executed.table;
 
-import java.util.Arrays;
 import io.rondo.api.codec.ByteView;
-
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.codec.Codec;
@@ -15,6 +13,7 @@ import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -35,15 +34,15 @@ public final class FlatRows {
     public static final int VALUES = 1;
 
     /** The index of the column that only rows {@linkplain #withLists with lists} have. */
-public static final int FURTHER = 2;
+    public static final int FURTHER = 2;
 
-private static final Shape BYTES = Shape.of(String.class);
+    private static final Shape BYTES = Shape.of(String.class);
     private static final Shape NUMBERS = Shape.of(Long.class);
 
     private static final Column NO_TEXTS = Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS);
-private static final Column ZEROS = Column.ofNumbers(Column.BATCH_ROWS);
+    private static final Column ZEROS = Column.ofNumbers(Column.BATCH_ROWS);
 
-private final Layout layout;
+    private final Layout layout;
 
     /** Of the flat columns. They follow one without a column, since a schema treats its first shape as hashed keys. */
     private final List<Shape> shapes = new ArrayList<>(List.of(Shape.NOTHING, BYTES));
@@ -56,7 +55,7 @@ private final Layout layout;
 
     private boolean hasLists;
 
-/** For values of any type, each as its encoding. */
+    /** For values of any type, each as its encoding. */
     public static FlatRows ofEncodings(Codec<Object> values) {
         return new FlatRows(new Layout(Shape.NOTHING, Shape.packed(values)));
     }
@@ -69,7 +68,7 @@ private final Layout layout;
     }
 
     /** Reads values that are encoded whole, {@linkplain #withLists with lists} or without. */
-public static Schema schemaOfEncodings() {
+    public static Schema schemaOfEncodings() {
         return new Schema(List.of(Shape.NOTHING, BYTES, BYTES, NUMBERS));
     }
 
@@ -139,7 +138,8 @@ public static Schema schemaOfEncodings() {
         for (int row = 0; hasLists && trimmed[FURTHER] != null && row < count; row++) {
             further += trimmed[FURTHER].numbers[row];
         }
-        ByteView chunk = chunks.encode(hasLists && further == 0 ? Arrays.copyOf(trimmed, FURTHER) : trimmed, Column.ALL_ROWS, 0, count);
+        ByteView chunk = chunks.encode(
+                hasLists && further == 0 ? Arrays.copyOf(trimmed, FURTHER) : trimmed, Column.ALL_ROWS, 0, count);
         Chunks.setFurtherRecords(chunk, further);
         return chunk;
     }
@@ -173,12 +173,16 @@ public static Schema schemaOfEncodings() {
     }
 
     /** Gives flat rows 0 or an empty text in each column that their layout has, and that they lack. Returns the array. */
-public Column[] complete(Column[] flat) {
-for (int i = 0; i < flat.length; i++) {
-if (flat[i] == null && !sparse.get(i)) { flat[i] = shapes.get(i + 1) == BYTES ? NO_TEXTS : ZEROS; } }
-return flat; }
+    public Column[] complete(Column[] flat) {
+        for (int i = 0; i < flat.length; i++) {
+            if (flat[i] == null && !sparse.get(i)) {
+                flat[i] = shapes.get(i + 1) == BYTES ? NO_TEXTS : ZEROS;
+            }
+        }
+        return flat;
+    }
 
-/** The reverse, for the first rows. */
+    /** The reverse, for the first rows. */
     public Column[] restore(Column[] flat, int count) {
         Column[] trimmed = trim(flat, count);
         Column[] columns = new Column[conversions.size()];

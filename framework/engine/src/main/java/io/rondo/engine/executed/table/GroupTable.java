@@ -57,8 +57,6 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
         return keys.size();
     }
 
-    
-
     /**
      * Finds the groups of a batch's rows, which are to be merged next.
      *

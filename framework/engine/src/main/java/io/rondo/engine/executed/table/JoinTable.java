@@ -14,7 +14,7 @@ public final class JoinTable {
 
     private final Column[] values;
     private final KeyIndex index;
-private final long bytes;
+    private final long bytes;
 
     /** The rows, in the order of their keys' numbers. */
     private final int[] rows;
@@ -32,7 +32,7 @@ private final long bytes;
                 ? valueShape.allocate(0)
                 : Arrays.copyOfRange(buffer.columns, keys.length, buffer.columns.length);
         this.bytes = buffer.allocated() + buffer.objectBytes() + (long) ROW_OVERHEAD * buffer.size();
-int[] keyed = new int[buffer.size()];
+        int[] keyed = new int[buffer.size()];
         int count = 0;
         Column nulls = keyShape.nullsAmong(keys);
         for (int row = 0; row < keyed.length; row++) {
@@ -65,9 +65,11 @@ int[] keyed = new int[buffer.size()];
     }
 
     /** Estimates the memory that the table takes. */
-public long bytes() { return bytes; }
+    public long bytes() {
+        return bytes;
+    }
 
-public Column[] values() {
+    public Column[] values() {
         return values;
     }
 

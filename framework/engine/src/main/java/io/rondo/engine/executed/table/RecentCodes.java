@@ -1,7 +1,7 @@
 package io.rondo.engine.executed.table;
 
-import java.util.Arrays;
 import io.rondo.engine.data.batch.Column;
+import java.util.Arrays;
 
 /**
  * Remembers the numbers that a table has given to compound keys, by the {@linkplain Column#codes dictionary codes} of their

@@ -101,10 +101,10 @@ public enum OperatorKind {
     WINDOW(Takes.BORROWED_OBJECTS),
     /** The same one row after the other, for functions that could tell a batch from a stream. */
     WINDOW_BY_ROW(Takes.BORROWED_OBJECTS),
-/** Scatters one side of an as-of join, under keys of the join's key, the time and the side. Since feature level 7. */
-ASOF_SCATTER(Takes.COLUMNS),
-/** Matches the two sides in sorted batches. */
-ASOF_JOIN(Takes.BORROWED_OBJECTS);
+    /** Scatters one side of an as-of join, under keys of the join's key, the time and the side. Since feature level 7. */
+    ASOF_SCATTER(Takes.COLUMNS),
+    /** Matches the two sides in sorted batches. */
+    ASOF_JOIN(Takes.BORROWED_OBJECTS);
 
     /** The form in which an operator gets the rows of the node before it. */
     public enum Takes {

@@ -105,9 +105,11 @@ public record RowColumns(Part keys, Part values) {
     }
 
     /** The same for the rows of an as-of join, which have the right side's values in place of keys. */
-Layout bindSides(JobPlan plan) { return new Layout(keys.bind(plan, false), values.bind(plan, false)); }
+    Layout bindSides(JobPlan plan) {
+        return new Layout(keys.bind(plan, false), values.bind(plan, false));
+    }
 
-/** Such as {@code String: Sale(shop, cents)}. */
+    /** Such as {@code String: Sale(shop, cents)}. */
     public String text(JobPlan plan) {
         return keys.text(plan, true) + ": " + values.text(plan, false);
     }

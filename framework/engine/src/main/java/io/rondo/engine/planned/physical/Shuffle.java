@@ -76,16 +76,20 @@ public record Shuffle(
 
     /** What travels beside the normalised keys. A record's own key does so only if it is no part of these. */
     public Optional<Layout> layout(JobPlan plan) {
-        if (isAsofInColumns(plan)) { return columns.map(rows -> rows.bindSides(plan)); }
-boolean pairs = sortKey(plan).filter(form -> form.ownKey().isEmpty()).isPresent();
+        if (isAsofInColumns(plan)) {
+            return columns.map(rows -> rows.bindSides(plan));
+        }
+        boolean pairs = sortKey(plan).filter(form -> form.ownKey().isEmpty()).isPresent();
         return columns.map(rows -> rows.bind(plan))
                 .map(rows -> pairs ? rows : new Layout(Shape.NOTHING, rows.values()));
     }
 
     /** Whether its rows have the columns of both sides of an as-of join: the right side's, and then the left side's. */
-public boolean isAsofInColumns(JobPlan plan) { return columns.isPresent() && plan.steps().get(step).form() instanceof Form.Asof; }
+    public boolean isAsofInColumns(JobPlan plan) {
+        return columns.isPresent() && plan.steps().get(step).form() instanceof Form.Asof;
+    }
 
-/** Empty if its records are sorted by their own keys. */
+    /** Empty if its records are sorted by their own keys. */
     public Optional<Form.SortKey> sortKey(JobPlan plan) {
         return plan.input(plan.steps().get(step), input).form() instanceof Form.SortKey form
                 ? Optional.of(form)

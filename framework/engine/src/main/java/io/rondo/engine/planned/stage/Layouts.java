@@ -33,10 +33,10 @@ import java.util.stream.IntStream;
  */
 public final class Layouts {
     /** Workers of earlier feature levels lack the operators of an as-of join. */
-private static final int ASOF_LEVEL = 7;
+    private static final int ASOF_LEVEL = 7;
 
-private final JobPlan plan;
-private final int level;
+    private final JobPlan plan;
+    private final int level;
     private final NeededComponents needed;
 
     /** The steps whose records reach an output or a user's mapper without another shuffle. */
@@ -55,9 +55,12 @@ private final int level;
     /** The shuffles of folds and sorts, by the ids of the steps that start them. */
     private final Map<Integer, Step> shuffles = new HashMap<>();
 
-    public Layouts(JobPlan plan, List<ObjectStep> objectSteps) { this(plan, objectSteps, JobLevel.CURRENT); }
+    public Layouts(JobPlan plan, List<ObjectStep> objectSteps) {
+        this(plan, objectSteps, JobLevel.CURRENT);
+    }
 
-Layouts(JobPlan plan, List<ObjectStep> objectSteps, int level) { this.level = level;
+    Layouts(JobPlan plan, List<ObjectStep> objectSteps, int level) {
+        this.level = level;
         this.plan = plan;
         objectSteps.forEach(found -> takingObjects.set(found.step()));
         plan.steps().stream()
@@ -213,7 +216,10 @@ Layouts(JobPlan plan, List<ObjectStep> objectSteps, int level) { this.level = le
     }
 
     /** The columns in which the records of a sorted shuffle travel. Empty if each value is encoded whole. */
-    Optional<RowColumns> sortedColumns(Step step) { if (step.form() instanceof Form.Asof asof) { return asofColumns(step, asof); }
+    Optional<RowColumns> sortedColumns(Step step) {
+        if (step.form() instanceof Form.Asof asof) {
+            return asofColumns(step, asof);
+        }
         if (!(step.action() instanceof Action.Gather gather)
                 || takesRowsInTurn(step)
                 || gather.format().fold().isPresent()
@@ -229,13 +235,23 @@ Layouts(JobPlan plan, List<ObjectStep> objectSteps, int level) { this.level = le
     }
 
     private Optional<RowColumns> asofColumns(Step step, Form.Asof asof) {
-if (level < ASOF_LEVEL || after(step).isEmpty() || !Shape.of(asof.leftTime().type()).isImmutable()) { return Optional.empty(); }
-return records(Form.Asof.side(plan, step, false)).flatMap(right -> records(Form.Asof.side(plan, step, true)).map(left -> new RowColumns(right, left))); }
+        if (level < ASOF_LEVEL
+                || after(step).isEmpty()
+                || !Shape.of(asof.leftTime().type()).isImmutable()) {
+            return Optional.empty();
+        }
+        return records(Form.Asof.side(plan, step, false))
+                .flatMap(right -> records(Form.Asof.side(plan, step, true)).map(left -> new RowColumns(right, left)));
+    }
 
-private Optional<RowColumns.Part> records(Step side) {
-return before(side, 0).map(Layout::values).filter(Shape::isRecord).map(values -> RowColumns.Part.of(side, 0, values)); }
+    private Optional<RowColumns.Part> records(Step side) {
+        return before(side, 0)
+                .map(Layout::values)
+                .filter(Shape::isRecord)
+                .map(values -> RowColumns.Part.of(side, 0, values));
+    }
 
-/** Whether a step has windows whose functions must all have seen a row before any sees the next. */
+    /** Whether a step has windows whose functions must all have seen a row before any sees the next. */
     boolean takesRowsInTurn(Step step) {
         return takingObjects.get(step.id())
                 && step.form() instanceof Form.Windows windows

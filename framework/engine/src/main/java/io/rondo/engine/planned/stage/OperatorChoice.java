@@ -176,9 +176,9 @@ final class OperatorChoice {
         } else if (receive.reduces() && step.form() instanceof Form.Windows) {
             receiveSorted(node, shuffle, window(node));
         } else if (shuffle.isAsofInColumns(plan)) {
-NodeDraft join = wiring.add(node, OperatorKind.ASOF_JOIN).leaving(after(step));
-receiveSorted(node, shuffle, wiring.leavesColumns(node, join.because(reasons.ofLoop(step))));
-} else if (shuffle.columns().isPresent() && Layouts.passesOn((Action.Gather) step.action())) {
+            NodeDraft join = wiring.add(node, OperatorKind.ASOF_JOIN).leaving(after(step));
+            receiveSorted(node, shuffle, wiring.leavesColumns(node, join.because(reasons.ofLoop(step))));
+        } else if (shuffle.columns().isPresent() && Layouts.passesOn((Action.Gather) step.action())) {
             NodeDraft restore = wiring.add(node, OperatorKind.RESTORE_COLUMNS).leaving(after(layouts.endOfSort(step)));
             receiveSorted(node, shuffle, wiring.leavesColumns(node, restore));
         } else if (receive.reduces()) {
@@ -215,10 +215,11 @@ receiveSorted(node, shuffle, wiring.leavesColumns(node, join.because(reasons.ofL
     private void each(LogicalNode node, Action.Code code) {
         Step step = node.step();
         Optional<Shuffle> asof = asofAfter(node);
-if (asof.isPresent()) {
-NodeDraft side = wiring.add(node, OperatorKind.ASOF_SCATTER).with(asof.get()).taking(before(step));
-wiring.feed(node, wiring.leavesObjects(node, side.because(reasons.ofLoop(step))));
-} else if (Layouts.isStart(step) && layouts.fold(step).isPresent()) {
+        if (asof.isPresent()) {
+            NodeDraft side =
+                    wiring.add(node, OperatorKind.ASOF_SCATTER).with(asof.get()).taking(before(step));
+            wiring.feed(node, wiring.leavesObjects(node, side.because(reasons.ofLoop(step))));
+        } else if (Layouts.isStart(step) && layouts.fold(step).isPresent()) {
             startFold(node);
         } else if (Layouts.isEnd(step) && wiring.producer(node).operator == OperatorKind.FINAL_FOLD) {
             endFold(node, wiring.producer(node));
@@ -237,12 +238,19 @@ wiring.feed(node, wiring.leavesObjects(node, side.because(reasons.ofLoop(step)))
     }
 
     /** The shuffle of an as-of join in columns, if only the union of its sides lies between it and the node. */
-private Optional<Shuffle> asofAfter(LogicalNode node) {
-for (int next : node.consumers()) { for (int second : nodes.get(next).consumers()) {
-if (nodes.get(second).operation() instanceof Operation.Send send && send.shuffle().isAsofInColumns(plan)) { return Optional.of(send.shuffle()); } } }
-return Optional.empty(); }
+    private Optional<Shuffle> asofAfter(LogicalNode node) {
+        for (int next : node.consumers()) {
+            for (int second : nodes.get(next).consumers()) {
+                if (nodes.get(second).operation() instanceof Operation.Send send
+                        && send.shuffle().isAsofInColumns(plan)) {
+                    return Optional.of(send.shuffle());
+                }
+            }
+        }
+        return Optional.empty();
+    }
 
-private static boolean hasRecords(Optional<Layout> layout) {
+    private static boolean hasRecords(Optional<Layout> layout) {
         return layout.isPresent() && layout.get().values().isRecord();
     }
 
@@ -301,7 +309,9 @@ private static boolean hasRecords(Optional<Layout> layout) {
     private void send(LogicalNode node, Shuffle shuffle) {
         Step step = node.step();
         NodeDraft send = wiring.add(node, OperatorKind.SEND).with(shuffle).because(reasons.ofShuffle(step, shuffle));
-        if (shuffle.isAsofInColumns(plan)) { wiring.feed(node, send); } else if (!shuffle.inChunks()) {
+        if (shuffle.isAsofInColumns(plan)) {
+            wiring.feed(node, send);
+        } else if (!shuffle.inChunks()) {
             sendSorted(node, shuffle, send);
         } else if (step.action() instanceof Action.Gather) {
             wiring.feed(node, layouts.isFolded(step) ? send : foldBefore(node, shuffle, send));

@@ -20,10 +20,12 @@ public final class PhysicalPlanner {
     private PhysicalPlanner() {}
 
     /** @throws io.rondo.api.IllegalPlan if records must be held for a lookup, and their types are not known */
-    public static StageGraph plan(JobPlan plan, JobSizes sizes) { return plan(plan, sizes, JobLevel.CURRENT); }
+    public static StageGraph plan(JobPlan plan, JobSizes sizes) {
+        return plan(plan, sizes, JobLevel.CURRENT);
+    }
 
-/** Plans a job of this feature level, whose other tasks may run on workers that have no later one. */
-public static StageGraph plan(JobPlan plan, JobSizes sizes, int level) {
+    /** Plans a job of this feature level, whose other tasks may run on workers that have no later one. */
+    public static StageGraph plan(JobPlan plan, JobSizes sizes, int level) {
         Layouts layouts = new Layouts(plan, sizes.objectSteps(), level);
         GraphDraft graph = new StageCutter(plan, sizes, layouts).cut();
         Wiring wiring = new Wiring(graph.nodes(), JoinChoice::needsRows);
@@ -74,7 +76,8 @@ public static StageGraph plan(JobPlan plan, JobSizes sizes, int level) {
         graph.lookups.forEach((step, shuffle) -> lookups.put(step, shuffle.id()));
         return new StageGraph(
                 plan,
-                new PhysicalPlan(level,
+                new PhysicalPlan(
+                        level,
                         StageDraft.finish(graph.stages(), physical),
                         nodes,
                         sizes.splits(),

@@ -1,17 +1,16 @@
 package io.rondo.engine.recorded.graph;
 
-import java.util.Comparator;
-import java.util.function.Supplier;
-
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.api.Window;
 import io.rondo.engine.recorded.aggregate.Aggregation;
 import io.rondo.engine.recorded.reject.RejectTap;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -115,13 +114,17 @@ public sealed interface Form {
      * @param ownKey finds the record's own key in the new one. If it is empty, key and value go on as a pair
      * @param rank gives the new key, or its part after the record's own key
      */
-record SortKey(Function2<Object, Object, Object> key, List<Reader> readers, Optional<UnaryOperator<Object>> ownKey, Rank rank)
+    record SortKey(
+            Function2<Object, Object, Object> key,
+            List<Reader> readers,
+            Optional<UnaryOperator<Object>> ownKey,
+            Rank rank)
             implements Form {}
 
     /** A function of a record's value by whose results the records are sorted, and the class of these results. */
-record Rank(Function1<Object, Object> function, Class<?> type) {}
+    record Rank(Function1<Object, Object> function, Class<?> type) {}
 
-/**
+    /**
      * Matches the sides of an as-of join. Its shuffle's input is the union of two steps, for the left and the right side,
      * which make keys of three parts: the join's key, the time, and whether the record is a left one.
      *
@@ -129,11 +132,21 @@ record Rank(Function1<Object, Object> function, Class<?> type) {}
      * @param ownKey finds the join's key in such a key
      * @param ties chooses among right values of one time; the least wins
      */
-record Asof(Rank leftTime, Rank rightTime, boolean outer, UnaryOperator<Object> ownKey, Supplier<Comparator<Object>> ties, Function2<Object, Object, Object> result) implements Form {
-/** The step that gives one side of such a shuffle its keys. */
-public static Step side(JobPlan plan, Step shuffle, boolean left) { return plan.input(plan.input(shuffle, 0), left ? 0 : 1); } }
+    record Asof(
+            Rank leftTime,
+            Rank rightTime,
+            boolean outer,
+            UnaryOperator<Object> ownKey,
+            Supplier<Comparator<Object>> ties,
+            Function2<Object, Object, Object> result)
+            implements Form {
+        /** The step that gives one side of such a shuffle its keys. */
+        public static Step side(JobPlan plan, Step shuffle, boolean left) {
+            return plan.input(plan.input(shuffle, 0), left ? 0 : 1);
+        }
+    }
 
-/** Takes such a pair apart after the sort. */
+    /** Takes such a pair apart after the sort. */
     record Unpair() implements Form {}
 
     /** Passes on the records of sorted groups, under their own keys. */

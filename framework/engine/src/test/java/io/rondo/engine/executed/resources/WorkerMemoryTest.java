@@ -88,26 +88,32 @@ class WorkerMemoryTest {
         }
     }
 
-@Test
-void aTableCountsOnceUntilItsLastAttemptEndsAndMayTakeTheGuarantees() {
-WorkerMemory.Share first = memory.open();
-WorkerMemory.Share second = memory.open();
-first.pin("table", 500, () -> {});
-second.pin("table", 1_100, () -> {});
-first.close();
-assertEquals(100, takeAll(second));
-second.close();
-assertEquals(550, takeAll(memory.open())); }
+    @Test
+    void aTableCountsOnceUntilItsLastAttemptEndsAndMayTakeTheGuarantees() {
+        WorkerMemory.Share first = memory.open();
+        WorkerMemory.Share second = memory.open();
+        first.pin("table", 500, () -> {});
+        second.pin("table", 1_100, () -> {});
+        first.close();
+        assertEquals(100, takeAll(second));
+        second.close();
+        assertEquals(550, takeAll(memory.open()));
+    }
 
-@Test
-void aTableRevokesTheOldestDataAndNoMoreThanItNeeds() {
-List<Integer> revoked = new ArrayList<>();
-for (int number : List.of(1, 2, 3)) {
-WorkerMemory.Share share = memory.open();
-share.need(400);
-share.register(() -> { revoked.add(number); share.release(400); }); }
-memory.open().pin("small", 100, () -> {});
-assertEquals(List.of(), revoked);
-memory.open().pin("large", 600, () -> {});
-assertEquals(List.of(1, 2), revoked); }
+    @Test
+    void aTableRevokesTheOldestDataAndNoMoreThanItNeeds() {
+        List<Integer> revoked = new ArrayList<>();
+        for (int number : List.of(1, 2, 3)) {
+            WorkerMemory.Share share = memory.open();
+            share.need(400);
+            share.register(() -> {
+                revoked.add(number);
+                share.release(400);
+            });
+        }
+        memory.open().pin("small", 100, () -> {});
+        assertEquals(List.of(), revoked);
+        memory.open().pin("large", 600, () -> {});
+        assertEquals(List.of(1, 2), revoked);
+    }
 }

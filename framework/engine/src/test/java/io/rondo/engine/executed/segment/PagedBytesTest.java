@@ -1,43 +1,49 @@
 package io.rondo.engine.executed.segment;
 
-import java.util.Arrays;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Path;
-import java.util.Random;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.rondo.engine.executed.resources.WorkerMemory;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rondo.engine.executed.resources.WorkerMemory;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 class PagedBytesTest {
-private final WorkerMemory memory = new WorkerMemory(4L * PagedBytes.PAGE, 1);
-private final byte[] content = new byte[6 * PagedBytes.PAGE + 5];
+    private final WorkerMemory memory = new WorkerMemory(4L * PagedBytes.PAGE, 1);
+    private final byte[] content = new byte[6 * PagedBytes.PAGE + 5];
 
-@TempDir
-Path scratch;
+    @TempDir
+    Path scratch;
 
-private void readWhileRevoked(Path directory, int length) throws IOException {
-new Random(1).nextBytes(content);
-try (PagedBytes bytes = new PagedBytes(memory.open(), directory)) {
-bytes.append(content, 0, length);
-bytes.seal();
-try (InputStream in = bytes.read(new long[] {3}, new int[] {length - 3}); WorkerMemory.Share table = memory.open()) {
-assertEquals(content[3], (byte) in.read());
-table.pin("table", 4L * PagedBytes.PAGE, () -> {});
-assertEquals(!Files.isDirectory(directory), table.isOverdrawn());
-assertArrayEquals(Arrays.copyOfRange(content, 4, length), in.readAllBytes());
-} } }
+    private void readWhileRevoked(Path directory, int length) throws IOException {
+        new Random(1).nextBytes(content);
+        try (PagedBytes bytes = new PagedBytes(memory.open(), directory)) {
+            bytes.append(content, 0, length);
+            bytes.seal();
+            try (InputStream in = bytes.read(new long[] {3}, new int[] {length - 3});
+                    WorkerMemory.Share table = memory.open()) {
+                assertEquals(content[3], (byte) in.read());
+                table.pin("table", 4L * PagedBytes.PAGE, () -> {});
+                assertEquals(!Files.isDirectory(directory), table.isOverdrawn());
+                assertArrayEquals(Arrays.copyOfRange(content, 4, length), in.readAllBytes());
+            }
+        }
+    }
 
-@Test
-void revokedPagesMoveToAFileUnderTheirReader() throws IOException {
-readWhileRevoked(scratch, 2 * PagedBytes.PAGE + 5);
-readWhileRevoked(scratch, content.length);
-assertEquals(0, TestSegments.files(scratch)); }
+    @Test
+    void revokedPagesMoveToAFileUnderTheirReader() throws IOException {
+        readWhileRevoked(scratch, 2 * PagedBytes.PAGE + 5);
+        readWhileRevoked(scratch, content.length);
+        assertEquals(0, TestSegments.files(scratch));
+    }
 
-@Test
-void pagesThatCannotBeWrittenStayInMemory() throws IOException {
-readWhileRevoked(Files.createFile(scratch.resolve("in-the-way")), 2 * PagedBytes.PAGE); }
+    @Test
+    void pagesThatCannotBeWrittenStayInMemory() throws IOException {
+        readWhileRevoked(Files.createFile(scratch.resolve("in-the-way")), 2 * PagedBytes.PAGE);
+    }
 }

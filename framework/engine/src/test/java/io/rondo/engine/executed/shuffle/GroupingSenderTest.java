@@ -1,30 +1,31 @@
 package io.rondo.engine.executed.shuffle;
 
-import java.util.ArrayList;
-import io.rondo.engine.data.codec.Codecs;
-import io.rondo.engine.data.codec.DataType;
-import io.rondo.api.Emitter;
-import io.rondo.engine.executed.table.FlatRows;
-import java.util.HashMap;
-import java.io.IOException;
-import io.rondo.plan.cores.IdleCores;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import io.rondo.engine.executed.segment.PagedBytes;
-import java.nio.file.Path;
-import java.util.Random;
-import io.rondo.engine.executed.segment.SegmentSource;
-import io.rondo.engine.executed.segment.SegmentWriter;
-import io.rondo.engine.data.shuffle.ShuffleShape;
-import io.rondo.engine.executed.sort.Sorter;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.rondo.engine.executed.segment.TestSegments;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.api.Emitter;
+import io.rondo.engine.data.codec.Codecs;
+import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.segment.PagedBytes;
+import io.rondo.engine.executed.segment.SegmentSource;
+import io.rondo.engine.executed.segment.SegmentWriter;
+import io.rondo.engine.executed.segment.TestSegments;
+import io.rondo.engine.executed.sort.Sorter;
+import io.rondo.engine.executed.table.FlatRows;
+import io.rondo.plan.cores.IdleCores;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A reducer gets the same values in the same order, whether or not their keys have travelled once for each block. */
 class GroupingSenderTest {
@@ -32,7 +33,12 @@ class GroupingSenderTest {
     private static final int RECORDS = 150_000;
 
     private final ShuffleShape<String, String> shape = new ShuffleShape<>(
-            Codecs.shuffleKey(DataType.of(String.class)), Codecs.value(String.class), Optional.empty(), Optional.empty(), List.of(), 2);
+            Codecs.shuffleKey(DataType.of(String.class)),
+            Codecs.value(String.class),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            2);
     private final FlatRows flat = FlatRows.ofEncodings(null);
 
     @TempDir
@@ -43,8 +49,11 @@ class GroupingSenderTest {
         Random random = new Random(SEED);
         for (int i = 0; i < RECORDS; i++) {
             int key = i > 120_000 && i % 8 > 0 ? i : random.nextInt(1 + random.nextInt(300));
-            String value = i / 4 == 10_000 ? "v".repeat(300_000) : i % 997 == 0 ? "w".repeat(200) : Integer.toString(i, 36);
-            out.emit(key == 0 ? null : key == 1 ? "" : "a long key " + key, i % 50 == 7 ? null : i % 50 == 8 ? "" : value);
+            String value =
+                    i / 4 == 10_000 ? "v".repeat(300_000) : i % 997 == 0 ? "w".repeat(200) : Integer.toString(i, 36);
+            out.emit(
+                    key == 0 ? null : key == 1 ? "" : "a long key " + key,
+                    i % 50 == 7 ? null : i % 50 == 8 ? "" : value);
         }
     }
 
@@ -53,25 +62,33 @@ class GroupingSenderTest {
         List<SegmentWriter> writers = List.of(new SegmentWriter(bytes), new SegmentWriter(bytes));
         IdleCores lent = IdleCores.open(() -> cores, System::nanoTime);
         try (lent) {
-            var sender = new RowSender<>(shape, flat, (partition, chunk) -> writers.get(partition).write(0, chunk)).grouping(500_000, memory -> {});
+            var sender = new RowSender<>(
+                            shape,
+                            flat,
+                            (partition, chunk) -> writers.get(partition).write(0, chunk))
+                    .grouping(500_000, memory -> {});
             map(sender);
             sender.finish();
         }
-        List<SegmentWriter.Written> segments = List.of(writers.get(0).end(), writers.get(1).end());
+        List<SegmentWriter.Written> segments =
+                List.of(writers.get(0).end(), writers.get(1).end());
         bytes.seal();
         return segments;
     }
 
     private static Map<String, List<String>> expected() {
         Map<String, List<String>> groups = new HashMap<>();
-        map((key, value) -> groups.computeIfAbsent(key, first -> new ArrayList<>()).add(value));
+        map((key, value) ->
+                groups.computeIfAbsent(key, first -> new ArrayList<>()).add(value));
         return groups;
     }
 
     @Test
     void theSegmentsAreSmallerCountRecordsAndDoNotDependOnTheCores() throws IOException {
         List<SegmentWriter.Written> alone = sent(0);
-        long byRow = TestSegments.sent(shape, GroupingSenderTest::map).stream().mapToLong(SegmentSource::length).sum();
+        long byRow = TestSegments.sent(shape, GroupingSenderTest::map).stream()
+                .mapToLong(SegmentSource::length)
+                .sum();
 
         assertEquals(RECORDS, alone.get(0).rows() + alone.get(1).rows());
         assertTrue(alone.get(0).source().length() + alone.get(1).source().length() < byRow - 800_000, "seed " + SEED);
@@ -83,7 +100,8 @@ class GroupingSenderTest {
         for (long memory : new long[] {400 << 10, 1 << 30}) {
             Map<String, List<String>> groups = new HashMap<>();
             for (SegmentWriter.Written segment : sent(0)) {
-                try (Partition partition = TestSegments.sorting(List.of(segment.source()), shape, TestSegments.settings(memory, scratch))) {
+                try (Partition partition = TestSegments.sorting(
+                        List.of(segment.source()), shape, TestSegments.settings(memory, scratch))) {
                     for (var input = new ReduceInput<>(partition, shape); input.nextGroup(); ) {
                         assertNull(groups.put(input.key(), new ArrayList<>()));
                         input.values().forEach(groups.get(input.key())::add);
@@ -102,19 +120,22 @@ class GroupingSenderTest {
         Map<String, List<String>> groups = new HashMap<>();
         PartitionRecords.readEncoded(
                 sent(0).stream().map(SegmentWriter.Written::source).toList(),
-                (key, value) -> groups.computeIfAbsent(shape.keys().decode(key.copy()), first -> new ArrayList<>()).add(shape.values().decode(value.copy())));
+                (key, value) -> groups.computeIfAbsent(shape.keys().decode(key.copy()), first -> new ArrayList<>())
+                        .add(shape.values().decode(value.copy())));
         assertTrue(expected().equals(groups), "seed " + SEED);
     }
 
     @Test
     void aSortedSegmentWithoutListsHasTheBytesOfFeatureLevel6() throws IOException {
         var one = TestSegments.words(null, 1);
-        List<SegmentSource> ordered = TestSegments.sent(one, out -> List.of("a", "a", "b").forEach(word -> out.emit(word, 1L)));
+        List<SegmentSource> ordered =
+                TestSegments.sent(one, out -> List.of("a", "a", "b").forEach(word -> out.emit(word, 1L)));
         PagedBytes bytes = TestSegments.memory();
         try (Sorter sorter = new Sorter(flat, one.keys(), TestSegments.settings(1 << 20, scratch))) {
             SegmentSource sorted = sorter.write(sorter.sort(ordered), bytes).source();
             bytes.seal();
-            assertArrayEquals(ordered.get(0).open().readAllBytes(), sorted.open().readAllBytes());
+            assertArrayEquals(
+                    ordered.get(0).open().readAllBytes(), sorted.open().readAllBytes());
         }
     }
 }

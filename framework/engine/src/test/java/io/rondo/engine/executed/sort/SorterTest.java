@@ -1,15 +1,6 @@
 package io.rondo.engine.executed.sort;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletableFuture;
-import io.rondo.engine.recorded.CounterNames;
-import java.util.HashMap;
-import io.rondo.plan.cores.IdleCores;
-import java.util.stream.IntStream;
-import java.util.Map;
-import io.rondo.plan.bytes.Utf8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,7 +22,10 @@ import io.rondo.engine.executed.segment.TestSegments;
 import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.planned.physical.Layout;
+import io.rondo.engine.recorded.CounterNames;
 import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.Utf8;
+import io.rondo.plan.cores.IdleCores;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -41,12 +35,17 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -109,45 +108,59 @@ class SorterTest {
     }
 
     @Test
-void aTableTakesTheMemoryOfASortAtAnyMomentAndIdleCoresChangeNoBatch() throws IOException {
-Codec<Key> keys = Codecs.key(Key.class);
-List<SegmentSource> segments = segments(rows(() -> new Key("k", random.nextInt(900))), keys);
-Set<Integer> digests = new HashSet<>();
-// The sorter reports progress for each of the 20 chunks that it loads, and then for each batch.
-for (int moment : new int[] {Integer.MAX_VALUE, 10, 20, 22, 27}) {
-WorkerMemory memory = new WorkerMemory(1 << 30, 1);
-AtomicInteger reports = new AtomicInteger();
-DataSettings settings = new DataSettings(1 << 19, scratch, memory.open(), new AttemptTimer(), () -> {
-if (reports.incrementAndGet() == moment) { CompletableFuture.runAsync(() -> memory.open().pin("table", 1L << 31, () -> {})).join(); } });
-IdleCores cores = IdleCores.open(() -> moment == Integer.MAX_VALUE ? 0 : 2, System::nanoTime);
-try (cores; Sorter sorter = new Sorter(flat, keys, settings)) {
-digests.add(sorter.write(sorter.sort(segments), TestSegments.memory()).digest());
-Map<String, Long> counters = new HashMap<>();
-settings.timer().count("reduce", counters);
-assertTrue(moment > 22 || counters.containsKey(CounterNames.SPILLED_SORT_RECORDS), "at " + moment);
-}
-assertEquals(0, TestSegments.files(scratch)); }
-assertEquals(1, digests.size(), "seed " + SEED); }
+    void aTableTakesTheMemoryOfASortAtAnyMomentAndIdleCoresChangeNoBatch() throws IOException {
+        Codec<Key> keys = Codecs.key(Key.class);
+        List<SegmentSource> segments = segments(rows(() -> new Key("k", random.nextInt(900))), keys);
+        Set<Integer> digests = new HashSet<>();
+        // The sorter reports progress for each of the 20 chunks that it loads, and then for each batch.
+        for (int moment : new int[] {Integer.MAX_VALUE, 10, 20, 22, 27}) {
+            WorkerMemory memory = new WorkerMemory(1 << 30, 1);
+            AtomicInteger reports = new AtomicInteger();
+            DataSettings settings = new DataSettings(1 << 19, scratch, memory.open(), new AttemptTimer(), () -> {
+                if (reports.incrementAndGet() == moment) {
+                    CompletableFuture.runAsync(() -> memory.open().pin("table", 1L << 31, () -> {}))
+                            .join();
+                }
+            });
+            IdleCores cores = IdleCores.open(() -> moment == Integer.MAX_VALUE ? 0 : 2, System::nanoTime);
+            try (cores;
+                    Sorter sorter = new Sorter(flat, keys, settings)) {
+                digests.add(sorter.write(sorter.sort(segments), TestSegments.memory())
+                        .digest());
+                Map<String, Long> counters = new HashMap<>();
+                settings.timer().count("reduce", counters);
+                assertTrue(moment > 22 || counters.containsKey(CounterNames.SPILLED_SORT_RECORDS), "at " + moment);
+            }
+            assertEquals(0, TestSegments.files(scratch));
+        }
+        assertEquals(1, digests.size(), "seed " + SEED);
+    }
 
-@Test
-void idleCoresSortLargeRangesAsOneThreadDoes() {
-int size = 120_000;
-Column keys = Column.ofCompact(Compact.TEXT, size);
-for (int row = 0; row < size; row++) {
-int start = keys.packed.position;
-Utf8.encode(List.of("", "a", "a long prefix").get(row % 3) + random.nextInt(size), keys.packed);
-keys.numbers[row] = Column.span(start, keys.packed.position); }
-int[] alone = IntStream.range(0, size).toArray();
-int[] whole = alone.clone();
-int[] begun = alone.clone();
-KeySort sort = new PointerSort(new RowOrder.Spans(keys));
-sort.sort(alone, 0, size);
-IdleCores cores = IdleCores.open(() -> 7, System::nanoTime);
-try (cores) { sort.sort(whole, 0, size); sort.begin(begun, size); sort.finish(0, size, size); }
-assertArrayEquals(alone, whole, "seed " + SEED);
-assertArrayEquals(alone, begun, "seed " + SEED); }
+    @Test
+    void idleCoresSortLargeRangesAsOneThreadDoes() {
+        int size = 120_000;
+        Column keys = Column.ofCompact(Compact.TEXT, size);
+        for (int row = 0; row < size; row++) {
+            int start = keys.packed.position;
+            Utf8.encode(List.of("", "a", "a long prefix").get(row % 3) + random.nextInt(size), keys.packed);
+            keys.numbers[row] = Column.span(start, keys.packed.position);
+        }
+        int[] alone = IntStream.range(0, size).toArray();
+        int[] whole = alone.clone();
+        int[] begun = alone.clone();
+        KeySort sort = new PointerSort(new RowOrder.Spans(keys));
+        sort.sort(alone, 0, size);
+        IdleCores cores = IdleCores.open(() -> 7, System::nanoTime);
+        try (cores) {
+            sort.sort(whole, 0, size);
+            sort.begin(begun, size);
+            sort.finish(0, size, size);
+        }
+        assertArrayEquals(alone, whole, "seed " + SEED);
+        assertArrayEquals(alone, begun, "seed " + SEED);
+    }
 
-private <T> T orNull(T value) {
+    private <T> T orNull(T value) {
         return random.nextInt(10) == 0 ? null : value;
     }
 
