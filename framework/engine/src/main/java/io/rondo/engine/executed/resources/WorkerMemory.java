@@ -33,6 +33,9 @@ public final class WorkerMemory {
     /** The data that can be revoked, oldest first, and the shares that it is charged to. */
     private final Map<Revocable, Share> revocables = new LinkedHashMap<>();
 
+    /** Held during a revocation, so that a second table waits for the room that is being made. */
+    private final Object revoking = new Object();
+
     /** What is left to lend. It is negative while more is needed or pinned than there is. */
     private long free;
 
@@ -93,6 +96,16 @@ public final class WorkerMemory {
         Revocable oldest = revocables.keySet().iterator().next();
         revocables.remove(oldest);
         return oldest;
+    }
+
+    private boolean revokeOldest() {
+        synchronized (revoking) {
+            Revocable data = nextToRevoke();
+            if (data != null) {
+                data.revoke();
+            }
+            return data != null;
+        }
     }
 
     /** The memory of one attempt. */
@@ -163,8 +176,7 @@ public final class WorkerMemory {
                 pin.holders += ownPins.add(key) ? 1 : 0;
                 resize(pin, bytes);
             }
-            for (Revocable data = nextToRevoke(); data != null; data = nextToRevoke()) {
-                data.revoke();
+            while (isOverdrawn() && revokeOldest()) {
                 progress.run();
             }
         }

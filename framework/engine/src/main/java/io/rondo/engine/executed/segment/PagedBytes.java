@@ -3,10 +3,10 @@ package io.rondo.engine.executed.segment;
 import io.rondo.engine.executed.resources.Revocable;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import java.io.Closeable;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -47,6 +47,7 @@ public final class PagedBytes implements Revocable, Closeable {
     private Path file;
 
     private OutputStream out;
+    private RandomAccessFile reader;
 
     public PagedBytes(WorkerMemory.Share memory, Path directory) {
         this.memory = memory;
@@ -158,14 +159,12 @@ public final class PagedBytes implements Revocable, Closeable {
         }
     }
 
-    /** Returns a copy of one range of the sealed bytes. */
-    public byte[] read(long start, int length) throws IOException {
+    /** Returns a copy of one range of a sealed buffer {@linkplain #onDisk without pages}. Its file stays open. */
+    public synchronized byte[] read(long start, int length) throws IOException {
+        reader = reader == null ? new RandomAccessFile(file.toFile(), "r") : reader;
         byte[] bytes = new byte[length];
-        try (InputStream in = read(new long[] {start}, new int[] {length})) {
-            if (in.readNBytes(bytes, 0, length) < length) {
-                throw new EOFException("a file in the scratch directory " + directory + " ends too early");
-            }
-        }
+        reader.seek(start);
+        reader.readFully(bytes);
         return bytes;
     }
 
@@ -258,7 +257,9 @@ public final class PagedBytes implements Revocable, Closeable {
         memory.unregister(this);
         dropPages();
         OutputStream open = out;
-        try (open) {
+        RandomAccessFile reading = reader;
+        try (open;
+                reading) {
             if (file != null) {
                 Files.deleteIfExists(file);
             }

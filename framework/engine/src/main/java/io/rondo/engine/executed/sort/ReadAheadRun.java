@@ -4,7 +4,6 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.plan.cores.Fork;
 import io.rondo.plan.cores.IdleCores;
 import java.io.IOException;
-import java.util.Arrays;
 
 /**
  * Lets an idle core sort ties, gather and merge the next batches of a run while the task works on the present ones. Without
@@ -38,8 +37,8 @@ final class ReadAheadRun implements Run {
         long bytes;
 
         Batches make(int most) throws IOException {
-            if (hasLargeRow()) {
-                Arrays.fill(columns[size - 1], null);
+            for (int used = 0; used < size; used++) {
+                dropLargeArrays(columns[used]);
             }
             size = 0;
             bytes = 0;
@@ -54,9 +53,18 @@ final class ReadAheadRun implements Run {
             return this;
         }
 
-        /** The arrays of such a row are not kept, and no second one is made beside it. */
+        /** No further batches are made beside such a row. */
         boolean hasLargeRow() {
             return bytes > 2 * BYTES;
+        }
+    }
+
+    /** Otherwise a large row now and then would leave a large array in each of the batches. */
+    private static void dropLargeArrays(Column[] batch) {
+        for (int i = 0; i < batch.length; i++) {
+            if (batch[i] != null && batch[i].packed != null && batch[i].packed.limit > 3 * BATCH_BYTES) {
+                batch[i] = null;
+            }
         }
     }
 

@@ -32,8 +32,8 @@ import java.util.stream.IntStream;
  * up to the first step that does more than read it, which gets an object of its own.
  */
 public final class Layouts {
-    /** Workers of earlier feature levels lack the operators of an as-of join. */
-    private static final int ASOF_LEVEL = 7;
+    /** The feature level from which the rows of as-of joins and of single files stay in columns. */
+    private static final int COLUMNS_LEVEL = 7;
 
     private final JobPlan plan;
     private final int level;
@@ -234,8 +234,13 @@ public final class Layouts {
                         start, 0, new Layout(in.keys(), in.values().with(needed.ofSide(step.id(), 0)))));
     }
 
+    /** Whether workers of 0.5.0 may plan the job too, so that this plan must equal theirs. */
+    boolean plansAsEarlierWorkers() {
+        return level < COLUMNS_LEVEL;
+    }
+
     private Optional<RowColumns> asofColumns(Step step, Form.Asof asof) {
-        if (level < ASOF_LEVEL
+        if (plansAsEarlierWorkers()
                 || after(step).isEmpty()
                 || !Shape.of(asof.leftTime().type()).isImmutable()) {
             return Optional.empty();

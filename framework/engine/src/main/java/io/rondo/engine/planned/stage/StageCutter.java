@@ -95,6 +95,7 @@ final class StageCutter {
             source = plan.input(source, 0);
         }
         return source.id() != step.id()
+                && !layouts.plansAsEarlierWorkers()
                 && results[source.id()].stages().size() == 1
                 && layouts.after(source)
                         .filter(rows ->
