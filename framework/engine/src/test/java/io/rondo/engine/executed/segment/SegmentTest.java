@@ -209,7 +209,7 @@ class SegmentTest {
         if (body.length == 0) {
             return;
         }
-        byte[] segment = TestSegments.block(body, JobLevel.CURRENT);
+        byte[] segment = TestSegments.block(body, SegmentHeader.FORMAT);
         try (SegmentCursor cursor = new SegmentCursor(TestSegments.source(segment))) {
             for (ByteView chunk = new ByteView(); cursor.next(chunk); ) {
                 assertArrayEquals(body, chunk.copy());
