@@ -3,6 +3,7 @@ package io.rondo.engine.data.codec;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import io.rondo.plan.bytes.ByteScan;
+import io.rondo.plan.bytes.Utf8;
 
 /**
  * Encodes one component of a key so that others can follow, and the order is kept. For one thread.
@@ -20,6 +21,7 @@ final class KeyComponent implements Codec<Object> {
 
     private final Codec<Object> codec;
     private final String what;
+    private final boolean isText;
 
     /** What all bytes are inverted by: 0, or all bits. */
     private final byte flip;
@@ -40,6 +42,7 @@ final class KeyComponent implements Codec<Object> {
     KeyComponent(Codec<Object> codec, String what, boolean descending, boolean primitive) {
         this.codec = codec;
         this.what = what;
+        this.isText = (Object) codec == BytesCodec.STRING;
         this.flip = (byte) (descending ? -1 : 0);
         this.fixed = codec.fixedLength();
         this.mark = primitive || fixed < 0 ? 0 : 1;
@@ -47,17 +50,32 @@ final class KeyComponent implements Codec<Object> {
 
     @Override
     public void write(Object component, ByteOutput out) {
-        int start = out.position;
-        if (mark > 0) {
-            out.writeByte(component == null ? NULL : PRESENT);
-        }
+        int start = open(component == null, out);
         if (component != null) {
             codec.write(component, out);
         }
+        close(start, component == null, out);
+    }
+
+    Codec<Object> content() {
+        return codec;
+    }
+
+    /** Writes what precedes the content, and returns where the component starts. */
+    int open(boolean isNull, ByteOutput out) {
+        int start = out.position;
+        if (mark > 0) {
+            out.writeByte(isNull ? NULL : PRESENT);
+        }
+        return start;
+    }
+
+    /** Completes a component whose content has been written. */
+    void close(int start, boolean isNull, ByteOutput out) {
         if (fixed < 0) {
             escape(start, out);
             out.writeByte(0);
-            out.writeByte(component == null ? NULL : END);
+            out.writeByte(isNull ? NULL : END);
         }
         for (int i = start; flip != 0 && i < out.position; i++) {
             out.bytes[i] ^= flip;
@@ -97,6 +115,8 @@ final class KeyComponent implements Codec<Object> {
             return null;
         } else if (fixed >= 0 && flip == 0) {
             return codec.read(nested.reset(in.bytes, from, fixed));
+        } else if (isText && flip == 0 && find(NULL, in.bytes, from, end) == end - 2) {
+            return Utf8.decode(in.bytes, from, end - 2 - from);
         }
         // A new array each time, since the component's value may be a view of it.
         byte[] plain = new byte[fixed < 0 ? end - 2 - from : fixed];

@@ -5,14 +5,14 @@ import io.rondo.plan.bytes.ByteOutput;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
 /**
  * The codec of types that map to whole numbers of one to eight bytes. They are big-endian with a flipped sign bit, so
  * that unsigned bytes have the order of the numbers.
  */
-record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, Function<Long, T> fromLong)
+record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, LongFunction<T> fromLong)
         implements Codec<T> {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
@@ -44,6 +44,9 @@ record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, Fu
         if (fixedLength == Long.BYTES) {
             writeLong(toLong.applyAsLong(value), out);
             return;
+        } else if (fixedLength == Integer.BYTES) {
+            writeInt((int) toLong.applyAsLong(value), out);
+            return;
         }
         out.ensure(fixedLength);
         long number = toLong.applyAsLong(value) ^ 1L << 8 * fixedLength - 1;
@@ -56,6 +59,8 @@ record NumberCodec<T>(String name, int fixedLength, ToLongFunction<T> toLong, Fu
     public T read(ByteInput in) {
         if (fixedLength == Long.BYTES) {
             return fromLong.apply(readLong(in));
+        } else if (fixedLength == Integer.BYTES) {
+            return fromLong.apply(readInt(in));
         }
         long number = 0;
         for (int i = 0; i < fixedLength; i++) {

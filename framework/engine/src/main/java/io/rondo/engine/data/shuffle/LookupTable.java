@@ -10,6 +10,7 @@ import io.rondo.plan.bytes.ByteScan;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
+import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
 /**
@@ -40,6 +41,7 @@ public final class LookupTable {
 
     private final byte[][] pages;
     private final long[] slots;
+    private final long pageBytes;
     private byte[] repeatedKey;
 
     /** The records need more memory than their table may have. */
@@ -62,21 +64,31 @@ public final class LookupTable {
         private ByteOutput tail = new ByteOutput(0);
 
         private final long maxBytes;
+        private final LongConsumer account;
         private long pageBytes;
+        private long announced;
 
         public Builder() {
-            this(Long.MAX_VALUE);
+            this(Long.MAX_VALUE, bytes -> {});
         }
 
-        /** @param maxBytes the memory above which {@link TooLarge} is thrown */
-        public Builder(long maxBytes) {
+        /**
+         * @param maxBytes the memory above which {@link TooLarge} is thrown
+         * @param account is told the table's size before the table grows to it
+         */
+        public Builder(long maxBytes, LongConsumer account) {
+            this.account = account;
             this.maxBytes = maxBytes;
         }
 
         /** Throws {@link TooLarge} if this many more bytes of records would not fit. */
         public void requireRoom(long bytes) {
-            if (pageBytes + records * INDEX_BYTES + bytes > maxBytes) {
+            long needed = pageBytes + records * INDEX_BYTES + bytes;
+            if (needed > maxBytes) {
                 throw new TooLarge(maxBytes);
+            } else if (needed > announced) {
+                announced = needed;
+                account.accept(needed);
             }
         }
 
@@ -108,7 +120,7 @@ public final class LookupTable {
 
         /** Makes the table. The builder cannot be used afterwards. */
         public LookupTable build() {
-            LookupTable table = new LookupTable(pages, records);
+            LookupTable table = new LookupTable(pages, pageBytes, records);
             PrimitiveIterator.OfLong all = slots.build().iterator();
             while (all.hasNext()) {
                 table.indexBatch(all);
@@ -118,7 +130,8 @@ public final class LookupTable {
     }
 
     /** At most three quarters of the slots will be used. */
-    private LookupTable(byte[][] pages, int records) {
+    private LookupTable(byte[][] pages, long pageBytes, int records) {
+        this.pageBytes = pageBytes;
         this.pages = pages;
         this.slots = new long[2 * Integer.highestOneBit(records + records / 3 + 1)];
     }
@@ -199,6 +212,11 @@ public final class LookupTable {
     /** An encoded key that has several records, if there is one. It has no bytes only if there is no other. */
     public Optional<byte[]> repeatedKey() {
         return Optional.ofNullable(repeatedKey);
+    }
+
+    /** The memory that the table takes. */
+    public long bytes() {
+        return pageBytes + (long) Long.BYTES * slots.length;
     }
 
     /** A reader for one thread. */

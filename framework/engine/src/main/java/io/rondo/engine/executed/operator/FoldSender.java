@@ -10,6 +10,7 @@ import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.table.FoldTable;
 import io.rondo.engine.executed.table.GroupTable;
 import io.rondo.engine.executed.table.Schema;
+import io.rondo.engine.executed.table.TextKeys;
 import io.rondo.engine.planned.physical.Fold;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.aggregate.Columnar;
@@ -133,7 +134,7 @@ final class FoldSender implements BatchOperator {
 
     /** Sends the rows of a top as they are, since each is its own state. */
     private void pass(Batch batch) throws Exception {
-        passingKeys = batch.groupKeys(fold.keys());
+        passingKeys = TextKeys.canonical(fold.keys(), batch.groupKeys(fold.keys()), batch.rows(), batch.count());
         merge.accept(batch);
         passingKeys = null;
         if (rows >= CACHED_GROUPS) {
@@ -151,11 +152,7 @@ final class FoldSender implements BatchOperator {
             return;
         }
 
-        table.group(
-                table.comparesBytes() ? batch.keysInAnyForm(fold.keys()) : batch.groupKeys(fold.keys()),
-                batch.rows(),
-                batch.count(),
-                unsearched == 0);
+        table.group(batch.groupKeys(fold.keys()), batch.rows(), batch.count(), unsearched == 0);
         merge.accept(batch);
 
         runs += table.size() > CACHED_GROUPS / 64 ? table.runs(batch.count()) : batch.count();

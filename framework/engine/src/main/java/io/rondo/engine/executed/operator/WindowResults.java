@@ -4,12 +4,9 @@ import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.loop.Cursor;
-import io.rondo.engine.data.loop.PairLoop;
 import io.rondo.engine.data.loop.RowGetter;
-import io.rondo.engine.data.loop.RowSetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.shuffle.SortedBatch;
-import io.rondo.engine.planned.usage.CopiedComponents;
 import io.rondo.engine.recorded.FailedAt;
 import io.rondo.engine.recorded.aggregate.NamedResults;
 import io.rondo.engine.recorded.graph.Form;
@@ -41,7 +38,8 @@ final class WindowResults {
         form.windows().forEach(window -> queues.add(new ArrayList<>()));
         Shape read = Argument.readBy(List.of(new Form.Reader(form.result(), 0)), values);
         this.call = context.node().output().isPresent()
-                ? toColumns(read, context.output().values(), context.batches())
+                ? new RowResults(form.result(), values, windows, cursor, this::failedAt)
+                        .toColumns(context.output().values(), context.batches())
                 : toObjects(read, context.objects());
     }
 
@@ -58,40 +56,6 @@ final class WindowResults {
         for (List<Object> queue : queues) {
             queue.subList(0, next.count()).clear();
         }
-    }
-
-    /** The components that the function only copies pass it by. */
-    private BatchOperator toColumns(Shape read, Shape shape, BatchOperator next) {
-        NarrowSteps.Results results = NarrowSteps.Results.of(shape);
-        PassingColumns passing = PassingColumns.of(
-                        form.result(),
-                        List.of(read, Shape.of(Object.class)),
-                        shape,
-                        CopiedComponents.NONE,
-                        results.columns())
-                .orElse(null);
-        BatchOperator whole = loop(read, results.setter());
-        BatchOperator rest = passing == null ? null : loop(passing.read(0, read), passing.setter());
-        return new BatchSizer(shape).around(results.columns(), next, sized -> batch -> {
-            boolean passes = passing != null && !PassingColumns.mayHaveNull(batch, read);
-            (passes ? rest : whole).accept(batch);
-            sized.accept(batch.withValues(
-                    passes ? passing.results(0, batch.values()) : Batch.Columns.of(results.columns())));
-        });
-    }
-
-    private BatchOperator loop(Shape read, RowSetter results) {
-        RowGetter getter = read.getter();
-        PairLoop loop = PairLoop.of(form.result(), getter, windows, results);
-        return batch -> {
-            getter.bind(batch.values(read));
-            try {
-                loop.run(batch.rows(), batch.rows(), batch.rows(), batch.count(), batch.enter(cursor));
-            } catch (Exception | Error e) {
-                e.addSuppressed(failedAt(batch, cursor.row));
-                throw e;
-            }
-        };
     }
 
     private BatchOperator toObjects(Shape read, Emitter<Object, Object> out) {

@@ -1,7 +1,6 @@
 package io.rondo.engine.executed.segment;
 
 import io.rondo.api.codec.ByteView;
-import io.rondo.engine.planned.stage.JobLevel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.CRC32C;
@@ -53,7 +52,7 @@ final class SegmentHeader {
         if (length < 0 || mark != format * EACH_BYTE) {
             throw new CorruptSegment("the length of a block is wrong");
         }
-        if (format < FORMAT || format > JobLevel.CURRENT) {
+        if (format != FORMAT) {
             throw new CorruptSegment(format);
         }
         return length;

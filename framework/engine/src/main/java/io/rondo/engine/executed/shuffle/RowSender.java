@@ -2,17 +2,16 @@ package io.rondo.engine.executed.shuffle;
 
 import io.rondo.api.Emitter;
 import io.rondo.engine.data.batch.Column;
-import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.shuffle.RawKey;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.executed.table.Scatter;
-import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /**
  * Scatters {@link FlatRows} into the partitions of their normalised keys. It collects rows until each partition gets a
@@ -24,14 +23,13 @@ public final class RowSender<K, V> implements Emitter<K, V> {
     private static final long MAX_BYTES = 8 << 20;
 
     private final ShuffleShape<K, V> shape;
+    private final FlatRows flat;
     private final Scatter scatter;
     private final Scatter.Buckets target;
     private final long maxBytes;
     private final ColumnBuffer batches;
 
-    // The encodings of single records.
-    private final Column keys = Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS);
-    private final Column values = Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS);
+    private final EncodedRecords records = new EncodedRecords(4 * MAX_BYTES);
 
     private int[] partitions = new int[Column.BATCH_ROWS];
     private int size;
@@ -43,12 +41,23 @@ public final class RowSender<K, V> implements Emitter<K, V> {
     /** @param allowed the bytes of rows that may wait; it decides where chunks end */
     public RowSender(ShuffleShape<K, V> shape, FlatRows flat, long allowed, Scatter.Buckets target) {
         this.shape = shape;
+        this.flat = flat;
         this.scatter = Scatter.ofChosen(flat.schema(), shape.partitions());
         this.target = target;
         this.maxBytes =
                 Math.max(MIN_BYTES, Math.min(Math.min(allowed, MAX_BYTES), BYTES_PER_PARTITION * shape.partitions()));
         this.batches = new ColumnBuffer(flat.width(), Column.BATCH_ROWS);
-        values.packed = keys.packed;
+    }
+
+    /**
+     * Returns a sender that takes this one's place, and sends a repeated key once for each block of records. The shape
+     * must have no partitioner, which would have to see each record.
+     *
+     * @param blockBytes decides where chunks end
+     * @param account is told the memory of a block before the first is made
+     */
+    public GroupingSender<K, V> grouping(long blockBytes, LongConsumer account) {
+        return new GroupingSender<>(shape, flat, this, blockBytes, account, target);
     }
 
     /** That of the waiting rows, of their arrays' room to grow, and of their chunks. */
@@ -61,35 +70,28 @@ public final class RowSender<K, V> implements Emitter<K, V> {
     public void emit(K key, V value) {
         if (size == partitions.length) {
             partitions = Arrays.copyOf(partitions, 2 * size);
-            keys.resize(2 * size);
-            values.resize(2 * size);
         }
-        ByteOutput out = keys.packed;
-        int start = out.position;
-        shape.writeKey(key, out);
-        int middle = out.position;
-        shape.writeValue(value, out);
-        partitions[size] =
-                key instanceof RawKey raw ? raw.partition : shape.partition(out.bytes, start, middle - start);
-        keys.numbers[size] = Column.span(start, middle);
-        values.numbers[size++] = Column.span(middle, out.position);
-        if (out.position + 2L * Long.BYTES * size >= maxBytes) {
+        records.truncate(size); // the partitioner may have refused the last record
+        records.encode(shape, key, value);
+        partitions[size] = key instanceof RawKey raw ? raw.partition : records.partition(shape, size);
+        size++;
+        if (records.bytes() + 2L * Long.BYTES * size >= maxBytes) {
             flush();
         }
     }
 
     /** Adds the listed rows of a batch. If the partitioner throws, the cursor stands at its row. */
-    public void add(Column[] flat, int[] rows, int count, Cursor cursor) {
+    public void add(Column[] columns, int[] rows, int count, Cursor cursor) {
         if (size + count > partitions.length) {
             partitions = Arrays.copyOf(partitions, 2 * (size + count));
         }
-        Column normalised = flat[FlatRows.KEYS];
+        Column normalised = columns[FlatRows.KEYS];
         for (int i = 0; i < count; i++) {
             cursor.row = rows[i];
             partitions[size + i] =
                     shape.partition(normalised.packed.bytes, normalised.start(rows[i]), normalised.length(rows[i]));
         }
-        batches.append(flat, rows, count);
+        batches.append(columns, rows, count);
         size += count;
         if (batches.bytes() >= maxBytes) {
             flush();
@@ -98,18 +100,27 @@ public final class RowSender<K, V> implements Emitter<K, V> {
 
     /** Sends the rows that wait. */
     public void flush() {
+        write(batches.size() > 0 ? batches.columns() : records.columns(), size, partitions);
+        batches.clear();
+        records.clear();
+        size = 0;
+    }
+
+    /** Sends and removes records that were encoded elsewhere. No row may be waiting. */
+    void send(EncodedRecords others) {
+        int[] chosen = new int[others.size()];
+        for (int row = 0; row < chosen.length; row++) {
+            chosen[row] = others.partition(shape, row);
+        }
+        write(others.columns(), chosen.length, chosen);
+        others.clear();
+    }
+
+    private void write(Column[] columns, int count, int[] chosen) {
         try {
-            scatter.write(
-                    batches.size() > 0 ? batches.columns() : new Column[] {keys, values}, 0, size, partitions, target);
+            scatter.write(columns, 0, count, chosen, target);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-        batches.clear();
-        size = 0;
-        keys.packed.position = 0;
-        if (keys.packed.limit > 4 * MAX_BYTES) { // after a very large record
-            keys.packed = new ByteOutput((int) MIN_BYTES);
-            values.packed = keys.packed;
         }
     }
 }

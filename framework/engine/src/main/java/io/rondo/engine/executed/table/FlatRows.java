@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.table;
 
+import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.data.codec.Codec;
@@ -12,6 +13,7 @@ import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -31,8 +33,14 @@ public final class FlatRows {
     /** That of the column with the values, if these are {@linkplain #ofEncodings encoded whole}. */
     public static final int VALUES = 1;
 
+    /** The index of the column that only rows {@linkplain #withLists with lists} have. */
+    public static final int FURTHER = 2;
+
     private static final Shape BYTES = Shape.of(String.class);
     private static final Shape NUMBERS = Shape.of(Long.class);
+
+    private static final Column NO_TEXTS = Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS);
+    private static final Column ZEROS = Column.ofNumbers(Column.BATCH_ROWS);
 
     private final Layout layout;
 
@@ -44,6 +52,8 @@ public final class FlatRows {
 
     /** By column of the layout; null for one that does not travel. */
     private final List<Conversion> conversions = new ArrayList<>();
+
+    private boolean hasLists;
 
     /** For values of any type, each as its encoding. */
     public static FlatRows ofEncodings(Codec<Object> values) {
@@ -57,8 +67,9 @@ public final class FlatRows {
                 .orElseGet(() -> ofEncodings(shuffle.format(plan).values()));
     }
 
+    /** Reads values that are encoded whole, {@linkplain #withLists with lists} or without. */
     public static Schema schemaOfEncodings() {
-        return new Schema(List.of(Shape.NOTHING, BYTES, BYTES));
+        return new Schema(List.of(Shape.NOTHING, BYTES, BYTES, NUMBERS));
     }
 
     /** Reads only the normalised keys of chunks. */
@@ -103,6 +114,36 @@ public final class FlatRows {
         return width() - 1;
     }
 
+    /**
+     * The same rows, where one may stand for several records with equal keys. The column {@link #FURTHER} counts a row's
+     * records beyond the first. Unless that is 0, the row's value is a list of encodings, each with its length before it.
+     * Sorts, spills and merges treat a list like any other value.
+     *
+     * @return this object, unless the values are encoded whole
+     */
+    public FlatRows withLists() {
+        if (!layout.values().isPacked()) {
+            return this;
+        }
+        FlatRows wider = new FlatRows(layout);
+        wider.add(NUMBERS, true);
+        wider.hasLists = true;
+        return wider;
+    }
+
+    /** Encodes the first rows as a chunk. One without a list has the bytes of feature level 6. Thread-safe. */
+    public ByteView encode(Column[] flat, int count, Chunks chunks) {
+        Column[] trimmed = trim(flat, count);
+        long further = 0;
+        for (int row = 0; hasLists && trimmed[FURTHER] != null && row < count; row++) {
+            further += trimmed[FURTHER].numbers[row];
+        }
+        ByteView chunk = chunks.encode(
+                hasLists && further == 0 ? Arrays.copyOf(trimmed, FURTHER) : trimmed, Column.ALL_ROWS, 0, count);
+        Chunks.setFurtherRecords(chunk, further);
+        return chunk;
+    }
+
     public int width() {
         return shapes.size() - 1;
     }
@@ -126,6 +167,16 @@ public final class FlatRows {
         for (int i = 0; i < conversions.size(); i++) {
             if (conversions.get(i) != null && columns[i] != null) {
                 conversions.get(i).flatten(columns[i], rows, count, flat);
+            }
+        }
+        return flat;
+    }
+
+    /** Gives flat rows 0 or an empty text in each column that their layout has, and that they lack. Returns the array. */
+    public Column[] complete(Column[] flat) {
+        for (int i = 0; i < flat.length; i++) {
+            if (flat[i] == null && !sparse.get(i)) {
+                flat[i] = shapes.get(i + 1) == BYTES ? NO_TEXTS : ZEROS;
             }
         }
         return flat;

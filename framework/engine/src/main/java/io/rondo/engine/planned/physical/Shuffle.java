@@ -76,9 +76,17 @@ public record Shuffle(
 
     /** What travels beside the normalised keys. A record's own key does so only if it is no part of these. */
     public Optional<Layout> layout(JobPlan plan) {
+        if (isAsofInColumns(plan)) {
+            return columns.map(rows -> rows.bindSides(plan));
+        }
         boolean pairs = sortKey(plan).filter(form -> form.ownKey().isEmpty()).isPresent();
         return columns.map(rows -> rows.bind(plan))
                 .map(rows -> pairs ? rows : new Layout(Shape.NOTHING, rows.values()));
+    }
+
+    /** Whether its rows have the columns of both sides of an as-of join: the right side's, and then the left side's. */
+    public boolean isAsofInColumns(JobPlan plan) {
+        return columns.isPresent() && plan.steps().get(step).form() instanceof Form.Asof;
     }
 
     /** Empty if its records are sorted by their own keys. */
