@@ -72,7 +72,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     public Report run(Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log) {
         ProcessPool.Member member;
         try {
-            member = pool.acquire(request(submission, attempt, log));
+            member = pool.acquire(request(assignment, submission, attempt, log));
         } catch (IOException e) {
             dropUnusedCertificate(attempt.id().job());
             return new Report.Failed(
@@ -100,10 +100,10 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         return submission.jvmPerTask() && attempt.kind() != StageKind.OUTPUT;
     }
 
-    private ProcessPool.Request request(JobSubmission submission, RunningAttempt attempt, LogSink log) {
+    private ProcessPool.Request request(Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log) {
         AttemptId id = attempt.id();
         boolean single = needsOwnProcess(id, submission);
-        TaskJvm jvm = TaskJvm.of(submission.requests(), processes, memory, slots, id.kind(), single);
+        TaskJvm jvm = TaskJvm.of(submission.requests(), processes, memory, slots, assignment, single);
         Optional<AttemptId> alone = single ? Optional.of(id) : Optional.empty();
         Optional<Bundle.Text> bundle = certificates.map(all -> all.of(id.job()));
         return new ProcessPool.Request(

@@ -85,7 +85,7 @@ final class ChildProcess {
     /** The answer to {@link #endJob}. */
     private volatile CompletableFuture<Optional<String>> vacated = new CompletableFuture<>();
 
-    /** Whether the job goes on in a fresh process, since an earlier job may have caused a failure. */
+    /** Whether the job goes on in a fresh process, since an earlier job or a small heap may have caused a failure. */
     private volatile boolean retired;
 
     /** Whether an attempt has failed or was cancelled, and so may have left the process in any state. */
@@ -198,6 +198,11 @@ final class ChildProcess {
     /** Whether it takes no further attempt. */
     boolean gone() {
         return stopping || exit != null || !process.isAlive() || retired;
+    }
+
+    /** Takes no further attempt. */
+    void retire() {
+        retired = true;
     }
 
     /** Takes no further attempt if it has served an earlier job. */

@@ -19,7 +19,9 @@ public record HeapSizes(long taskHeap, long engine, long machine, long workerHea
 
     private static final long AMPLE_PER_TASK = 2L << 30;
 
-    /** A default heap leaves room for this many jobs at once, or for one less on a small machine. */
+    private static final long LEAST_PER_TASK = 256L << 20;
+
+    /** A default heap leaves room for this many wide jobs at once, or for one less on a small machine. */
     private static final int JOBS_AT_ONCE = 4;
 
     /** A worker that shares its machine is told its part with the JVM's option {@code -XX:MaxRAM}. */
@@ -44,8 +46,9 @@ public record HeapSizes(long taskHeap, long engine, long machine, long workerHea
         long usual = Math.max(workerHeap, Math.min(total / JOBS_AT_ONCE, slots * AMPLE_PER_TASK));
         long shared = options.taskHeap(taskHeap > 0 ? taskHeap : Math.max(least, usual));
         long single = options.taskHeap(taskHeap > 0 ? taskHeap : Math.max(least, Math.min(usual, total / slots)));
-        long mostForEngine = (long) (shared * TaskMemory.ENGINE_SHARE);
+        long slot = options.taskHeap(taskHeap > 0 ? taskHeap : Math.max(LEAST_PER_TASK, total / slots));
+long mostForEngine = (long) (shared * TaskMemory.ENGINE_SHARE);
         return new TaskMemory(
-                Math.max(total, shared), shared, single, engine > 0 ? Math.min(engine, mostForEngine) : mostForEngine);
+                Math.max(total, shared), shared, single, engine > 0 ? Math.min(engine, mostForEngine) : mostForEngine, slot);
     }
 }

@@ -102,6 +102,11 @@ final class ProcessPool {
         ChildProcess process() {
             return process;
         }
+
+        /** False if the job has outgrown its first heap, for which the master would count the next job. */
+        private boolean isOfWorkspaceKind() {
+            return workspace.kind().filter(kind -> kind.jvm().heapBytes() >= heapBytes).isPresent();
+        }
     }
 
     /** @param maxIdle how many idle processes may stay when another starts */
@@ -156,7 +161,10 @@ final class ProcessPool {
             if (request.isRetry()) {
                 allIn(own).forEach(member -> member.process.retireIfInherited());
             }
-            Optional<Member> found = own == null
+            if (!request.single()) {
+ sharedIn(own).filter(member -> member.heapBytes < request.heapBytes()).ifPresent(member -> member.process.retire());
+}
+Optional<Member> found = own == null
                     ? takeWarm(job, request, toDiscard)
                     : request.single() ? Optional.empty() : sharedIn(own);
             boolean awaitsHandover = own == null
@@ -291,7 +299,7 @@ final class ProcessPool {
             workspace = byJob.remove(job);
             all = allIn(workspace);
             reusable =
-                    all.size() == 1 && all.get(0).uses == 0 && workspace.kind().isPresent();
+                    all.size() == 1 && all.get(0).uses == 0 && all.get(0).isOfWorkspaceKind();
         }
         boolean kept;
         try {

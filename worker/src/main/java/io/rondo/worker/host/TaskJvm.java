@@ -1,5 +1,7 @@
 package io.rondo.worker.host;
 
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
+
 import com.sun.management.OperatingSystemMXBean;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -30,7 +32,8 @@ record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOpti
      * @param single whether the process will run only this attempt
      */
     static TaskJvm of(
-            TaskRequests asked, TaskProcesses how, TaskMemory memory, int slots, StageKind kind, boolean single) {
+            TaskRequests asked, TaskProcesses how, TaskMemory memory, int slots, Assignment assignment, boolean single) {
+StageKind kind = assignment.attempt().kind();
         if (kind != StageKind.OUTPUT && !memory.suffices(asked)) {
             throw new RondoException(
                     ErrorKind.RESOURCE,
@@ -40,7 +43,7 @@ record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOpti
         }
         List<String> own = asked.javaOptions(single && kind == StageKind.REDUCE);
         return new TaskJvm(
-                memory.processFor(asked, slots, single),
+                single ? memory.processFor(asked, slots, true) : memory.sharedProcessFor(asked, slots, assignment.width()),
                 new UserOptions(System.getenv(), how.users().isEmpty(), own),
                 !own.isEmpty());
     }

@@ -10,10 +10,20 @@ import io.rondo.engine.planned.stage.JobLimits;
  * @param sharedHeap of a process that runs a job's tasks in all slots, unless the job asks for more
  * @param singleHeap the same for a process that runs one attempt
  * @param engine the part of {@code sharedHeap} for the engine's tables, sorts and buffers
+ * @param slotHeap what each task adds to the heap of a job with fewer tasks than slots; 0 if the worker sizes every
+ *     process for all slots, as 0.5.0 does
  */
-public record TaskMemory(long total, long sharedHeap, long singleHeap, long engine) {
+public record TaskMemory(long total, long sharedHeap, long singleHeap, long engine, long slotHeap) {
     /** The part of a heap that the engine uses by default. */
     public static final double ENGINE_SHARE = JobLimits.DATA_SHARE_OF_HEAP;
+
+    /** The width of a process that is sized for all slots of its worker. */
+    public static final int ALL_SLOTS = 0;
+
+    /** The memory of a worker that sizes every process for all slots. */
+    public TaskMemory(long total, long sharedHeap, long singleHeap, long engine) {
+        this(total, sharedHeap, singleHeap, engine, 0);
+    }
 
     /**
      * The size of one task process.
@@ -46,5 +56,24 @@ public record TaskMemory(long total, long sharedHeap, long singleHeap, long engi
         return heap > offered.heap()
                 ? new ProcessSize(heap, (long) (heap * ENGINE_SHARE), tasks)
                 : new ProcessSize(offered.heap(), offered.engine(), tasks);
+    }
+
+    /**
+     * The process that a job's tasks share. It is never larger than the one for all slots.
+     *
+     * @param width the most tasks that the job runs at once, or {@link #ALL_SLOTS}
+     */
+    public ProcessSize sharedProcessFor(TaskRequests asked, int slots, int width) {
+        ProcessSize full = processFor(asked, slots, false);
+        if (slotHeap == 0 || width == ALL_SLOTS || width >= full.tasks()) {
+            return full;
+        }
+        // Only a job of the same size takes over a warm process, so default widths are rounded up to powers of two.
+        int tasks = asked.memory() > 0 ? width : Integer.highestOneBit(2 * width - 1);
+        long offered = Math.min(sharedHeap, slotHeap * tasks);
+        long heap = Math.max(offered, asked.memory() * tasks);
+        return heap < full.heap()
+                ? new ProcessSize(heap, Math.min(full.engine(), (long) (heap * ENGINE_SHARE)), tasks)
+                : full;
     }
 }

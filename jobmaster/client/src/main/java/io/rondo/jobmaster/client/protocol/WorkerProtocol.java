@@ -289,21 +289,24 @@ public final class WorkerProtocol {
     public sealed interface Assignment permits Assignment.RunMap, Assignment.RunReduce, Assignment.RunOutput {
         AttemptId attempt();
 
+        /** For how many tasks the job's process is sized, or {@link TaskMemory#ALL_SLOTS}. */
+        int width();
+
         /** Whether the attempt may use idle cores. It may not if its job or its queue has a limit on running tasks. */
         default boolean mayBorrow() {
             return false;
         }
 
         /** Runs the mapper on the split with this index in the job file. */
-        record RunMap(AttemptId attempt, boolean mayBorrow) implements Assignment {
+        record RunMap(AttemptId attempt, boolean mayBorrow, int width) implements Assignment {
             public RunMap(AttemptId attempt) {
-                this(attempt, false);
+                this(attempt, false, TaskMemory.ALL_SLOTS);
             }
         }
 
-        record RunReduce(AttemptId attempt, boolean mayBorrow) implements Assignment {
+        record RunReduce(AttemptId attempt, boolean mayBorrow, int width) implements Assignment {
             public RunReduce(AttemptId attempt) {
-                this(attempt, false);
+                this(attempt, false, TaskMemory.ALL_SLOTS);
             }
         }
 
@@ -312,8 +315,9 @@ public final class WorkerProtocol {
          *
          * @param committed the receipt of a sink's preparation, once the job is committed
          */
-        record RunOutput(AttemptId attempt, int output, OutputAction action, Optional<String> committed)
-                implements Assignment {
+        record RunOutput(AttemptId attempt, int output, OutputAction action, Optional<String> committed, int width) implements Assignment {
+public RunOutput(AttemptId attempt, int output, OutputAction action, Optional<String> committed) { this(attempt, output, action, committed, TaskMemory.ALL_SLOTS); }
+
             /**
              * Grows with each step of an output and each attempt of a step, since the master never returns to an
              * earlier step.

@@ -1,5 +1,8 @@
 package io.rondo.jobmaster.server.core;
 
+import java.util.function.Predicate;
+import io.rondo.jobmaster.client.protocol.TaskRequests;
+
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
 import java.util.HashMap;
@@ -16,17 +19,25 @@ final class HeapLoad {
 
     private final JobMasterState state;
     private final Workers.Worker worker;
-    private final Map<String, Integer> tasksByJob = new HashMap<>();
+    private final RetryPolicy retries;
+private final Map<String, Integer> widths = new HashMap<>();
+private final Map<String, Integer> tasksByJob = new HashMap<>();
 
     /** The jobs with a running step of a sink, which takes no slot but needs the job's process. */
     private final Set<String> committing = new HashSet<>();
 
-    HeapLoad(JobMasterState state, Workers.Worker worker) {
+    HeapLoad(JobMasterState state, Workers.Worker worker, RetryPolicy retries) {
+ this(state, worker, retries, attempt -> true);
+}
+
+private HeapLoad(JobMasterState state, Workers.Worker worker, RetryPolicy retries, Predicate<Attempt> counted) {
+this.retries = retries;
         this.state = state;
         this.worker = worker;
         if (isLimited()) {
             for (Attempt attempt : state.atWorkers().running(worker.id())) {
-                Job job = state.job(attempt.id().job());
+                if (!counted.test(attempt)) { continue; }
+Job job = state.job(attempt.id().job());
                 if (attempt.id().kind() != StageKind.OUTPUT) {
                     add(job, 1);
                 } else if (isSink(job, Job.outputOf(attempt.id().task()))) {
@@ -36,7 +47,29 @@ final class HeapLoad {
         }
     }
 
-    private boolean isLimited() {
+    /** The load of some of the attempts that ran before this poll. */
+HeapLoad only(Predicate<Attempt> counted) {
+ return new HeapLoad(state, worker, retries, counted);
+}
+
+/** As {@link JobWidth#now}. */
+int width(Job job) {
+ return widths.computeIfAbsent(job.id(), id -> JobWidth.now(job, worker, retries));
+}
+
+boolean includes(Job job) {
+ return tasksByJob.containsKey(job.id()) || committing.contains(job.id());
+}
+
+/** The bytes that one more task or step of the job adds. */
+long costOf(Job job, boolean step) {
+ if (job.submission().jvmPerTask() && !step) {
+  return size(job, true).heap();
+ }
+ return hasSharedProcess(job) ? 0 : size(job, false).heap();
+}
+
+private boolean isLimited() {
         return worker.memory() != null && worker.memory().total() > 0;
     }
 
@@ -62,7 +95,8 @@ final class HeapLoad {
         if (!fitsSharedProcess(job)) {
             return 0;
         }
-        int atOnce = size(job, false).tasks();
+        // A narrow job needs no limit of its own: its graph allows no more tasks than its process is sized for.
+int atOnce = worker.memory().processFor(job.submission().requests(), worker.slots(), false).tasks();
         return atOnce < worker.slots() ? Math.max(0, atOnce - tasksByJob.getOrDefault(job.id(), 0)) : UNLIMITED;
     }
 
@@ -95,7 +129,7 @@ final class HeapLoad {
                 || (tasksByJob.containsKey(job.id()) && !job.submission().jvmPerTask());
     }
 
-    private long free() {
+    long free() {
         Set<String> jobs = new HashSet<>(committing);
         jobs.addAll(tasksByJob.keySet());
         long free = worker.memory().total();
@@ -110,6 +144,7 @@ final class HeapLoad {
     }
 
     private TaskMemory.ProcessSize size(Job job, boolean single) {
-        return worker.memory().processFor(job.submission().requests(), worker.slots(), single);
+        TaskRequests asked = job.submission().requests();
+return single ? worker.memory().processFor(asked, worker.slots(), true) : worker.memory().sharedProcessFor(asked, worker.slots(), width(job));
     }
 }

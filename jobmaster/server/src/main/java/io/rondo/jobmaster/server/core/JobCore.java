@@ -103,7 +103,7 @@ public final class JobCore implements Core<JobCommand, JobRecord, JobEffect> {
         this.expiry = new WorkerExpiry(state, workers, workerTimeoutMillis);
 
         this.adoption = new JobAdoption(state, workers, expiry, clusterLevel);
-        this.polls = new PollHandler(epoch, state, workers, stragglers, migrations, shares, live);
+        this.polls = new PollHandler(epoch, state, workers, stragglers, migrations, shares, live, retries);
         this.queries = new JobQueries(epoch, state, workers, live, migrations, shares);
         this.handlers = handlers();
     }

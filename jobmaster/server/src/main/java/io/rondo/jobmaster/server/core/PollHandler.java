@@ -36,6 +36,7 @@ final class PollHandler {
     private final OutputMigrations migrations;
     private final ShareTree shares;
     private final LiveProgress live;
+private final RetryPolicy retries;
     /** By job and stage. Read from the job files; neither journaled nor recovered. */
     private final Map<String, Map<Integer, MapLocality>> localMaps = new HashMap<>();
 
@@ -46,7 +47,7 @@ final class PollHandler {
             Stragglers stragglers,
             OutputMigrations migrations,
             ShareTree shares,
-            LiveProgress live) {
+            LiveProgress live, RetryPolicy retries) {
         this.epoch = epoch;
         this.state = state;
         this.workers = workers;
@@ -54,6 +55,7 @@ final class PollHandler {
         this.migrations = migrations;
         this.shares = shares;
         this.live = live;
+this.retries = retries;
     }
 
     void splitsKnown(Job job, List<List<String>> hosts) {
@@ -98,8 +100,9 @@ final class PollHandler {
         List<WorkerProtocol.MapLocation> take = List.of();
         List<AttemptId> cancel = toCancel(poll);
         if (records.isEmpty()) { // otherwise these records are applied first, and the next poll follows at once
-            TaskScheduler.Choices choices =
-                    new TaskScheduler(state, workers, localMaps, stragglers, shares, live, worker, now).choose();
+            HeapLoad heaps = new HeapLoad(state, worker, retries);
+TaskScheduler.Choices choices =
+                    new TaskScheduler(state, workers, localMaps, stragglers, shares, live, worker, heaps, now).choose();
             workers.reserve(worker.id(), choices.reservedFor());
             for (Attempt early : choices.cancel()) {
                 records.add(Preemption.yielded(early, now));
@@ -107,7 +110,7 @@ final class PollHandler {
             }
             for (AttemptId id : choices.start()) {
                 records.add(new Assigned(id, worker.id(), poll.sequence(), now));
-                start.add(assignment(id));
+                start.add(assignment(id, heaps.width(state.job(id.job()))));
             }
             take = migrations.orders(worker, now);
         }
@@ -160,16 +163,16 @@ final class PollHandler {
                 && !queued.queue().isLimited();
     }
 
-    private WorkerProtocol.Assignment assignment(AttemptId id) {
+    private WorkerProtocol.Assignment assignment(AttemptId id, int width) {
         return switch (id.kind()) {
-            case MAP -> new WorkerProtocol.Assignment.RunMap(id, mayBorrow(id));
-            case REDUCE, PLAN -> new WorkerProtocol.Assignment.RunReduce(id, mayBorrow(id));
+            case MAP -> new WorkerProtocol.Assignment.RunMap(id, mayBorrow(id), width);
+            case REDUCE, PLAN -> new WorkerProtocol.Assignment.RunReduce(id, mayBorrow(id), width);
             case OUTPUT ->
                 new WorkerProtocol.Assignment.RunOutput(
                         id,
                         Job.outputOf(id.task()),
                         Job.actionOf(id.task()),
-                        state.job(id.job()).commitment().committed(Job.outputOf(id.task())));
+                        state.job(id.job()).commitment().committed(Job.outputOf(id.task())), width);
         };
     }
 

@@ -1,5 +1,7 @@
 package io.rondo.jobmaster.server.core;
 
+import io.rondo.jobmaster.client.protocol.TaskMemory;
+
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -243,11 +245,20 @@ final class ReportHandler {
         int same = (int) task.attempts().stream()
                 .filter(attempt -> attempt.message().equals(message))
                 .count();
-        return failed.attempt().kind() == StageKind.OUTPUT
-                ? retries.ofOutput(Job.actionOf(failed.attempt().task()), failed.kind(), task.failures(), same)
-                : retries.ofJob(job.submission().settings(), failed.attempt().kind() == StageKind.MAP)
+        if (failed.attempt().kind() == StageKind.OUTPUT) {
+ return retries.ofOutput(Job.actionOf(failed.attempt().task()), failed.kind(), task.failures(), same);
+}
+Verdict verdict = retries.ofJob(job.submission().settings(), failed.attempt().kind() == StageKind.MAP)
                         .ofTask(failed.kind(), failed.code(), task.failures(), same);
-    }
+// The limits of records and lookups follow the heap, so only a refusal in the full heap is final.
+return verdict == Verdict.FAIL_JOB && task.failures() == 0 && mayHaveSmallHeap(job) ? Verdict.RETRY : verdict;
+}
+
+/** A worker may report to a new leader before it has registered there. */
+private boolean mayHaveSmallHeap(Job job) {
+ Workers.Worker known = workers.find(worker);
+ return known == null ? retries.allowsRetries(job.submission().settings()) : JobWidth.atFirst(job, known, retries) != TaskMemory.ALL_SLOTS;
+}
 
     private Failure failure(Report.Failed failed, Task task, String message) {
         String first = task.attempts().stream()

@@ -55,6 +55,11 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
                 : this;
     }
 
+    /** Whether every task of a job with these settings may have a second attempt. */
+    boolean allowsRetries(Map<String, String> settings) {
+        return ofJob(settings, true).maxAttempts() > 1 && ofJob(settings, false).maxAttempts() > 1;
+    }
+
     enum Verdict {
         /** Retry, on another worker if there is one. */
         RETRY,

@@ -27,7 +27,9 @@ final class StageTasks {
         /** There was an attempt. */
         TRIED,
         /** A speculative attempt runs beside the first one. */
-        RUNNING_TWICE;
+        RUNNING_TWICE,
+        /** An attempt has failed, whatever has happened since. */
+        FAILED_BEFORE;
 
         private static final int COUNT = values().length;
 
@@ -40,6 +42,7 @@ final class StageTasks {
                 case RUNNING -> task.runs();
                 case TRIED -> task.tried() > 0;
                 case RUNNING_TWICE -> task.tried() > 1 && task.running().size() > 1;
+case FAILED_BEFORE -> task.failures() > 0;
             };
         }
     }

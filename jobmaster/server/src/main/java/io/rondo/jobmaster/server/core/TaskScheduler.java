@@ -34,8 +34,8 @@ import java.util.stream.Stream;
  * another job's turn.
  *
  * <p>A task also needs memory: see {@link HeapLoad}. If others leave too little to the job whose turn it is, the worker is reserved
- * for it, or smaller tasks would keep it out for ever. No other task starts there, and early reduces give way, since the
- * tasks that they wait for might never start.
+ * for it, or smaller tasks would keep it out for ever. Other tasks start there only as {@link Backfill}
+ * allows. Early reduces give way, since the tasks that they wait for might never start.
  *
  * <p>Slots that are free when all tasks are assigned run speculative attempts: see {@link Speculation}.
  *
@@ -68,8 +68,8 @@ final class TaskScheduler {
     /** Idle tasks. A stage that gets several batches in one poll goes on where it stopped. */
     private final Map<StageId, PrimitiveIterator.OfInt> unvisited = new HashMap<>();
 
-    /** The job that waits for this worker's memory, or null. */
-    private Job reservedFor;
+    /** Null unless a job waits for this worker's memory. */
+private Backfill backfill;
 
     /** The attempts to start, the early reduces to cancel for them, and the job for which the worker is reserved. */
     record Choices(Collection<AttemptId> start, List<Attempt> cancel, Optional<String> reservedFor) {}
@@ -84,8 +84,7 @@ final class TaskScheduler {
             Stragglers stragglers,
             ShareTree shares,
             LiveProgress live,
-            Workers.Worker worker,
-            long now) {
+            Workers.Worker worker, HeapLoad heaps, long now) {
         this.state = state;
         this.workers = workers;
         this.localMaps = localMaps;
@@ -95,7 +94,7 @@ final class TaskScheduler {
         this.worker = worker;
         this.now = now;
         this.load = new WorkerLoad(state.atWorkers().running(worker.id()));
-        this.heaps = new HeapLoad(state, worker);
+        this.heaps = heaps;
     }
 
     private Set<String> eligible() {
@@ -119,7 +118,7 @@ final class TaskScheduler {
             shares.refresh(now);
             shares.committing().forEach(this::chooseOutputTasks);
             chooseReady();
-            if (reservedFor != null) {
+            if (backfill != null) {
                 yielding.addAll(waitingReduces().toList());
             } else {
                 chooseEarly();
@@ -128,7 +127,7 @@ final class TaskScheduler {
                 }
             }
         }
-        return new Choices(chosen, yielding, Optional.ofNullable(reservedFor).map(Job::id));
+        return new Choices(chosen, yielding, Optional.ofNullable(backfill).map(Backfill::waiting).map(Job::id));
     }
 
     private void chooseReady() {
@@ -148,9 +147,10 @@ final class TaskScheduler {
     }
 
     /** Chooses tasks of a job's ready stages, and returns whether there were any. */
-    private boolean take(QueuedJob queued, int most, boolean prefetch) {
+    private boolean take(QueuedJob queued, int offered, boolean prefetch) {
         Job job = queued.job();
-        if (most == 0 || reservedFor != null || !jobMayRun(job, worker.id())) {
+        int most = backfill == null ? offered : Math.min(1, offered);
+if (most == 0 || !jobMayRun(job, worker.id()) || (backfill != null && !backfill.admits(job))) {
             return false;
         }
         int taken = 0;
@@ -171,6 +171,8 @@ final class TaskScheduler {
         }
         if (taken > 0) {
             shares.started(queued, taken);
+workers.gotMemory(job.id(), worker.id());
+if (backfill != null) { backfill.add(job, taken); }
         }
         return taken > 0;
     }
@@ -178,7 +180,7 @@ final class TaskScheduler {
     private void awaitMemory(QueuedJob queued) {
         Job job = queued.job();
         if (heaps.isKeptOutByOthers(job)) {
-            reserve(job, Math.min(queued.demand().waiting(), queued.room()));
+            reserve(job, Math.min(queued.demand().waiting(), queued.room()), heaps.costOf(job, false));
         } else {
             yielding.addAll(waitingReduces()
                     .filter(one -> one.id().job().equals(job.id()))
@@ -186,14 +188,16 @@ final class TaskScheduler {
         }
     }
 
-    /** Reserves this worker, unless the job has another for each waiting task. */
-    private void reserve(Job job, int waitingTasks) {
+    /** Reserves this worker, unless it is reserved or the job has another for each waiting task. */
+    private void reserve(Job job, int waitingTasks, long bytes) {
+if (backfill != null) { return; }
         long elsewhere = workers.reservations().entrySet().stream()
                 .filter(held ->
                         held.getValue().equals(job.id()) && !held.getKey().equals(worker.id()))
                 .count();
         if (elsewhere < waitingTasks) {
-            reservedFor = job;
+            backfill = new Backfill(job, bytes, heaps, workers.awaitsMemory(job.id(), worker.id()));
+chosen.stream().filter(id -> id.kind() != StageKind.OUTPUT).forEach(id -> backfill.add(state.job(id.job()), 1));
         }
     }
 
@@ -363,7 +367,7 @@ final class TaskScheduler {
                         chosen.add(job.nextAttempt(StageKind.OUTPUT.stage(), number));
                         room--;
                     } else {
-                        reserve(job, 1);
+                        reserve(job, 1, heaps.costOf(job, true));
                     }
                 }
             }

@@ -44,6 +44,9 @@ final class Workers {
     /** By worker, the job that waited for its memory at its last poll. */
     private final Map<String, String> reservations = new TreeMap<>();
 
+    /** By job and worker, the poll since which the job has lacked memory there. It outlasts polls without a free slot. */
+    private final Map<String, Map<String, Long>> memoryWaits = new HashMap<>();
+
     private int hosts;
     private long slots;
 
@@ -208,6 +211,15 @@ final class Workers {
                         .max();
     }
 
+    /** Notes that a job lacks memory on a worker, and returns the poll at which it first did. */
+    long awaitsMemory(String job, String worker) {
+        return memoryWaits.computeIfAbsent(job, any -> new HashMap<>()).computeIfAbsent(worker, sequences::get);
+    }
+
+    void gotMemory(String job, String worker) {
+        Optional.ofNullable(memoryWaits.get(job)).ifPresent(waits -> waits.remove(worker));
+    }
+
     void reserve(String worker, Optional<String> job) {
         reservations.compute(worker, (id, earlier) -> job.orElse(null));
     }
@@ -219,6 +231,7 @@ final class Workers {
 
     void forgetJob(String job) {
         unstatedLevels.remove(job);
+memoryWaits.remove(job);
         fetchFailures.keySet().removeIf(map -> map.job().equals(job));
     }
 
