@@ -239,6 +239,7 @@ class LostZooKeeperTest {
         copy(directory.resolve("copy"), zooKeeper());
         cluster.startZooKeeper();
         assertTrue(refusal().contains("older copy"));
+assertEquals("journal-lost", assertThrows(RondoException.class, () -> store.readAll("/old")).code());
     }
 
     @Test
@@ -251,7 +252,6 @@ class LostZooKeeperTest {
         assertEquals(ExitCode.SUCCEEDED, ring("export", export.toString()));
         awaitDeletions();
         putBackTheCopy();
-        assertThere("/old");
         assertEquals(ExitCode.SUCCEEDED, importNames());
         assertThere("/old", "/exported");
         runJob("/exported", "/out");
@@ -265,7 +265,6 @@ class LostZooKeeperTest {
         writeAndAwaitReport("/new"); // the report may be about earlier changes
         writeAndAwaitReport("/newer");
         putBackTheCopy();
-        assertThere("/old");
     }
 
     @Test

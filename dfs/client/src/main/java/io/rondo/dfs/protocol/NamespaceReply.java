@@ -80,10 +80,11 @@ public sealed interface NamespaceReply
      * The store's nodes and the moves of the last change of slot owners.
      *
      * @param skipped the number of journal records that were left out; see {@link NamespaceRequest.ListSkipped}
-     * @param lostJournal why the namespace leader refuses all changes: its journal is older than what the nodes know;
+     * @param lostJournal why the namespace leader refuses reads and changes: its journal is older than what the nodes know;
      *     usually empty
      * @param replication how many replicas each chunk should have; the table has fewer if there are too few nodes
      * @param lostChunks the chunks of files of which no node has a whole replica; null until this leader has counted
+     * @param dissenters the ids of the nodes whose reports contradict the journal
      */
     record Ring(
             String cluster,
@@ -93,8 +94,7 @@ public sealed interface NamespaceReply
             int skipped,
             String lostJournal,
             int replication,
-            Long lostChunks)
-            implements NamespaceReply {
+            Long lostChunks, List<String> dissenters) implements NamespaceReply {
         public Ring {
             replication =
                     replication == 0 && table != null ? table.replicas() : replication; // earlier versions send none
@@ -109,6 +109,9 @@ public sealed interface NamespaceReply
                 String lostJournal) {
             this(cluster, table, nodes, lastMoves, skipped, lostJournal, 0, null);
         }
+
+public Ring(String cluster, SlotTable table, List<RingNode> nodes, Optional<SlotMoves> lastMoves, int skipped, String lostJournal, int replication, Long lostChunks) {
+this(cluster, table, nodes, lastMoves, skipped, lostJournal, replication, lostChunks, List.of()); }
 
         /** False under a leader of 0.4.0 or earlier, which passes on neither the nodes' versions nor their copies' lags. */
         public boolean knowsVersions() {

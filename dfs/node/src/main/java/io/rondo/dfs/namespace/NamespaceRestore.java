@@ -1,5 +1,7 @@
 package io.rondo.dfs.namespace;
 
+import java.util.HashSet;
+
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -176,12 +178,36 @@ public final class NamespaceRestore {
     private Optional<Copy> newest(List<Copy> copies) {
         List<Copy> candidates = copies.isEmpty()
                 ? copies
-                : importer.servedRing()
+                : judgedRing(copies)
                         .map(ring -> withoutFollowers(copies, ring))
                         .orElse(copies);
         return candidates.stream()
                 .max(Comparator.<Copy>comparingLong(copy -> copy.end().position())
                         .thenComparingLong(copy -> copy.end().time()));
+    }
+
+    /**
+     * The ring once its leader has accepted or refused a report of each copy's node. Before that, a follower looks like a
+     * node that contradicts the journal. Copies that end in the same term are of one journal, and need no judgement. The
+     * wait is limited, since a journal that cannot be read gets no leader.
+     */
+    private Optional<NamespaceReply.Ring> judgedRing(List<Copy> copies) {
+        boolean oneJournal = copies.stream().map(copy -> copy.end().term()).distinct().count() == 1;
+        long deadline = System.nanoTime() + NamespaceImport.TIMEOUT.toNanos();
+        while (true) {
+            Optional<NamespaceReply.Ring> ring = importer.servedRing();
+            if (oneJournal || ring.filter(served -> hasJudged(served, copies)).isPresent() || System.nanoTime() - deadline >= 0) {
+                return ring;
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+
+    private static boolean hasJudged(NamespaceReply.Ring ring, List<Copy> copies) {
+        Set<String> judged = new HashSet<>(ring.dissenters());
+        ring.nodes().stream().filter(NamespaceReply.RingNode::hasReported).forEach(node -> judged.add(node.node().id()));
+        return copies.stream().anyMatch(copy -> !copy.end().cluster().equals(ring.cluster()))
+                || copies.stream().allMatch(copy -> judged.contains(copy.node().id()));
     }
 
     private static List<Copy> withoutFollowers(List<Copy> copies, NamespaceReply.Ring ring) {

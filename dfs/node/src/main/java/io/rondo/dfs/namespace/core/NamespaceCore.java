@@ -224,16 +224,10 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
                 .on(NodeReport.class, nodes::report)
                 .on(DescribeRing.class, (ask, now) -> CommandResult.reply(nodes.describe(now)))
                 .requiring(this::requireStore)
-                .on(Stat.class, (stat, now) -> CommandResult.reply(stat(stat.path())))
-                .on(ListDirectory.class, (list, now) -> CommandResult.reply(list(list)))
-                .on(Open.class, (open, now) -> CommandResult.reply(open(open.path())))
-                .on(OpenInode.class, (open, now) -> CommandResult.reply(writers.open(open)))
-                .on(IsBeingWritten.class, (ask, now) -> CommandResult.reply(writers.isBeingWritten(ask)))
                 .on(ListSnapshots.class, (list, now) -> CommandResult.reply(directorySnapshots.list(list)))
                 .on(
                         GetTrashInterval.class,
                         (ask, now) -> CommandResult.reply(new NamespaceReply.TrashInterval(trashMillis)))
-                .on(Summarize.class, (ask, now) -> CommandResult.reply(summarize(ask.path())))
                 .on(GetTable.class, (get, now) -> CommandResult.reply(table(get.known())))
                 .on(
                         ListSkipped.class,
@@ -241,6 +235,12 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
                 // Also with an outdated journal, which may be all that is left.
                 .on(Export.class, directorySnapshots::export)
                 .requiring(nodes::requireJournal)
+                .on(Stat.class, (stat, now) -> CommandResult.reply(stat(stat.path())))
+                .on(ListDirectory.class, (list, now) -> CommandResult.reply(list(list)))
+                .on(Open.class, (open, now) -> CommandResult.reply(open(open.path())))
+                .on(OpenInode.class, (open, now) -> CommandResult.reply(writers.open(open)))
+                .on(IsBeingWritten.class, (ask, now) -> CommandResult.reply(writers.isBeingWritten(ask)))
+                .on(Summarize.class, (ask, now) -> CommandResult.reply(summarize(ask.path())))
                 .on(FindLiveChunks.class, (ask, now) -> CommandResult.reply(orphans.findLiveChunks(ask)))
                 .on(FenceIdleWriters.class, orphans::fenceIdleWriters)
                 .on(

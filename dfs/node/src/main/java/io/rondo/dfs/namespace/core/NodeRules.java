@@ -178,7 +178,7 @@ final class NodeRules {
     private void reportLostJournal(NodeReport report, String how) {
         String node = report.node().id();
         String text = "ZooKeeper's data was lost or is an older copy: the storage node " + node + " " + how
-                + ". Nothing is changed or deleted. " + NamespaceCore.HOW_TO_RESTORE;
+                + ". Nothing is read, changed or deleted. " + NamespaceCore.HOW_TO_RESTORE;
         evidence.keySet().retainAll(state.nodes.known().keySet());
         if (state.nodes.cluster().isEmpty() || state.nodes.known().containsKey(node)) {
             evidence.put(node, text);
@@ -263,7 +263,7 @@ final class NodeRules {
                 state.skipped.current().size(),
                 lostJournal(),
                 state.nodes.replication(),
-                lostChunks);
+                lostChunks, List.copyOf(evidence.keySet()));
     }
 
     void setLostChunks(long counted) {
