@@ -22,7 +22,7 @@ final class CheckCommand extends ClusterCommand {
         super("check", "", """
                 Has every daemon of a cluster try the addresses that it uses, and names closed ports, wrong names,
                 certificates that do not fit or expire within 30 days, clocks that are off, lost chunks,
-                and copies of the namespace that lag.
+                copies of the namespace that lag, and workers' full disks.
                 With a daemon's settings and bundle, it tries the addresses from this host alone.
                 Exit codes: 0 all is right, 1 there are problems, 2 bad arguments, 3 no master can be asked.""");
     }

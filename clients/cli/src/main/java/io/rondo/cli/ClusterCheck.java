@@ -1,5 +1,8 @@
 package io.rondo.cli;
 
+import io.rondo.jobmaster.client.JobClient;
+import io.rondo.base.log.Warnings;
+
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
@@ -76,6 +79,7 @@ final class ClusterCheck {
         report.addOwn(own.join());
         if (role == PeerRole.CLIENT && !masters.isEmpty()) {
             askStore();
+if (report.hasLeader()) { askWorkers(); }
         }
         return report;
     }
@@ -91,7 +95,15 @@ final class ClusterCheck {
         }
     }
 
-    private void addMaster(Address master) {
+    private void askWorkers() {
+try {
+ JobClient.connect(List.copyOf(masters), remote.rpc()).workers(CALL).stream().filter(worker -> worker.health() != null).forEach(worker -> report.addWorker(worker.worker(), worker.bulk(), worker.health()));
+} catch (RondoException e) {
+ Warnings.notice("The workers' disks were not checked: " + e.getMessage());
+}
+}
+
+private void addMaster(Address master) {
         masters.add(master);
         targets.add(new Target(Port.MASTER, master.toString()));
     }

@@ -1,5 +1,7 @@
 package io.rondo.cli;
 
+import io.rondo.jobmaster.client.protocol.WorkerHealth;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -88,4 +90,16 @@ class CheckReportTest {
                 failure::getMessage);
         assertEquals(ExitCode.NO_CLUSTER, ExitCode.of(failure));
     }
+
+@Test
+void aWorkerWithAFullDiskIsNamed() {
+ CheckReport report = new CheckReport();
+ report.addOwn(new Result("id", PeerRole.WORKER, "", 1, List.of(), YEAR, 0));
+ report.addWorker("w@a", "a:7003", new WorkerHealth(null, 1L << 30, 8L << 30));
+ report.addWorker("w@c", "c:7003", new WorkerHealth(null, 0, 0));
+ assertEquals(ExitCode.SUCCEEDED, report.printout().exit());
+ report.addWorker("w@b", "b:7003", new WorkerHealth(null, 4_096, 8L << 30));
+ assertEquals("The scratch disk of worker w@b is full: 4 KiB of 8 GiB are free.", firstLines(report.printout()).get(0));
+ assertEquals(ExitCode.FAILED, report.printout().exit());
+}
 }

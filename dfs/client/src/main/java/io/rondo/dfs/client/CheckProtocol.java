@@ -80,7 +80,8 @@ public final class CheckProtocol {
         MISSING_DAEMON,
         SHARED_ADDRESS,
         LAGGING_COPY,
-        LOST_CHUNKS
+        LOST_CHUNKS,
+FULL_DISK
     }
 
     /** @param why in sentences, with what to do */

@@ -22,7 +22,8 @@ public record Finding(Cause cause, long millis, String evidence, String advice, 
         WASTED_ATTEMPTS("Failed or lost attempts"),
         SLOW_COMMIT("A slow commit"),
         UNREACHABLE_WORKER("A worker that tasks could not reach"),
-        IDLE_CORES("Idle cores");
+        IDLE_CORES("Idle cores"),
+STUCK_STAGE("A stage without a finished task");
 
         private final String title;
 
