@@ -48,6 +48,10 @@
       <groupId>io.rondo</groupId>
       <artifactId>rondo-jobmaster-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-commit</artifactId>
+    </dependency>
     <!-- The client defines programs and splits their inputs, so it knows the same types and files as a worker. -->
     <dependency>
       <groupId>io.rondo</groupId>
@@ -92,6 +96,7 @@
                         <include>*:*:*:*:test</include>
                         <include>io.rondo:rondo-api</include>
                         <include>io.rondo:rondo-base</include>
+                        <include>io.rondo:rondo-commit</include>
                         <include>io.rondo:rondo-compression</include>
                         <include>io.rondo:rondo-dfs-client</include>
                         <include>io.rondo:rondo-engine</include>

@@ -175,6 +175,7 @@
                   <include>io.rondo:rondo-hadoop-client</include>
                   <include>io.rondo:rondo-engine</include>
                   <include>io.rondo:rondo-jobmaster-client</include>
+                  <include>io.rondo:rondo-commit</include>
                   <include>io.rondo:rondo-client</include>
                   <include>io.rondo:rondo-mapreduce</include>
                   <include>org.ow2.asm:*</include>

@@ -1,5 +1,8 @@
 package io.rondo.commit.output;
 
+import io.rondo.client.Progress;
+
+
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.wire.Wire;
@@ -60,10 +63,7 @@ public final class BucketFileOutput implements DirectoryOutput {
         return HiddenNames.beside(destination);
     }
 
-    @Override
-    public Optional<String> hiddenInBucket() {
-        return Optional.of(hidden.directory());
-    }
+    
 
     @Override
     public Optional<Owner> holder() throws IOException {
@@ -154,6 +154,26 @@ public final class BucketFileOutput implements DirectoryOutput {
         bucket.putIfMatch(
                 hidden.plan(receipt), stored.identity(), Wire.of(Plan.class).encode(new Plan(file, true)));
     }
+
+@Override
+public void publish() throws IOException {
+ if (progress() == Progress.PREPARED) { publish(hidden.receipts().get(0)); }
+}
+
+@Override
+public Progress progress() throws IOException {
+ for (String receipt : hidden.receipts()) {
+  Plan plan = Wire.of(Plan.class).decode(bucket.get(hidden.plan(receipt)).orElseThrow(() -> hidden.planRemoved(receipt)).bytes());
+  PrivateFile file = plan.file();
+  requireAtDestination(file);
+  if (bucket.partsOf(HiddenObjects.upload(file)).isPresent()) {
+   return Progress.PREPARED;
+  } else if (plan.published() || FileEvidence.matches(bucket, destination, file.length(), OptionalInt.of(file.crc()))) {
+   return Progress.COMMITTED;
+  }
+ }
+ return Progress.RESERVED;
+}
 
     /**
      * The key of an upload does not tell its job. But a job has its copy of the reservation before it uploads, so if no

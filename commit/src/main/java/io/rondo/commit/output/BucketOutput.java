@@ -1,5 +1,8 @@
 package io.rondo.commit.output;
 
+import io.rondo.client.Progress;
+
+
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
@@ -84,10 +87,7 @@ public final class BucketOutput implements DirectoryOutput {
         return HiddenNames.beside(destination);
     }
 
-    @Override
-    public Optional<String> hiddenInBucket() {
-        return Optional.of(hidden.directory());
-    }
+    
 
     /** Evidence: the ETags of the reservation and of its copy, and then a listing that shows no other job's. */
     @Override
@@ -267,7 +267,22 @@ public final class BucketOutput implements DirectoryOutput {
         bucket.delete(plan.oldFiles());
     }
 
-    private void complete(PrivateFile file) throws IOException {
+    @Override
+public void publish() throws IOException {
+ List<String> receipts = hidden.receipts();
+ if (!receipts.isEmpty()) { publish(receipts.get(0)); }
+}
+
+/** An upload is completed only after the decision. */
+@Override
+public Progress progress() throws IOException {
+ if (isPublished() || BucketLayout.objects(bucket, destination).stream().anyMatch(object -> !hidden.contains(object) && isOurs(object.uri()))) {
+  return Progress.COMMITTED;
+ }
+ return hidden.receipts().isEmpty() ? Progress.RESERVED : Progress.PREPARED;
+}
+
+private void complete(PrivateFile file) throws IOException {
         if (!bucket.complete(HiddenObjects.upload(file), file.parts())
                 && bucket.stat(file.uri())
                         .filter(object -> !object.directory() && object.length() == file.length())

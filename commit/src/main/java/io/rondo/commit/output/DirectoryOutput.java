@@ -1,5 +1,9 @@
 package io.rondo.commit.output;
 
+import io.rondo.client.Progress;
+
+import io.rondo.engine.planned.io.PendingCommit;
+
 import io.rondo.base.error.RondoException;
 import io.rondo.commit.output.ForeignOutput.Owner;
 import io.rondo.engine.data.storage.BucketStorage;
@@ -13,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** One job's output outside Rondo's store: a directory, or one file. Each step can be repeated after a crash at any point. */
-public sealed interface DirectoryOutput permits ForeignOutput, BucketOutput, BucketFileOutput {
+public sealed interface DirectoryOutput extends PendingCommit permits ForeignOutput, BucketOutput, BucketFileOutput {
     static DirectoryOutput of(Storage storage, OutputTarget target, Owner owner) {
         if (storage instanceof BucketStorage bucket) {
             return target.singleFile()
@@ -42,16 +46,23 @@ public sealed interface DirectoryOutput permits ForeignOutput, BucketOutput, Buc
     /** Removes all that the job has not published, and its reservation. */
     void clean() throws IOException;
 
-    /** The job that has reserved the destination. */
+    @Override
+default void abandon() throws IOException { clean(); }
+
+/** Cleans up after a job that will take no further step, unless it has begun to prepare. Returns whether it has done so. */
+default boolean freeIfOnlyReserved() throws IOException {
+ if (progress() != Progress.RESERVED) { return false; }
+ clean();
+ return true;
+}
+
+/** The job that has reserved the destination. */
     Optional<Owner> holder() throws IOException;
 
     /** How the URIs of the hidden directories beside the destination begin. */
     String hiddenPrefix();
 
-    /** The URI of the directory with the reservation and the plans, if the output is in a bucket. */
-    default Optional<String> hiddenInBucket() {
-        return Optional.empty();
-    }
+    
 
     /** Prepares the output so that any worker with the job's feature level can take the later steps. */
     default String prepareAtLevel(int level, List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {

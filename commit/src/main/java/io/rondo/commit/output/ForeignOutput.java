@@ -1,5 +1,10 @@
 package io.rondo.commit.output;
 
+import io.rondo.client.Progress;
+
+import io.rondo.jobmaster.client.protocol.JobSubmission;
+import io.rondo.base.log.Warnings;
+
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -87,6 +92,9 @@ public final class ForeignOutput implements DirectoryOutput {
 
     private static final String OWNER = "owner";
 
+/** Has room for the outputs of the largest submission. */
+private static final int MAX_OWNER_BYTES = 2 * JobSubmission.MAX_BYTES;
+
     private final OutputStorage storage;
     private final String destination;
     private final Owner owner;
@@ -111,8 +119,11 @@ public final class ForeignOutput implements DirectoryOutput {
      * @param submission unique among the jobs of all clusters
      * @param job the job's id in its cluster, for messages
      * @param run the URI at which a run without a cluster keeps its decision; else empty
+     * @param claim empty without a cluster, and up to 0.5.0
      */
-    public record Owner(String submission, String job, String run) {
+    public record Owner(String submission, String job, String run, Optional<ClusterClaim> claim) {
+public Owner(String submission, String job, String run) { this(submission, job, run, Optional.empty()); }
+
         /** A job whose cluster keeps its decision. */
         public Owner(String submission, String job) {
             this(submission, job, "");
@@ -123,13 +134,14 @@ public final class ForeignOutput implements DirectoryOutput {
             String names = line < 0 ? text : text.substring(0, line);
             String run = line < 0 ? "" : text.substring(line + 1);
             int space = names.indexOf(' ');
-            return space < 0
-                    ? new Owner(names, "?", run)
-                    : new Owner(names.substring(0, space), names.substring(space + 1), run);
+            String submission = space < 0 ? names : names.substring(0, space);
+String job = space < 0 ? "?" : names.substring(space + 1);
+return run.startsWith(ClusterClaim.PREFIX) ? new Owner(submission, job, "", ClusterClaim.parse(run)) : new Owner(submission, job, run);
         }
 
         String text() {
-            return submission + " " + job + (run.isEmpty() ? "" : "\n" + run);
+            String second = claim.map(ClusterClaim::line).orElse(run);
+return submission + " " + job + (second.isEmpty() ? "" : "\n" + second);
         }
     }
 
@@ -284,31 +296,7 @@ public final class ForeignOutput implements DirectoryOutput {
         guard.tryToReserve();
         Optional<Owner> holder = holder();
         if (!isOurs(holder)) {
-            RondoException refusal = reservedBy(holder, destination, reserved);
-            String warning = holder.filter(other -> other.run().isEmpty())
-                    .map(this::warningBeforeRemoval)
-                    .orElse("");
-            throw RondoException.user(refusal.code(), refusal.getMessage() + warning);
-        }
-    }
-
-    /** A sentence to follow any advice to remove a job's hidden directories. Empty unless the output lies in one. */
-    public String warningBeforeRemoval(Owner job) {
-        String aside = sibling + HiddenNames.ADDING + job.submission() + HiddenNames.SET_ASIDE;
-        try {
-            if (storage.stat(aside).isEmpty()) {
-                Optional<String> replaced = replacedBy(job);
-                if (replaced.isEmpty() || storage.stat(destination).isPresent()) {
-                    return "";
-                }
-                aside = replaced.get();
-            }
-        } catch (IOException e) {
-            return ""; // who cannot look there cannot remove it
-        }
-        return " Before you remove anything, move " + PositionDirectory.readable(aside) + " back to "
-                + PositionDirectory.readable(destination) + ": it holds the files of all earlier jobs.";
-    }
+            throw reservedBy(holder, destination); } }
 
     /** Where a job that overwrites has set the earlier output aside, if it has. */
     private Optional<String> replacedBy(Owner job) throws IOException {
@@ -322,18 +310,18 @@ public final class ForeignOutput implements DirectoryOutput {
         return Optional.empty();
     }
 
-    static RondoException reservedBy(Optional<Owner> holder, String destination, String reserved) {
+    static RondoException reservedBy(Optional<Owner> holder, String destination) {
         return RondoException.user(
                 "output-reserved",
                 "The output " + destination + " is being written by "
                         + holder.map(of -> "the job " + of.job() + " (submission " + of.submission() + ")")
                                 .orElse("another job")
-                        + ". " + advice(holder, reserved));
+                        + ". " + advice(holder, destination));
     }
 
-    private static String advice(Optional<Owner> holder, String reserved) {
+    private static String advice(Optional<Owner> holder, String destination) {
         return holder.isEmpty() || holder.get().run().isEmpty()
-                ? "If no such job runs any more, remove " + reserved + "."
+                ? LostJobs.advice(holder.orElse(new Owner(LostJobs.UNKNOWN, "?")), destination)
                 : "Wait for its end. It runs without a cluster; if it dies, the next such run or bin/rondo recover"
                         + " cleans up after it, on HDFS or from another machine after two minutes.";
     }
@@ -348,7 +336,7 @@ public final class ForeignOutput implements DirectoryOutput {
         if (entry.isEmpty()) {
             return Optional.empty();
         }
-        String text = PreparedDirectory.readStart(storage, entry.get());
+        String text = new String(storage.readStart(entry.get(), MAX_OWNER_BYTES), StandardCharsets.UTF_8);
         return text.isEmpty() ? Optional.empty() : Optional.of(Owner.parse(text));
     }
 
@@ -450,7 +438,8 @@ public final class ForeignOutput implements DirectoryOutput {
      * <p>Evidence: before the old output is touched, the prepared one has all that its _SUCCESS lists; afterwards, that
      * _SUCCESS is read back from the destination. The old files are only set aside, and deleted by {@link #clean}.
      */
-    public void publish() throws IOException {
+    @Override
+public void publish() throws IOException {
         if (singleFile) {
             file().run();
             return;
@@ -524,9 +513,7 @@ public final class ForeignOutput implements DirectoryOutput {
         }
         Optional<String> replaced = replacedBy(owner);
         if (!kept.any() && replaced.isPresent()) {
-            throw prepared.damaged("is gone, and is not at the destination. If it has been moved from there, remove "
-                    + PositionDirectory.readable(replaced.get())
-                    + ", which holds the earlier output; otherwise move that back");
+            throw prepared.damaged("is gone, and is not at the destination. If it has been moved from there, put it back." + " The earlier output is in " + PositionDirectory.readable(replaced.get()) + "; " + LostJobs.giveUpCommand(owner.submission(), destination) + " restores that");
         }
         boolean ofAnotherJob = (overwrite || kept.any())
                 && storage.stat(destination + "/" + SuccessFile.NAME).isPresent();
@@ -614,7 +601,72 @@ public final class ForeignOutput implements DirectoryOutput {
                 cause);
     }
 
-    /** Evidence: a directory can be removed only when it is empty, and the reservation goes last. */
+    /** An output that was published and then moved away looks like one that is only reserved. */
+@Override
+public Progress progress() throws IOException {
+ if (setAside().isPresent() || guard.exists(prepared.emptied()) || (!singleFile && containsOurs())) {
+  return Progress.COMMITTED;
+ }
+ if (!guard.exists(attempts()) || !containsOurs(ready())) {
+  return Progress.RESERVED;
+ }
+ if (singleFile && prepared.countFiles() == 1) {
+  return Progress.COMMITTED; // only _SUCCESS is left
+ }
+ try {
+  prepared.requireWhole(this::preparedFile);
+ } catch (RondoException damaged) {
+  return Progress.RESERVED;
+ }
+ return kept.any() && !guard.exists(adding) ? Progress.RESERVED : Progress.PREPARED;
+}
+
+/** Where the earlier output lies while it is added to or replaced. Once cleaning has begun, {@code old} is only litter. */
+private Optional<String> setAside() throws IOException {
+ if (guard.exists(adding + HiddenNames.SET_ASIDE)) {
+  return Optional.of(adding + HiddenNames.SET_ASIDE);
+ }
+ boolean cleaning = guard.exists(hidden) && !guard.exists(attempts()) && guard.exists(destination);
+return kept.any() || cleaning ? Optional.empty() : replacedBy(owner);
+}
+
+/** Of two callers only one can rename the attempts. The other might else release the reservation of the next job. */
+@Override
+public boolean freeIfOnlyReserved() throws IOException {
+ if (guard.exists(ready()) || progress() != Progress.RESERVED) {
+  return false;
+ }
+ try {
+  storage.move(attempts(), hidden + "/lost");
+ } catch (IOException e) {
+  return false; // another caller was faster, or this user may not write here
+ }
+ clean();
+ return true;
+}
+
+/** Deletes no earlier file unless its successor is published. It need not know whether the job adds or overwrites. */
+@Override
+public void abandon() throws IOException {
+ Optional<String> aside = setAside();
+ if (aside.isPresent() && !containsOurs()) {
+  if (guard.exists(adding + BIN) && !storage.list(adding + BIN).isEmpty()) {
+   String saved = destination + "-replaced-" + owner.submission();
+   storage.move(adding + BIN, saved);
+   Warnings.notice("The files that the job had replaced so far are in " + PositionDirectory.readable(saved) + ".");
+  }
+  putBack(aside.get());
+ }
+ if (guard.exists(adding)) {
+  guard.endSettingAside(adding, old);
+ }
+ clean();
+ if (owner.submission().equals(LostJobs.UNKNOWN) && holder().isEmpty()) {
+  storage.deleteTree(reserved);
+ }
+}
+
+/** Evidence: a directory can be removed only when it is empty, and the reservation goes last. */
     @Override
     public void clean() throws IOException {
         if (kept.any()) {

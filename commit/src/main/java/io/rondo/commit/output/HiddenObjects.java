@@ -55,7 +55,7 @@ final class HiddenObjects {
     void reserve() throws IOException {
         Optional<String> holder = reservation.take(owner.text());
         if (!reservation.isOurs(holder)) {
-            throw ForeignOutput.reservedBy(holder.map(Owner::parse), destination, ofAll);
+            throw ForeignOutput.reservedBy(holder.map(Owner::parse), destination);
         }
         FaultPoint.OUTPUT_RESERVED.reached();
     }
@@ -67,15 +67,16 @@ final class HiddenObjects {
     void requireNoRival(List<Entry> objects) throws IOException {
         Optional<Owner> rival = reservation.rival(objects).map(Owner::parse);
         if (rival.isPresent()) {
-            throw ForeignOutput.reservedBy(rival, destination, ofAll);
+            throw ForeignOutput.reservedBy(rival, destination);
         }
     }
 
     /** A prepared job may have committed, whatever has become of its reservation. */
     void requireNoOtherPlan(List<Entry> objects) {
-        if (objects.stream().anyMatch(object -> isPlan(object) && !isOwn(object))) {
-            throw ForeignOutput.reservedBy(Optional.empty(), destination, ofAll);
-        }
+        for (Entry object : objects) {
+if (isPlan(object) && !isOwn(object)) {
+String submission = object.uri().substring(ofAll.length()).split("/", 2)[0];
+throw ForeignOutput.reservedBy(Optional.of(new Owner(submission, "?")), destination); } }
     }
 
     boolean hasOwnPlan(List<Entry> objects) {
@@ -120,7 +121,12 @@ final class HiddenObjects {
         return receipt;
     }
 
-    /** The URI of a plan. */
+    /** The receipts of all preparations, whose plans have the same files. */
+List<String> receipts() throws IOException {
+ return bucket.listTree(own).stream().filter(this::isPlan).map(bucket::name).toList();
+}
+
+/** The URI of a plan. */
     String plan(String receipt) {
         return own + "/" + receipt;
     }

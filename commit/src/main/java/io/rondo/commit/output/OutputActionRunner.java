@@ -1,5 +1,8 @@
 package io.rondo.commit.output;
 
+import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.base.error.ErrorCode;
+
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.security.TaskUserMark;
@@ -36,6 +39,9 @@ public final class OutputActionRunner {
 
     private final boolean isolating;
     private final StepSupervisor supervisor;
+
+/** Empty until the store has told it. Threads that ask at once store the same value. */
+private volatile String cluster = "";
 
     /** @param isolating whether jobs run as other users, so that the worker must not touch local files for them */
     public OutputActionRunner(
@@ -76,10 +82,11 @@ public final class OutputActionRunner {
                     : failed(work, target, ErrorKind.USER, "output-unusable", TaskUserMark.NO_LOCAL_OUTPUTS);
         }
         Storage storage = storages.of(target.uri());
-        DirectoryOutput output = DirectoryOutput.of(
+        Optional<ClusterClaim> claim = work.action() == OutputAction.RESERVE ? Optional.of(new ClusterClaim(cluster(), submission.outputs(), work.output())) : Optional.empty();
+DirectoryOutput output = DirectoryOutput.of(
                 storage,
                 target,
-                new ForeignOutput.Owner(submission.submission(), work.attempt().job()));
+                new ForeignOutput.Owner(submission.submission(), work.attempt().job(), "", claim));
         String receipt = "";
         switch (work.action()) {
             case RESERVE -> reserve(output, storage, target);
@@ -90,7 +97,11 @@ public final class OutputActionRunner {
         return new Report.OutputDone(work.attempt(), receipt);
     }
 
-    /** In a bucket, nothing stops a request that arrives after its job has ended from reserving the output again. */
+    private String cluster() {
+if (cluster.isEmpty()) { cluster = store.clusterId(); }
+return cluster;
+}
+
     private void reserve(DirectoryOutput output, Storage storage, OutputTarget target) throws IOException {
         Set<ForeignOutput.Owner> cleaned = new HashSet<>();
         while (true) {
@@ -98,30 +109,24 @@ public final class OutputActionRunner {
                 output.reserve();
                 return;
             } catch (RondoException e) {
-                Optional<ForeignOutput.Owner> ended =
-                        output.hiddenInBucket().isPresent() && e.code().equals("output-reserved")
-                                ? output.holder().filter(this::hasEnded)
-                                : Optional.empty();
-                if (ended.isEmpty() || !cleaned.add(ended.get())) {
-                    throw e;
-                }
-                DirectoryOutput.of(storage, target, ended.get()).clean();
-            }
-        }
-    }
+                Optional<ForeignOutput.Owner> holder = e.is(ErrorCode.OUTPUT_RESERVED) ? output.holder() : Optional.empty();
+if (holder.isEmpty() || !cleaned.add(holder.get())) { throw e; }
+if (storage instanceof BucketStorage && isLate(holder.get())) {
+ DirectoryOutput.of(storage, target, holder.get()).clean();
+} else if (!new LostJobs(this::cluster, this::hasEnded).free(storage, target.uri(), holder.get())) { throw e; }
+} } }
 
-    /** False in case of doubt, and for the job of another cluster. */
-    private boolean hasEnded(ForeignOutput.Owner holder) {
-        try {
-            return master.call(
-                            WorkerProtocol.HAS_ENDED,
-                            new WorkerProtocol.SubmittedJob(holder.job(), holder.submission()),
-                            TIMEOUT)
-                    .ended();
-        } catch (RondoException e) {
-            return false;
-        }
-    }
+/**
+ * In a bucket, nothing stops a request that arrives after its job has ended from reserving the output again. False in case
+ * of doubt, and for the job of another cluster.
+ */
+private boolean isLate(ForeignOutput.Owner holder) {
+ try { return hasEnded(holder); } catch (RondoException e) { return false; }
+}
+
+private boolean hasEnded(ForeignOutput.Owner holder) {
+ return master.call(WorkerProtocol.HAS_ENDED, new WorkerProtocol.SubmittedJob(holder.job(), holder.submission()), TIMEOUT).ended();
+}
 
     private static Report reported(RunOutput work, OutputTarget target, Step step) {
         try {

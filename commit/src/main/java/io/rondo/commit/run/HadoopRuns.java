@@ -1,5 +1,8 @@
 package io.rondo.commit.run;
 
+import io.rondo.engine.planned.io.ConnectorFailure;
+import io.rondo.engine.data.storage.JobStorages;
+
 import io.rondo.base.error.RondoException;
 import io.rondo.base.integration.Integrations;
 import io.rondo.base.log.ProcessLog;
@@ -42,7 +45,17 @@ public final class HadoopRuns {
         return Sinks.load(List.of(), standIn(run).orElseThrow(), List.of(output(run)));
     }
 
-    private static String output(RunRecord run) {
+    /** Removes what the Hadoop job with this unique name has not published in a directory, and its reservation. */
+static void clean(String job, String uri, RunSites sites) throws IOException {
+ if (!job.matches("[\\w-]+")) { throw new IOException("the reservation of " + Recovery.readable(uri) + " is damaged"); }
+ String output = uri.startsWith("file:") ? "file:" + Recovery.readable(uri) : uri;
+ JobStorages.Use storages = sites.useStorages();
+ try (storages; Sinks sinks = Sinks.load(List.of(), HadoopJobs.installed().standIn(), List.of(output))) {
+  sinks.cleanAfter(job);
+ } catch (ConnectorFailure e) { throw new IOException(e.getMessage(), e); }
+}
+
+private static String output(RunRecord run) {
         return run.sinks().values().iterator().next().name();
     }
 

@@ -65,7 +65,13 @@ final class Ledgers {
         }
     }
 
-    /** Why a ledger was passed over, as a clause. */
+    /** Throws if a ledger was passed over. */
+List<RunLedger> all() throws IOException {
+if (failure.isPresent()) { throw new IOException(failure.get()); }
+return ledgers;
+}
+
+/** Why a ledger was passed over, as a clause. */
     Optional<String> failure() {
         return failure;
     }

@@ -1,5 +1,7 @@
 package io.rondo.commit.run;
 
+import io.rondo.commit.output.LostJobs;
+
 import static io.rondo.commit.run.Recovery.readable;
 
 import io.rondo.base.error.RondoException;
@@ -12,7 +14,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deals with the reservations that a {@link Recovery} leaves, mostly by telling the user what to remove by hand. */
+/** Deals with the reservations that a {@link Recovery} leaves, mostly by naming the {@link Settlement} that frees them. */
 final class LeftReservations {
     private static final Logger LOG = LoggerFactory.getLogger(LeftReservations.class);
 
@@ -43,7 +45,7 @@ final class LeftReservations {
                         "output-reserved",
                         "The output " + readable(uri) + " is reserved by a run whose record " + readable(holder.run())
                                 + " is not there. Mount that as the run had it. If it is lost and the run is dead,"
-                                + " remove " + hiddenFiles(uri) + "." + warning(uri, holder));
+                                + " run " + LostJobs.giveUpCommand(holder.submission(), uri) + ".");
             }
         } catch (IOException e) {
             LOG.debug("the reservation of {} cannot be read: {}", uri, e.toString());
@@ -66,34 +68,9 @@ final class LeftReservations {
             throw RondoException.user(
                     "output-reserved",
                     "The output " + readable(uri) + " is reserved by the job " + holder.job()
-                            + " of a cluster or of an earlier release, which has left no record here. If that job runs"
-                            + " no more, remove " + hiddenFiles(uri) + "." + warning(uri, holder));
+                            + " of a cluster or of an earlier release, which has left no record here. " + LostJobs.advice(holder, uri));
         }
     }
 
-    /** What the user must know before removing a run's hidden files, as sentences that each follow a space. */
-    String warnings(RunPlace place) {
-        StringBuilder all = new StringBuilder();
-        new RunLog(place)
-                .recordIfReadable()
-                .ifPresent(run -> run.outputs().stream()
-                        .filter(RunRecord::isDirectory)
-                        .forEach(output -> all.append(warning(output.uri(), run.owner()))));
-        return all.toString();
-    }
-
-    private String warning(String uri, ForeignOutput.Owner job) {
-        try {
-            return sites.output(uri) instanceof ForeignOutput files ? files.warningBeforeRemoval(job) : "";
-        } catch (IOException | RondoException e) {
-            return ""; // this machine lacks the storage, which the failure says
-        }
-    }
-
-    private String hiddenFiles(String uri) throws IOException {
-        DirectoryOutput output = sites.output(uri);
-        return output.hiddenInBucket()
-                .map(ShellWords::path)
-                .orElseGet(() -> ShellWords.path(readable(output.hiddenPrefix())) + "*");
-    }
+    
 }

@@ -57,6 +57,6 @@ public record Recovered(RunRecord run, Outcome outcome, Map<String, Long> counte
                 leftovers.isEmpty()
                         ? line
                         : line + " Not cleaned: " + String.join("; ", leftovers) + ". " + advice()
-                                + " clean by hand and remove " + ShellWords.path(Recovery.readable(run.place())) + ".");
+                                + " clean its sinks yourself and run " + Recovery.giveUpCommand(run.place()) + ".");
     }
 }

@@ -1,5 +1,7 @@
 package io.rondo.commit.run;
 
+import io.rondo.commit.output.LostJobs;
+
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -130,9 +132,7 @@ public final class Recovery {
                                 : failed(
                                         run.place(),
                                         e,
-                                        " If another machine has recovered it, remove "
-                                                + ShellWords.path(LocalRecords.file(sites.runDirectory(), run.place())
-                                                        .toString())
+                                        " If another machine has recovered it, run " + LostJobs.giveUpCommand(RunPlace.idIn(run.place()), sites.runDirectory())
                                                 + "."));
             }
         }
@@ -213,11 +213,7 @@ public final class Recovery {
                 throw failed(
                         place.uri(),
                         e,
-                        place instanceof LedgerPlace
-                                ? " To give the run up, delete the rows of rondo_commits whose job contains "
-                                        + place.id() + "."
-                                : " To give the run up, remove that directory and the hidden ones beside its outputs."
-                                        + reservations.warnings(place));
+                        " To give the run up, run " + giveUpCommand(place.uri()) + ".");
             }
         }
         search.holders().forEach((uri, holder) -> reservations.requireRecord(uri, holder, search.ledgers()));
@@ -426,7 +422,11 @@ public final class Recovery {
                 .orElse(parent));
     }
 
-    static String commandAt(String uri) {
+    static String giveUpCommand(String place) {
+return LostJobs.giveUpCommand(RunPlace.idIn(place), LedgerPlace.isInDatabase(place) ? "JDBC-URL" : place);
+}
+
+static String commandAt(String uri) {
         if (LedgerPlace.isInDatabase(uri)) {
             return "bin/rondo recover with the URL of "
                     + (RunPlace.isUri(uri) ? uri.substring(0, uri.lastIndexOf('/')) : uri);

@@ -95,7 +95,9 @@ public final class RunSites {
         return JobStorages.use(storages);
     }
 
-    Clock clock() {
+    Storage storage(String uri) { return storages.apply(uri); }
+
+Clock clock() {
         return clock;
     }
 

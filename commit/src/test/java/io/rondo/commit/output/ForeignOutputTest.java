@@ -166,8 +166,9 @@ class ForeignOutputTest {
                 "output-damaged",
                 assertThrows(RondoException.class, second::publish).code());
         assertEquals(List.of("_SUCCESS", "part-r-00000", "part-r-00001"), names(old));
-        String warning = second.warningBeforeRemoval(new ForeignOutput.Owner(SUBMISSION, JOB));
-        assertTrue(warning.contains("move " + old + " back to " + destination), warning);
+        output(storage, SUBMISSION, false).abandon();
+assertEquals("the old content", Files.readString(destination.resolve("part-r-00001")));
+assertEquals(List.of(destination.getFileName().toString()), names(parent));
     }
 
     @Test
@@ -340,7 +341,7 @@ class ForeignOutputTest {
         Files.move(destination, parent.resolve("taken"));
         String old = second.hiddenPrefix() + "replacing-" + SUBMISSION + "/out";
         String refusal = assertThrows(RondoException.class, second::publish).getMessage();
-        assertTrue(refusal.contains("remove " + LocalStorage.path(old)), refusal);
+        assertTrue(refusal.contains("The earlier output is in " + LocalStorage.path(old)), refusal);
         storage.deleteTree(old);
         second.publish();
         second.clean();

@@ -1,5 +1,7 @@
 package io.rondo.commit.run;
 
+import io.rondo.engine.planned.job.NothingNew;
+
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -135,18 +137,43 @@ class RecoveryTest {
         return "mem:/x/.a.rondo-adding-" + dying.submission().submission() + "/out";
     }
 
-    @Test
-    void adviceToRemoveHiddenDirectoriesSavesTheOutputInThemFirst() throws IOException {
-        String aside = dieWhileAdding();
-        world.files.put("mem:/x/a", Optional.of(new byte[1]));
-        Executable recovery = () -> world.process().recover("mem:/x/a");
-        String blocked = assertThrows(RondoException.class, recovery).getMessage();
-        assertTrue(blocked.contains("Before you remove anything, move " + aside), blocked);
+    @ParameterizedTest
+@ValueSource(booleans = {false, true})
+void theAdvisedCommandGivesARunUpAndKeepsTheEarlierOutput(boolean recordLost) throws IOException {
+ String aside = dieWhileAdding();
+ world.files.put("mem:/x/a", Optional.of(new byte[1]));
+ world.files.keySet().removeIf(path -> recordLost && path.contains(".rondo-run-"));
+ String said = assertThrows(RondoException.class, () -> world.process().recover("mem:/x/a")).getMessage();
+ String[] words = said.replaceFirst(".*--give-up (.*)\\.", "$1").split(" ", -1);
+ world.passTime();
+ refusal("destination-in-the-way", () -> world.process().giveUp(words[0], words[1]));
+ assertTrue(world.files.containsKey(aside + "/part-m-00000"));
 
-        world.files.keySet().removeIf(path -> path.contains(".rondo-run-"));
-        String lost = assertThrows(RondoException.class, recovery).getMessage();
-        assertTrue(lost.contains("Before you remove anything, move " + aside), lost);
-    }
+ world.files.remove("mem:/x/a");
+ world.passTime();
+ world.process().giveUp(words[0], words[1]);
+ assertTrue(world.files.containsKey("mem:/x/a/part-m-00000"));
+ assertEquals(List.of(), world.hidden());
+}
+
+@Test
+void aJobOnAClusterFinishesTheDeadRunThatItRepeats() throws IOException {
+ dieAfterDecision(ALL);
+ assertTrue(assertThrows(NothingNew.class, () -> world.process().planForCluster(ALL)).hasCommitted());
+ assertOnce(world, ALL, "");
+}
+
+@Test
+void aJobOnAClusterUndoesADeadRunButNoLivingOne() throws IOException {
+ world.process().prepare(ALL, false);
+ List<String> before = world.hidden();
+ world.process().planForCluster(ALL);
+ assertEquals(before, world.hidden());
+ world.passTime();
+ world.process().planForCluster(ALL);
+ assertEquals(List.of(), world.hidden());
+ assertEquals(Set.of(), world.open);
+}
 
     @Test
     void anObstacleThatCannotBeMovedIsReportedToo() {
@@ -270,7 +297,7 @@ class RecoveryTest {
         assertTrue(undone.text().contains("Try bin/rondo recover mem:/x/a, or clean"), undone.text());
         List<String> reasons = List.of("ledger (use bin/rondo recover --program JAR)");
         String said = new Recovered(undone.run(), undone.outcome(), Map.of(), reasons).text();
-        assertTrue(said.contains("JAR). Or clean by hand"), said);
+        assertTrue(said.contains("JAR). Or clean its sinks"), said);
     }
 
     @Test
@@ -407,7 +434,7 @@ class RecoveryTest {
         List<String> before = world.hidden();
         refusal("output-reserved", () -> world.process().run("mem:/z/old", false));
         assertTrue(refusal("output-reserved", () -> world.process().recover("mem:/z/old"))
-                .contains("remove mem:/z/.old.rondo-*"));
+                .contains("--give-up earlier-release mem:/z/old"));
         assertEquals(before, world.hidden());
     }
 

@@ -1,5 +1,7 @@
 package io.rondo.commit.run;
 
+import io.rondo.commit.output.LostJobs;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -320,7 +322,19 @@ final class World implements Clock {
             return this;
         }
 
-        /** As {@code bin/recover} without a program. */
+        void planForCluster(String outputs) {
+ CURRENT.set(this);
+ try (LoadedProgram program = LoadedProgram.load(List.of(), Job.class.getName())) {
+  JobRequest request = JobRequest.of(program, List.of(outputs), List.of(), jobSettings, SETTINGS, mode);
+  new JobPlanner(uri -> storage, new PathResolution(true), KeySampler::withRanges).plan(request, output -> {}, new ClusterStart(sites, new LostJobs(() -> "ours", holder -> false), request));
+ } finally { CURRENT.remove(); }
+}
+
+void giveUp(String id, String uri) throws IOException {
+ new Settlement(sites, List.of(uri), List.of()).settle(id, Settlement.Order.GIVE_UP);
+}
+
+/** As {@code bin/recover} without a program. */
         List<Recovered> recover(String uri) throws IOException {
             return new Recovery(sites, recovered -> {}).at(uri, (run, own) -> {
                 throw new IllegalPlan("no program");

@@ -1,5 +1,7 @@
 package io.rondo.jdbc;
 
+import io.rondo.engine.planned.io.PendingCommit;
+
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.ServerLedger;
@@ -101,6 +103,9 @@ final class DatabaseLedger implements ServerLedger {
     }
 
     @Override
+public Map<String, PendingCommit> pendingCommits() throws IOException { return call(server -> MarkedCommit.all(database, server)); }
+
+@Override
     public Optional<String> get(String key) throws IOException {
         return call(server -> valueIn(server.note(key, tables).get(Marker.Field.RECEIPTS)));
     }

@@ -40,7 +40,7 @@ abstract class Marker {
     enum Field {
         STATE,
         LATEST_CALL,
-        /** Lines of text: the receipts of the chosen attempts, and a {@link Change} for each table. */
+        /** Lines of text: the receipts of the chosen attempts, and each table's name and {@link Change}. */
         RECEIPTS,
         ENDED
     }

@@ -1,5 +1,7 @@
 package io.rondo.tests.buckets;
 
+import io.rondo.engine.planned.io.PendingCommit;
+
 import static io.rondo.tests.buckets.BucketJobs.S3;
 import static io.rondo.tests.buckets.BucketJobs.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -775,4 +777,17 @@ class BucketCommitTest {
         assertEquals(40 + 1 + 2 + 1, server.keys(bucket).size());
         assertEquals(otherUploads, server.pendingUploads(bucket));
     }
+
+@ParameterizedTest
+@ValueSource(booleans = {false, true})
+void aLostJobIsFreedIfOnlyReservedAndElsePublishedWithoutItsReceipt(boolean oneFile) throws IOException {
+ singleFile = oneFile;
+ assertTrue(new Commit("old").take(0, 1).on(S3).freeIfOnlyReserved());
+ DirectoryOutput lost = new Commit("new").take(0, 2).on(S3);
+ assertFalse(lost.freeIfOnlyReserved());
+ lost.publish();
+ assertEquals(PendingCommit.Progress.COMMITTED, lost.progress());
+ lost.abandon();
+ assertOnly(of("new"), "settled");
+}
 }

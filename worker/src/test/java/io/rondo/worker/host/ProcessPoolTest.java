@@ -80,24 +80,38 @@ class ProcessPoolTest {
         assertNotSame(process, run("j1-3"));
     }
 
-    private void pass(Duration time) {
+    @Test
+void aJobThatNeedsALargerHeapGetsANewProcessWhichNoSmallJobInherits() throws Exception {
+ ChildProcess small = use("j1-1", HEAP);
+ ChildProcess large = use("j1-1", 2 * HEAP);
+ assertFalse(small.isAlive());
+ assertSame(large, use("j1-1", HEAP));
+ pool.forget("j1-1");
+ assertNotSame(large, run("j1-2"));
+}
+
+private void pass(Duration time) {
         clock.advance(time);
         pool.endWarm(kind -> false);
     }
 
     /** Runs a job that takes an hour, and returns its process. */
     private ChildProcess run(String job) throws Exception {
-        TaskProcesses how = TaskProcesses.of(Settings.of(Map.of()), List.of(), Secrets.none());
+        ChildProcess process = use(job, HEAP);
+pass(Duration.ofHours(1));
+pool.forget(job);
+return process; }
+
+private ChildProcess use(String job, long heapBytes) throws Exception {
+TaskProcesses how = TaskProcesses.of(Settings.of(Map.of()), List.of(), Secrets.none());
         ProcessPool.Member member = pool.acquire(new ProcessPool.Request(
                 new RunningAttempt(new AttemptId(job, 0, 0, 0), report -> {}),
-                Optional.of(new Workspace.Kind(JOB.user(), "", JVM, List.of())),
-                HEAP,
+                Optional.of(new Workspace.Kind(JOB.user(), "", JVM, List.of())), heapBytes,
                 false,
                 workspace -> ChildProcess.start(how, JVM, workspace, JOB, Optional.empty(), timer, System.err::write),
                 (process, workspace) -> begin(job, process, workspace)));
         pool.release(member);
-        pass(Duration.ofHours(1));
-        pool.forget(job);
+        
         return member.process();
     }
 

@@ -1,5 +1,10 @@
 package io.rondo.client.engine;
 
+import io.rondo.base.time.Clock;
+import io.rondo.commit.run.ClusterStart;
+import io.rondo.commit.output.LostJobs;
+import io.rondo.commit.run.RunSites;
+
 import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -108,7 +113,9 @@ public final class ClusterEngine implements Engine {
 
     @Override
     public PreparedJob prepare(JobRequest request) {
-        JobSubmission submission = new JobPreparation(store, storages::of, paths).prepare(onWorkers(request));
+        JobRequest sized = onWorkers(request);
+LostJobs lost = new LostJobs(store::clusterId, holder -> jobs.status(holder.job()).state().isFinal());
+JobSubmission submission = new JobPreparation(store, storages::of, paths).prepare(sized, new ClusterStart(new RunSites(storages::of, settings, Clock.SYSTEM), lost, sized));
         return new PreparedJob(submission.outputs(), () -> submit(submission));
     }
 

@@ -40,6 +40,7 @@ public final class MiniClusterCommand extends DaemonCommand {
 
     private MiniClusterSettings shape;
     private Optional<String> logFile;
+private volatile boolean started;
 
     public MiniClusterCommand() {
         super(DaemonKind.MINICLUSTER, "Runs a whole cluster on this machine until stopped with Ctrl-C.");
@@ -147,10 +148,12 @@ public final class MiniClusterCommand extends DaemonCommand {
         webSettings.remove(SettingKey.HOST.key()); // not in those certificates
         String addresses;
         if (line.hasOption("processes")) {
-            ProcessCluster cluster = closer.add(
+            Machines here = Machines.here(settings.text(SettingKey.BIND));
+Machines machines = shape.temporary() ? new ShieldedDaemons(here, () -> started) : here;
+ProcessCluster cluster = closer.add(
                     line.hasOption("certificates")
-                            ? ProcessCluster.startWithCertificates(shape, Machines.here(settings.text(SettingKey.BIND)))
-                            : ProcessCluster.start(shape));
+                            ? ProcessCluster.startWithCertificates(shape, machines)
+                            : ProcessCluster.start(shape, machines));
             cluster.webSettings().forEach(webSettings::putIfAbsent);
             if (Authority.exists(cluster.authority())) {
                 System.out.println("Bundles for other people: bin/secrets --authority "
@@ -170,6 +173,10 @@ public final class MiniClusterCommand extends DaemonCommand {
             addresses = cluster.addresses();
         }
         webSettings.put(SettingKey.CLUSTER.key(), addresses);
+if (shape.temporary()) {
+Map<String, String> ofCommand = new HashMap<>(webSettings);
+ofCommand.remove(SettingKey.SECRETS.key()); // the web server's certificate may kill no job
+closer.add(new RemainingJobs(Settings.of(ofCommand))); }
         System.out.println("Pages at " + new WebService(web, Settings.of(webSettings), closer).urlWithToken());
         if (!metricsUrl().isEmpty()) {
             System.out.println("Metrics at " + metricsUrl());
@@ -186,6 +193,7 @@ public final class MiniClusterCommand extends DaemonCommand {
                 + " list\nWhile it is your only minicluster, bin/fs, bin/jobs and bin/ring need no address,"
                 + " and bin/submit --cluster mini also takes plain paths."
                 + (settings.text(SettingKey.BIND).equals("127.0.0.1") ? "" : "\nIt listens beyond this machine."));
-        return addresses;
+        started = true;
+return addresses;
     }
 }

@@ -1,5 +1,8 @@
 package io.rondo.dfs.client;
 
+import io.rondo.api.Internal;
+import java.util.Objects;
+
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
@@ -243,7 +246,14 @@ public final class RondoFileStore implements FileStore {
                 ((NamespaceReply.TrashInterval) namespace.call(new NamespaceRequest.GetTrashInterval())).millis());
     }
 
-    @Override
+    @Internal
+@Override
+public String clusterId() {
+ NamespaceReply.Table reply = (NamespaceReply.Table) namespace.call(new NamespaceRequest.GetTable(Long.MAX_VALUE));
+ return Objects.requireNonNullElse(reply.cluster(), "");
+}
+
+@Override
     public Space space() {
         long used = 0;
         long free = 0;

@@ -46,7 +46,9 @@ public sealed interface NamespaceReply
      */
     record Sealed(PathStatus directory, List<ChunkRef> manifest, String inside) implements NamespaceReply {}
 
-    record Table(Optional<SlotTable> table) implements NamespaceReply {}
+    /** @param cluster the id of the cluster; null up to 0.5.0 */
+record Table(Optional<SlotTable> table, String cluster) implements NamespaceReply {
+public Table(Optional<SlotTable> table) { this(table, ""); } }
 
     /**
      * Delete orders for a storage node, sorted by number.

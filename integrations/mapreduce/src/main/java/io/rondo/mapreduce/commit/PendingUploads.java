@@ -124,7 +124,7 @@ final class PendingUploads implements Place {
 
     private ConnectorRefusal taken(Optional<String> claim) {
         return Place.taken(
-                destination, claim.map(text -> text.getBytes(StandardCharsets.UTF_8)), inside + BucketLayout.HIDDEN);
+                destination, claim.map(text -> text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private void requireHeld() throws IOException {

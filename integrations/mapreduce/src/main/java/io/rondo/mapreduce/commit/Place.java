@@ -82,14 +82,13 @@ interface Place {
                 .isPresent();
     }
 
-    static ConnectorRefusal taken(Path destination, Optional<byte[]> claim, Object leftovers) {
+    static ConnectorRefusal taken(Path destination, Optional<byte[]> claim) {
         String holder = claim.map(text -> new String(text, StandardCharsets.UTF_8).split("[ \n]"))
                 .filter(words -> words.length > 1)
                 .map(words -> "the job " + words[1])
                 .orElse("another job");
         return new ConnectorRefusal(
                 "The output " + destination + " is being written by " + holder + ". Wait for its end. If"
-                        + " it ran without a cluster and has died, run bin/rondo recover on the output. If its cluster is gone,"
-                        + " remove " + leftovers + ".");
+                        + " it has died or its cluster has lost it, run bin/rondo recover on the output.");
     }
 }

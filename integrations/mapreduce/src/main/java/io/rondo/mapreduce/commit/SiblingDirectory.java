@@ -1,5 +1,7 @@
 package io.rondo.mapreduce.commit;
 
+import io.rondo.base.text.ShellWords;
+
 import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.OutputGuard;
 import io.rondo.engine.planned.io.ConnectorRefusal;
@@ -105,7 +107,7 @@ final class SiblingDirectory implements Place {
         new Guard(Place.claimOf(job, id)).tryToReserve();
         Optional<byte[]> holder = files.read(new Path(reserved, OWNER));
         if (!Place.isClaimOf(job, holder)) {
-            throw Place.taken(destination, holder, sibling("*"));
+            throw Place.taken(destination, holder);
         }
     }
 
@@ -347,7 +349,7 @@ final class SiblingDirectory implements Place {
         } else if (files.exists(adding) || files.exists(aside)) {
             Path old = files.exists(aside) ? aside : destination;
             throw new IOException("The job's hidden file " + damage + ", and others may have joined the old output, in "
-                    + old + ". To give the job up, save what you need from there, and remove " + control + ".");
+                    + old + ". To give the job up and keep those files, run bin/rondo recover --give-up " + job + " " + ShellWords.path(destination.toString()) + ".");
         }
     }
 

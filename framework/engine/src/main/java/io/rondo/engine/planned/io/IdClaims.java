@@ -87,7 +87,16 @@ final class IdClaims {
         forgetOld(keys, now.minus(RunLedger.RETENTION).toEpochMilli());
     }
 
-    /** Commits and aborts are counted apart, so that a job which keeps failing pushes no commit out. */
+    /** As {@link #settle}, for a job whose id is not known. */
+static void settleAny(RunLedger ledger, String job, boolean committed, Instant now) throws IOException {
+ for (String key : ledger.keys(PREFIX)) {
+  if (key.endsWith("." + RunLedger.digest(job) + "." + CLAIM)) {
+   ledger.put(key.substring(0, key.length() - CLAIM.length()) + (committed ? COMMITTED : ABORTED) + now.toEpochMilli(), "");
+  }
+ }
+}
+
+/** Commits and aborts are counted apart, so that a job which keeps failing pushes no commit out. */
     private void forgetOld(List<String> keys, long oldestMillis) throws IOException {
         Map<String, Integer> counts = new HashMap<>();
         List<Matcher> old = new ArrayList<>();
@@ -131,6 +140,6 @@ final class IdClaims {
                 ErrorCode.OUTPUT_RESERVED,
                 "Another run with the id " + id + " is writing to " + table.target()
                         + ". Wait for its end. If it ran without a cluster and has died, repeat it without a cluster, as the same"
-                        + " user and with the same URLs.");
+                        + " user and with the same URLs. If a cluster has lost it, run bin/rondo recover with the URL of its database.");
     }
 }

@@ -24,11 +24,11 @@ public final class NothingNew extends RuntimeException {
         this.moves = moves;
     }
 
-    static NothingNew committed(String jobName, String message) {
+    public static NothingNew committed(String jobName, String message) {
         return new NothingNew(jobName, message, List.of(), true);
     }
 
-    /** Whether an earlier run with the same id has done the work. */
+    /** Whether an earlier run with the same id, or a recovered one, has done the work. */
     public boolean hasCommitted() {
         return committed;
     }

@@ -119,7 +119,7 @@ public final class RunIds {
                 throw RondoException.user(
                         ErrorCode.OUTPUT_RESERVED,
                         "Another run is writing to " + name + ". Wait for its end."
-                                + " If it ran without a cluster and has died, run bin/rondo recover "
+                                + " If it ran without a cluster and has died, or a cluster has lost it, run bin/rondo recover "
                                 + ShellWords.path(list.toString()) + ".");
             }
             lists.put(listOf(directory), ids);

@@ -1,0 +1,71 @@
+package io.rondo.commit.output;
+
+import java.util.stream.Collectors;
+import io.rondo.base.error.ErrorCode;
+import java.io.IOException;
+import java.util.Optional;
+import io.rondo.engine.planned.job.PositionDirectory;
+import java.util.function.Predicate;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.text.ShellWords;
+import io.rondo.engine.data.storage.Storage;
+import java.util.function.Supplier;
+
+import io.rondo.commit.output.ForeignOutput.Owner;
+
+/**
+ * Frees the outputs that a cluster's lost jobs had only reserved, and words the advice on all others. A job is lost if its
+ * reservation names this cluster, and the master no longer runs it. A restore raises the epoch in the ids of jobs, so no later job has its id.
+ */
+public final class LostJobs {
+    /** Stands for the job of a reservation that has lost its owner's name. */
+    public static final String UNKNOWN = "unknown";
+
+    private final Supplier<String> cluster;
+    private final Predicate<Owner> hasEnded;
+
+    /** @param hasEnded asks the master, which throws {@code no-such-job} for a job that it does not know */
+    public LostJobs(Supplier<String> cluster, Predicate<Owner> hasEnded) {
+        this.cluster = cluster;
+        this.hasEnded = hasEnded;
+    }
+
+    /** Returns whether the holder was a lost job, and the output is free now. */
+    public boolean free(Storage storage, String uri, Owner holder) throws IOException {
+        Optional<ClusterClaim> claim = holder.claim().filter(any -> isSubmission(holder.submission()));
+        return claim.isPresent() && isLost(holder, claim.get()) && DirectoryOutput.of(storage, claim.get().target(uri), holder).freeIfOnlyReserved();
+    }
+
+    private boolean isLost(Owner holder, ClusterClaim claim) {
+        try {
+            return !claim.cluster().isEmpty() && claim.cluster().equals(cluster.get()) && hasEnded.test(holder);
+        } catch (RondoException e) {
+            return e.is(ErrorCode.NO_SUCH_JOB);
+        }
+    }
+
+    /** An id becomes part of the paths that are deleted, so it must not be the name of anything else. */
+    public static boolean isSubmission(String id) {
+        return id.matches("[0-9a-f-]{36}");
+    }
+
+    /** Sentences on how to free an output whose holder has left no record. */
+    public static String advice(Owner holder, String uri) {
+        if (holder.claim().isEmpty()) {
+            return "If that job runs no more, free the output with " + giveUpCommand(holder.submission(), uri) + ".";
+        }
+        ClusterClaim claim = holder.claim().get();
+        return "If its cluster has lost that job or is gone, undo it with bin/rondo recover --abort " + ShellWords.quoted(holder.submission()) + " "
+                + claim.directories().stream().map(LostJobs::word).collect(Collectors.joining(" "))
+                + (claim.writesDatabase() ? " JDBC-URL" : "") + ", or finish it with --commit in place of --abort."
+                + (claim.others().isEmpty() ? "" : " Commit only if its rows are in " + String.join(" and ", claim.others()) + ", and abort only if they are not.");
+    }
+
+    public static String giveUpCommand(String id, String uri) {
+        return "bin/rondo recover --give-up " + ShellWords.quoted(id) + " " + word(uri);
+    }
+
+    private static String word(String uri) {
+        return ShellWords.path(PositionDirectory.readable(uri));
+    }
+}

@@ -1,0 +1,98 @@
+package io.rondo.jdbc;
+
+import java.util.ArrayList;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import io.rondo.engine.planned.io.PendingCommit;
+import io.rondo.formats.row.RowType;
+import java.sql.SQLException;
+import java.nio.charset.StandardCharsets;
+import java.util.TreeMap;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+
+import io.rondo.engine.planned.io.PendingCommit.Progress;
+
+/**
+ * A job's commit as its {@link Marker} shows it. The marker names the job's tables from the reservation on, so neither the
+ * program nor the vote is needed to settle it.
+ *
+ * @param tables empty for a job of 0.5.0 or older
+ * @param vote what preparing has returned, made anew from the marker
+ * @param call later than all calls so far
+ */
+record MarkedCommit(Database database, String id, String job, List<StagingTable> tables, Progress progress, String vote, long call) implements PendingCommit {
+    private static final Pattern TABLE_LINE = Pattern.compile("table (rondo_[0-9a-f]{32}) (.+)");
+
+    /** Above the calls of a master, which have the ordinal of their step in their upper half. */
+    private static final long FIRST_CALL = 4L << Integer.SIZE;
+
+    /** The lines that name these tables among a marker's receipts. */
+    static List<String> lines(List<StagingTable> tables) {
+        return tables.stream().map(table -> "table " + table.name() + " " + URLEncoder.encode(table.table(), StandardCharsets.UTF_8)).toList();
+    }
+
+    /** As {@link DatabaseLedger#pendingCommits}. */
+    static Map<String, PendingCommit> all(Database database, Server server) throws SQLException {
+        List<List<String>> markers = new ArrayList<>(TableMarker.unended(server));
+        if (server instanceof PostgresServer postgres) {
+            markers.addAll(CommentMarker.unended(postgres));
+        }
+        Map<String, PendingCommit> all = new TreeMap<>();
+        for (List<String> row : markers) {
+            if (row.get(0).matches("rondo_[0-9a-f]{32}")) { // it becomes part of statements
+                try (Server ofJob = Server.on(server.session, database.url(), row.get(1), "")) {
+                    all.put(row.get(1), read(database, ofJob, ofJob.marker(row.get(0), List.of())));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static MarkedCommit read(Database database, Server server, Marker marker) throws SQLException {
+        List<String> stored = marker.receipts();
+        long latest = Long.parseLong(Objects.requireNonNullElse(marker.get(Marker.Field.LATEST_CALL), "0"));
+        boolean checked = marker.is(Marker.CHECKED);
+        Progress progress = checked || server.isPrepared(new Branch(marker.id, latest)) ? Progress.PREPARED : Progress.RESERVED;
+        return new MarkedCommit(database, marker.id, marker.job,
+                stored.stream().map(TABLE_LINE::matcher).filter(Matcher::matches).map(line -> standIn(line.group(1), URLDecoder.decode(line.group(2), StandardCharsets.UTF_8))).toList(),
+                marker.is(Marker.PUBLISHED) || marker.is(Marker.REPEAT) ? Progress.COMMITTED : progress,
+                TableCommitter.voteOf(stored, checked, latest), Math.max(FIRST_CALL, latest + 1));
+    }
+
+    private static StagingTable standIn(String staging, String target) {
+        return new StagingTable(staging, target, RowType.untyped(List.of()), WriteMode.append());
+    }
+
+    @Override
+    public void publish() throws IOException {
+        if (tables.isEmpty()) {
+            throw new IOException("a job of an earlier release has not noted its tables in " + database.url());
+        }
+        try {
+            new TableCommitter(database, tables, job, call).publish(vote);
+        } catch (Exception e) {
+            throw failed(e);
+        }
+    }
+
+    /** The first staging table has the marker's name, so even a marker without lines leads to that one. */
+    @Override
+    public void abandon() throws IOException {
+        try {
+            new TableCommitter(database, tables.isEmpty() ? List.of(standIn(id, id)) : tables, job, call)
+                    .clean(progress == Progress.COMMITTED ? Optional.of(vote) : Optional.empty());
+        } catch (Exception e) {
+            throw failed(e);
+        }
+    }
+
+    private IOException failed(Exception cause) {
+        return new IOException(database.url() + ": " + database.url().hiddenIn(String.valueOf(cause.getMessage())), cause);
+    }
+}
