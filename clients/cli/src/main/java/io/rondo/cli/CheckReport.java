@@ -1,7 +1,5 @@
 package io.rondo.cli;
 
-import io.rondo.jobmaster.client.protocol.WorkerHealth;
-
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.PeerRole;
@@ -21,6 +19,7 @@ import io.rondo.dfs.client.CheckProtocol.Target;
 import io.rondo.dfs.client.SettingsAnnouncer;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.jobmaster.client.protocol.WorkerHealth;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,9 +39,9 @@ final class CheckReport {
     private static final long MAX_SKEW_MILLIS = 10_000;
 
     /** As in the alert for full disks. */
-private static final long MIN_FREE_BYTES = 32 << 20;
+    private static final long MIN_FREE_BYTES = 32 << 20;
 
-private static final int MAX_NAMED = 6;
+    private static final int MAX_NAMED = 6;
     private static final String HERE = "this host";
 
     private final Set<Daemon> daemons = new LinkedHashSet<>();
@@ -54,7 +53,7 @@ private static final int MAX_NAMED = 6;
     private final Set<Target> announced = new LinkedHashSet<>();
     private final Set<Target> shared = new LinkedHashSet<>();
     private final List<Problem> ofStore = new ArrayList<>();
-private final List<Problem> ofWorkers = new ArrayList<>();
+    private final List<Problem> ofWorkers = new ArrayList<>();
     private boolean anyMaster;
     private boolean anyLeads;
     private Result own;
@@ -89,15 +88,20 @@ private final List<Problem> ofWorkers = new ArrayList<>();
     }
 
     /** A size of 0 means that the worker could not measure its disk. */
-void addWorker(String name, String address, WorkerHealth health) {
- if (health.scratchSize() > 0 && health.scratchFree() < MIN_FREE_BYTES) {
-  String title = title(new Daemon(PeerRole.WORKER, name));
-  ofWorkers.add(new Problem(Cause.FULL_DISK, address, List.of(title), "The scratch disk of " + title + " is full: " + Quantities.bytes(health.scratchFree()) + " of " + Quantities.bytes(health.scratchSize())
-   + " are free.\n  Make room there, or restart the worker with another --scratch."));
- }
-}
+    void addWorker(String name, String address, WorkerHealth health) {
+        if (health.scratchSize() > 0 && health.scratchFree() < MIN_FREE_BYTES) {
+            String title = title(new Daemon(PeerRole.WORKER, name));
+            ofWorkers.add(new Problem(
+                    Cause.FULL_DISK,
+                    address,
+                    List.of(title),
+                    "The scratch disk of " + title + " is full: " + Quantities.bytes(health.scratchFree()) + " of "
+                            + Quantities.bytes(health.scratchSize())
+                            + " are free.\n  Make room there, or restart the worker with another --scratch."));
+        }
+    }
 
-void addStoreRefusal(String why) {
+    void addStoreRefusal(String why) {
         ofStore.add(new Problem(Cause.REFUSED, "", List.of(), why));
     }
 
@@ -140,9 +144,11 @@ void addStoreRefusal(String why) {
         }
     }
 
-    boolean hasLeader() { return anyLeads; }
+    boolean hasLeader() {
+        return anyLeads;
+    }
 
-boolean awaitsResults() {
+    boolean awaitsResults() {
         return !silent().isEmpty();
     }
 
@@ -166,7 +172,12 @@ boolean awaitsResults() {
         results.forEach((daemon, result) -> byTitle.put(title(daemon), result));
         byTitle.put(HERE, own);
         List<Problem> problems = Stream.of(
-                        failedTries(byTitle), expiries(byTitle), wrongClocks(), missing(), ofStore.stream(), ofWorkers.stream())
+                        failedTries(byTitle),
+                        expiries(byTitle),
+                        wrongClocks(),
+                        missing(),
+                        ofStore.stream(),
+                        ofWorkers.stream())
                 .flatMap(some -> some)
                 .toList();
         int tried = byTitle.values().stream().mapToInt(Result::tried).sum();

@@ -1,11 +1,9 @@
 package io.rondo.cli;
 
-import io.rondo.jobmaster.client.JobClient;
-import io.rondo.base.log.Warnings;
-
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcClient;
@@ -21,6 +19,7 @@ import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.client.SettingsAnnouncer;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.jobmaster.client.JobClient;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -79,7 +78,9 @@ final class ClusterCheck {
         report.addOwn(own.join());
         if (role == PeerRole.CLIENT && !masters.isEmpty()) {
             askStore();
-if (report.hasLeader()) { askWorkers(); }
+            if (report.hasLeader()) {
+                askWorkers();
+            }
         }
         return report;
     }
@@ -96,14 +97,16 @@ if (report.hasLeader()) { askWorkers(); }
     }
 
     private void askWorkers() {
-try {
- JobClient.connect(List.copyOf(masters), remote.rpc()).workers(CALL).stream().filter(worker -> worker.health() != null).forEach(worker -> report.addWorker(worker.worker(), worker.bulk(), worker.health()));
-} catch (RondoException e) {
- Warnings.notice("The workers' disks were not checked: " + e.getMessage());
-}
-}
+        try {
+            JobClient.connect(List.copyOf(masters), remote.rpc()).workers(CALL).stream()
+                    .filter(worker -> worker.health() != null)
+                    .forEach(worker -> report.addWorker(worker.worker(), worker.bulk(), worker.health()));
+        } catch (RondoException e) {
+            Warnings.notice("The workers' disks were not checked: " + e.getMessage());
+        }
+    }
 
-private void addMaster(Address master) {
+    private void addMaster(Address master) {
         masters.add(master);
         targets.add(new Target(Port.MASTER, master.toString()));
     }

@@ -1,18 +1,14 @@
 package io.rondo.cli;
 
-import io.rondo.base.lifecycle.Closer;
-import io.rondo.base.text.ControlCharacters;
-import java.util.Locale;
-import io.rondo.commit.run.Settlement;
-import java.util.stream.Stream;
-import io.rondo.base.log.Warnings;
-
 import io.rondo.api.Args;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.log.Warnings;
+import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.time.Clock;
 import io.rondo.cli.source.ProgramPacker;
@@ -24,6 +20,7 @@ import io.rondo.commit.run.Recovered;
 import io.rondo.commit.run.Recovery;
 import io.rondo.commit.run.RunRecord;
 import io.rondo.commit.run.RunSites;
+import io.rondo.commit.run.Settlement;
 import io.rondo.commit.run.Sinks;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.dfs.storage.Storages;
@@ -38,7 +35,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
 
@@ -52,7 +51,8 @@ final class RecoverCommand extends Command {
                 "PATH [ARGS]",
                 "Finishes a run that died without a cluster if it had committed, and otherwise undoes it. PATH is one"
                         + " of its outputs, the JDBC URL of its database, or a directory with the hidden records of runs, such as ~/.rondo/runs."
-                        + " A living run is left alone. A job that its cluster has lost needs --commit or --abort," + " with all of its directories and databases in place of PATH.");
+                        + " A living run is left alone. A job that its cluster has lost needs --commit or --abort,"
+                        + " with all of its directories and databases in place of PATH.");
     }
 
     public static void main(String[] args) {
@@ -69,9 +69,10 @@ final class RecoverCommand extends Command {
                                 + " source file or directory; ARGS are then its arguments"))
                 .addOption(
                         option("libjars", "JARS", "the jars that --program or a JDBC URL needs, separated by commas"))
-.addOption(option("commit", "ID", "publish what this lost job has prepared"))
-.addOption(option("abort", "ID", "undo this lost job, unless it has begun to publish"))
-.addOption(option("give-up", "ID", "drop what this job or run has not published, even if it had committed"));
+                .addOption(option("commit", "ID", "publish what this lost job has prepared"))
+                .addOption(option("abort", "ID", "undo this lost job, unless it has begun to publish"))
+                .addOption(option(
+                        "give-up", "ID", "drop what this job or run has not published, even if it had committed"));
     }
 
     /** The words after PATH are the program's. */
@@ -86,13 +87,15 @@ final class RecoverCommand extends Command {
         if (words.isEmpty()) {
             throw new UsageException("Name an output of the run.", null);
         }
-        List<Settlement.Order> orders = Stream.of(Settlement.Order.values()).filter(order -> line.hasOption(flag(order))).toList();
-if (orders.size() + (line.hasOption(PROGRAM) ? 1 : 0) > 1) {
- throw new UsageException("Give only one of --commit, --abort, --give-up and --program.", null);
-} else if (!orders.isEmpty()) {
- return settle(line, orders.get(0));
-}
-boolean database = words.get(0).startsWith(Location.JDBC);
+        List<Settlement.Order> orders = Stream.of(Settlement.Order.values())
+                .filter(order -> line.hasOption(flag(order)))
+                .toList();
+        if (orders.size() + (line.hasOption(PROGRAM) ? 1 : 0) > 1) {
+            throw new UsageException("Give only one of --commit, --abort, --give-up and --program.", null);
+        } else if (!orders.isEmpty()) {
+            return settle(line, orders.get(0));
+        }
+        boolean database = words.get(0).startsWith(Location.JDBC);
         if (!line.hasOption(PROGRAM) && (words.size() > 1 || (line.hasOption("libjars") && !database))) {
             throw new UsageException(
                     "Name one path, after the options. Further arguments and --libjars need --program.", null);
@@ -103,7 +106,7 @@ boolean database = words.get(0).startsWith(Location.JDBC);
         }
         String shown = Passwords.hiddenIn(words.get(0));
         String uri = database ? words.get(0) : outsideStore(words.get(0));
-RunSites sites = sites();
+        RunSites sites = sites();
         Recovery recovery = new Recovery(sites, recovered -> {
             if (!line.hasOption("json")) {
                 print(recovered.text());
@@ -137,58 +140,71 @@ RunSites sites = sites();
     }
 
     private static RunSites sites() {
- return new RunSites(Storages.withoutStore()::of, Settings.load(Settings.file(), Map.of()), Clock.SYSTEM);
-}
+        return new RunSites(Storages.withoutStore()::of, Settings.load(Settings.file(), Map.of()), Clock.SYSTEM);
+    }
 
-private static String outsideStore(String path) {
- String uri = new PathResolution(true).uri(path);
- if (StoreUri.isInStore(uri)) {
-  throw new UsageException("A cluster recovers the jobs that write to its store by itself.", null);
- }
- return uri;
-}
+    private static String outsideStore(String path) {
+        String uri = new PathResolution(true).uri(path);
+        if (StoreUri.isInStore(uri)) {
+            throw new UsageException("A cluster recovers the jobs that write to its store by itself.", null);
+        }
+        return uri;
+    }
 
-private static String flag(Settlement.Order order) {
- return order.name().toLowerCase(Locale.ROOT).replace('_', '-');
-}
+    private static String flag(Settlement.Order order) {
+        return order.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 
-private ExitCode settle(CommandLine line, Settlement.Order order) {
- String id = line.getOptionValue(flag(order));
- try (FetchedFiles fetched = new FetchedFiles(); Closer closer = new Closer()) {
-  List<String> paths = new ArrayList<>();
-  List<Sinks> databases = new ArrayList<>();
-  for (String word : line.getArgList()) {
-   if (word.startsWith(Location.JDBC)) {
-    databases.add(closer.add(Sinks.load(fetched.of(line, "libjars"), AnyTable.class.getName(), List.of(word))));
-   } else if (word.startsWith("-")) {
-    throw new UsageException("Give the options before the outputs.", null);
-   } else {
-    paths.add(outsideStore(word));
-   }
-  }
-  boolean found = new Settlement(sites(), paths, databases).settle(id, order);
-  String done = switch (order) {
-   case COMMIT -> "Finished";
-   case ABORT -> "Undid";
-   case GIVE_UP -> "Gave up";
-  };
-  return print(Printout.done(found ? done + " the job " + id + "." : "The job " + id + " holds none of these outputs.", new JsonObject().with("settled", found)));
- } catch (IOException e) {
-  throw new RondoException(ErrorKind.RESOURCE, "recovery-failed", "The job " + id + " cannot be settled: " + e + ". Mend that and try again.", e);
- }
-}
+    private ExitCode settle(CommandLine line, Settlement.Order order) {
+        String id = line.getOptionValue(flag(order));
+        try (FetchedFiles fetched = new FetchedFiles();
+                Closer closer = new Closer()) {
+            List<String> paths = new ArrayList<>();
+            List<Sinks> databases = new ArrayList<>();
+            for (String word : line.getArgList()) {
+                if (word.startsWith(Location.JDBC)) {
+                    databases.add(closer.add(
+                            Sinks.load(fetched.of(line, "libjars"), AnyTable.class.getName(), List.of(word))));
+                } else if (word.startsWith("-")) {
+                    throw new UsageException("Give the options before the outputs.", null);
+                } else {
+                    paths.add(outsideStore(word));
+                }
+            }
+            boolean found = new Settlement(sites(), paths, databases).settle(id, order);
+            String done =
+                    switch (order) {
+                        case COMMIT -> "Finished";
+                        case ABORT -> "Undid";
+                        case GIVE_UP -> "Gave up";
+                    };
+            return print(Printout.done(
+                    found ? done + " the job " + id + "." : "The job " + id + " holds none of these outputs.",
+                    new JsonObject().with("settled", found)));
+        } catch (IOException e) {
+            throw new RondoException(
+                    ErrorKind.RESOURCE,
+                    "recovery-failed",
+                    "The job " + id + " cannot be settled: " + e + ". Mend that and try again.",
+                    e);
+        }
+    }
 
-private static List<Recovered> inDatabase(RunSites sites, Recovery recovery, String url, List<Path> drivers) throws IOException {
- try (Sinks sinks = Sinks.load(drivers, AnyTable.class.getName(), List.of(url))) {
-  List<Recovered> met = recovery.inTables(sinks, place -> true);
-  for (String job : new Settlement(sites, List.of(), List.of(sinks)).unendedJobs()) {
-   if (met.stream().noneMatch(recovered -> job.endsWith(recovered.run().submission()))) {
-    Warnings.notice(ControlCharacters.escaped("The job " + job + " has not ended in this database. If its cluster has lost it, give that id to" + " --commit or --abort, and name all of its directories and databases."));
-   }
-  }
-  return met;
- }
-}
+    private static List<Recovered> inDatabase(RunSites sites, Recovery recovery, String url, List<Path> drivers)
+            throws IOException {
+        try (Sinks sinks = Sinks.load(drivers, AnyTable.class.getName(), List.of(url))) {
+            List<Recovered> met = recovery.inTables(sinks, place -> true);
+            for (String job : new Settlement(sites, List.of(), List.of(sinks)).unendedJobs()) {
+                if (met.stream()
+                        .noneMatch(recovered -> job.endsWith(recovered.run().submission()))) {
+                    Warnings.notice(ControlCharacters.escaped("The job " + job
+                            + " has not ended in this database. If its cluster has lost it, give that id to"
+                            + " --commit or --abort, and name all of its directories and databases."));
+                }
+            }
+            return met;
+        }
+    }
 
     /** Stands in for all programs that write to a database, since one sink there can finish the others. It is never run. */
     public static final class AnyTable implements Program {

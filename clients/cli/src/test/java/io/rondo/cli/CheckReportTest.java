@@ -1,7 +1,5 @@
 package io.rondo.cli;
 
-import io.rondo.jobmaster.client.protocol.WorkerHealth;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +16,7 @@ import io.rondo.dfs.client.CheckProtocol.Received;
 import io.rondo.dfs.client.CheckProtocol.Result;
 import io.rondo.dfs.client.CheckProtocol.Status;
 import io.rondo.dfs.client.CheckProtocol.Target;
+import io.rondo.jobmaster.client.protocol.WorkerHealth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,15 +90,17 @@ class CheckReportTest {
         assertEquals(ExitCode.NO_CLUSTER, ExitCode.of(failure));
     }
 
-@Test
-void aWorkerWithAFullDiskIsNamed() {
- CheckReport report = new CheckReport();
- report.addOwn(new Result("id", PeerRole.WORKER, "", 1, List.of(), YEAR, 0));
- report.addWorker("w@a", "a:7003", new WorkerHealth(null, 1L << 30, 8L << 30));
- report.addWorker("w@c", "c:7003", new WorkerHealth(null, 0, 0));
- assertEquals(ExitCode.SUCCEEDED, report.printout().exit());
- report.addWorker("w@b", "b:7003", new WorkerHealth(null, 4_096, 8L << 30));
- assertEquals("The scratch disk of worker w@b is full: 4 KiB of 8 GiB are free.", firstLines(report.printout()).get(0));
- assertEquals(ExitCode.FAILED, report.printout().exit());
-}
+    @Test
+    void aWorkerWithAFullDiskIsNamed() {
+        CheckReport report = new CheckReport();
+        report.addOwn(new Result("id", PeerRole.WORKER, "", 1, List.of(), YEAR, 0));
+        report.addWorker("w@a", "a:7003", new WorkerHealth(null, 1L << 30, 8L << 30));
+        report.addWorker("w@c", "c:7003", new WorkerHealth(null, 0, 0));
+        assertEquals(ExitCode.SUCCEEDED, report.printout().exit());
+        report.addWorker("w@b", "b:7003", new WorkerHealth(null, 4_096, 8L << 30));
+        assertEquals(
+                "The scratch disk of worker w@b is full: 4 KiB of 8 GiB are free.",
+                firstLines(report.printout()).get(0));
+        assertEquals(ExitCode.FAILED, report.printout().exit());
+    }
 }

@@ -239,7 +239,9 @@ class LostZooKeeperTest {
         copy(directory.resolve("copy"), zooKeeper());
         cluster.startZooKeeper();
         assertTrue(refusal().contains("older copy"));
-assertEquals("journal-lost", assertThrows(RondoException.class, () -> store.readAll("/old")).code());
+        assertEquals(
+                "journal-lost",
+                assertThrows(RondoException.class, () -> store.readAll("/old")).code());
     }
 
     @Test

@@ -1,26 +1,24 @@
 package io.rondo.minicluster;
 
-import io.rondo.api.Args;
-import io.rondo.jobmaster.client.JobClient;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
-import io.rondo.api.Plan;
-import io.rondo.api.Program;
-import io.rondo.jobmaster.client.protocol.QueueProtocol;
-import io.rondo.jobmaster.client.protocol.QueueRule;
-import io.rondo.api.Range;
-import io.rondo.client.Rondo;
-import java.util.Set;
-import io.rondo.api.local.TestJob;
-import io.rondo.api.Text;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.rondo.api.Args;
+import io.rondo.api.Plan;
+import io.rondo.api.Program;
+import io.rondo.api.Range;
+import io.rondo.api.Text;
+import io.rondo.api.local.TestJob;
 import io.rondo.base.config.Settings;
 import io.rondo.base.disk.Disk;
 import io.rondo.base.error.RondoException;
+import io.rondo.client.Rondo;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.jobmaster.client.JobClient;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
+import io.rondo.jobmaster.client.protocol.QueueProtocol;
+import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.testing.Conditions;
 import io.rondo.testing.clock.FastClock;
 import java.io.IOException;
@@ -30,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,30 +128,39 @@ class RestoreTest {
         }
     }
 
-static final class Numbers implements Program {
- @Override
- public void define(Plan plan, Args args) {
-  plan.read(Range.of(1, 1)).mapWithKey((number, none) -> number).write(Text.table(args.get(0)));
- }
-}
+    static final class Numbers implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Range.of(1, 1)).mapWithKey((number, none) -> number).write(Text.table(args.get(0)));
+        }
+    }
 
-/** The submitter reads the list of run ids, so it must free that before it plans. */
-@Test
-void whatALostJobHadOnlyReservedIsFreed() throws Exception {
- Path results = directory.resolve("results");
- String output = results.resolve("out").toString();
- try (MiniCluster cluster = start(shape().with(1, NODES, 1))) {
-  JobClient jobs = cluster.protocols().jobs();
-  jobs.changeQueues(new QueueProtocol.ChangeQueues(List.of(QueueRule.parse(List.of("held", "limit=0"))), List.of(), false));
-  String job = cluster.submit(TestJob.of(Numbers.class, output).setting("rondo.run-id", "monday").setting("rondo.queue", "held"));
-  Conditions.until("the outputs are reserved", () -> jobs.status(job).state() == JobState.RUNNING);
-  assertEquals("output-reserved", cluster.outcome(TestJob.of(Numbers.class, output)).failure().code());
-  write(cluster, "/file");
- }
- Disk.deleteTree(shape().data().resolve("zookeeper"));
- try (MiniCluster cluster = start(shape().with(1, NODES, 1).restoring()); Rondo rondo = cluster.client()) {
-  rondo.job(Numbers.class, output).setting("rondo.run-id", "monday").submit().await();
- }
- assertEquals(Set.of("out", ".out.rondo-ids"), Set.of(results.toFile().list()));
-}
+    /** The submitter reads the list of run ids, so it must free that before it plans. */
+    @Test
+    void whatALostJobHadOnlyReservedIsFreed() throws Exception {
+        Path results = directory.resolve("results");
+        String output = results.resolve("out").toString();
+        try (MiniCluster cluster = start(shape().with(1, NODES, 1))) {
+            JobClient jobs = cluster.protocols().jobs();
+            jobs.changeQueues(new QueueProtocol.ChangeQueues(
+                    List.of(QueueRule.parse(List.of("held", "limit=0"))), List.of(), false));
+            String job = cluster.submit(TestJob.of(Numbers.class, output)
+                    .setting("rondo.run-id", "monday")
+                    .setting("rondo.queue", "held"));
+            Conditions.until("the outputs are reserved", () -> jobs.status(job).state() == JobState.RUNNING);
+            assertEquals(
+                    "output-reserved",
+                    cluster.outcome(TestJob.of(Numbers.class, output)).failure().code());
+            write(cluster, "/file");
+        }
+        Disk.deleteTree(shape().data().resolve("zookeeper"));
+        try (MiniCluster cluster = start(shape().with(1, NODES, 1).restoring());
+                Rondo rondo = cluster.client()) {
+            rondo.job(Numbers.class, output)
+                    .setting("rondo.run-id", "monday")
+                    .submit()
+                    .await();
+        }
+        assertEquals(Set.of("out", ".out.rondo-ids"), Set.of(results.toFile().list()));
+    }
 }

@@ -1,11 +1,9 @@
 package io.rondo.commit.output;
 
-import io.rondo.client.Progress;
-
-
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.wire.Wire;
+import io.rondo.client.Progress;
 import io.rondo.commit.output.ForeignOutput.Owner;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.BucketStorage.Content;
@@ -62,8 +60,6 @@ public final class BucketFileOutput implements DirectoryOutput {
     public String hiddenPrefix() {
         return HiddenNames.beside(destination);
     }
-
-    
 
     @Override
     public Optional<Owner> holder() throws IOException {
@@ -155,25 +151,31 @@ public final class BucketFileOutput implements DirectoryOutput {
                 hidden.plan(receipt), stored.identity(), Wire.of(Plan.class).encode(new Plan(file, true)));
     }
 
-@Override
-public void publish() throws IOException {
- if (progress() == Progress.PREPARED) { publish(hidden.receipts().get(0)); }
-}
+    @Override
+    public void publish() throws IOException {
+        if (progress() == Progress.PREPARED) {
+            publish(hidden.receipts().get(0));
+        }
+    }
 
-@Override
-public Progress progress() throws IOException {
- for (String receipt : hidden.receipts()) {
-  Plan plan = Wire.of(Plan.class).decode(bucket.get(hidden.plan(receipt)).orElseThrow(() -> hidden.planRemoved(receipt)).bytes());
-  PrivateFile file = plan.file();
-  requireAtDestination(file);
-  if (bucket.partsOf(HiddenObjects.upload(file)).isPresent()) {
-   return Progress.PREPARED;
-  } else if (plan.published() || FileEvidence.matches(bucket, destination, file.length(), OptionalInt.of(file.crc()))) {
-   return Progress.COMMITTED;
-  }
- }
- return Progress.RESERVED;
-}
+    @Override
+    public Progress progress() throws IOException {
+        for (String receipt : hidden.receipts()) {
+            Plan plan = Wire.of(Plan.class)
+                    .decode(bucket.get(hidden.plan(receipt))
+                            .orElseThrow(() -> hidden.planRemoved(receipt))
+                            .bytes());
+            PrivateFile file = plan.file();
+            requireAtDestination(file);
+            if (bucket.partsOf(HiddenObjects.upload(file)).isPresent()) {
+                return Progress.PREPARED;
+            } else if (plan.published()
+                    || FileEvidence.matches(bucket, destination, file.length(), OptionalInt.of(file.crc()))) {
+                return Progress.COMMITTED;
+            }
+        }
+        return Progress.RESERVED;
+    }
 
     /**
      * The key of an upload does not tell its job. But a job has its copy of the reservation before it uploads, so if no

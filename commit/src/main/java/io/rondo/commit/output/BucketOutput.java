@@ -1,12 +1,10 @@
 package io.rondo.commit.output;
 
-import io.rondo.client.Progress;
-
-
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.wire.Wire;
+import io.rondo.client.Progress;
 import io.rondo.commit.output.ForeignOutput.Owner;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.BucketLayout;
@@ -86,8 +84,6 @@ public final class BucketOutput implements DirectoryOutput {
     public String hiddenPrefix() {
         return HiddenNames.beside(destination);
     }
-
-    
 
     /** Evidence: the ETags of the reservation and of its copy, and then a listing that shows no other job's. */
     @Override
@@ -268,21 +264,25 @@ public final class BucketOutput implements DirectoryOutput {
     }
 
     @Override
-public void publish() throws IOException {
- List<String> receipts = hidden.receipts();
- if (!receipts.isEmpty()) { publish(receipts.get(0)); }
-}
+    public void publish() throws IOException {
+        List<String> receipts = hidden.receipts();
+        if (!receipts.isEmpty()) {
+            publish(receipts.get(0));
+        }
+    }
 
-/** An upload is completed only after the decision. */
-@Override
-public Progress progress() throws IOException {
- if (isPublished() || BucketLayout.objects(bucket, destination).stream().anyMatch(object -> !hidden.contains(object) && isOurs(object.uri()))) {
-  return Progress.COMMITTED;
- }
- return hidden.receipts().isEmpty() ? Progress.RESERVED : Progress.PREPARED;
-}
+    /** An upload is completed only after the decision. */
+    @Override
+    public Progress progress() throws IOException {
+        if (isPublished()
+                || BucketLayout.objects(bucket, destination).stream()
+                        .anyMatch(object -> !hidden.contains(object) && isOurs(object.uri()))) {
+            return Progress.COMMITTED;
+        }
+        return hidden.receipts().isEmpty() ? Progress.RESERVED : Progress.PREPARED;
+    }
 
-private void complete(PrivateFile file) throws IOException {
+    private void complete(PrivateFile file) throws IOException {
         if (!bucket.complete(HiddenObjects.upload(file), file.parts())
                 && bucket.stat(file.uri())
                         .filter(object -> !object.directory() && object.length() == file.length())

@@ -1,10 +1,10 @@
 package io.rondo.commit.output;
 
+import io.rondo.base.wire.Wire;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.base.wire.Wire;
 
 /**
  * What a cluster's job says of itself in each of its reservations, so that it can be settled if the cluster loses it.
@@ -20,7 +20,8 @@ public record ClusterClaim(String cluster, List<OutputTarget> outputs, int outpu
     /** Empty if the line is damaged. */
     static Optional<ClusterClaim> parse(String line) {
         try {
-            return Optional.of(Wire.of(ClusterClaim.class).decode(Base64.getUrlDecoder().decode(line.substring(PREFIX.length()))))
+            return Optional.of(Wire.of(ClusterClaim.class)
+                            .decode(Base64.getUrlDecoder().decode(line.substring(PREFIX.length()))))
                     .filter(claim -> claim.cluster != null && claim.output >= 0 && claim.output < claim.outputs.size());
         } catch (RuntimeException damaged) {
             return Optional.empty();
@@ -28,7 +29,9 @@ public record ClusterClaim(String cluster, List<OutputTarget> outputs, int outpu
     }
 
     String line() {
-        return PREFIX + Base64.getUrlEncoder().encodeToString(Wire.of(ClusterClaim.class).encode(this));
+        return PREFIX
+                + Base64.getUrlEncoder()
+                        .encodeToString(Wire.of(ClusterClaim.class).encode(this));
     }
 
     /** The reserved output, under the URI at which the reservation was found. */
@@ -39,7 +42,10 @@ public record ClusterClaim(String cluster, List<OutputTarget> outputs, int outpu
 
     /** The URIs of the job's outputs that have a reservation beside them. */
     public List<String> directories() {
-        return outputs.stream().filter(one -> !one.isSink() && !one.inStore()).map(OutputTarget::uri).toList();
+        return outputs.stream()
+                .filter(one -> !one.isSink() && !one.inStore())
+                .map(OutputTarget::uri)
+                .toList();
     }
 
     public boolean writesDatabase() {
@@ -48,7 +54,10 @@ public record ClusterClaim(String cluster, List<OutputTarget> outputs, int outpu
 
     /** The outputs that no command settles: those in the store, Iceberg tables and custom sinks. */
     public List<String> others() {
-        return outputs.stream().filter(one -> one.inStore() || (one.isSink() && !isInDatabase(one))).map(OutputTarget::place).toList();
+        return outputs.stream()
+                .filter(one -> one.inStore() || (one.isSink() && !isInDatabase(one)))
+                .map(OutputTarget::place)
+                .toList();
     }
 
     private static boolean isInDatabase(OutputTarget output) {

@@ -1,14 +1,12 @@
 package io.rondo.commit.output;
 
-import io.rondo.client.Progress;
-
-import io.rondo.engine.planned.io.PendingCommit;
-
 import io.rondo.base.error.RondoException;
+import io.rondo.client.Progress;
 import io.rondo.commit.output.ForeignOutput.Owner;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.PendingCommit;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
 import java.io.IOException;
@@ -47,22 +45,24 @@ public sealed interface DirectoryOutput extends PendingCommit permits ForeignOut
     void clean() throws IOException;
 
     @Override
-default void abandon() throws IOException { clean(); }
+    default void abandon() throws IOException {
+        clean();
+    }
 
-/** Cleans up after a job that will take no further step, unless it has begun to prepare. Returns whether it has done so. */
-default boolean freeIfOnlyReserved() throws IOException {
- if (progress() != Progress.RESERVED) { return false; }
- clean();
- return true;
-}
+    /** Cleans up after a job that will take no further step, unless it has begun to prepare. Returns whether it has done so. */
+    default boolean freeIfOnlyReserved() throws IOException {
+        if (progress() != Progress.RESERVED) {
+            return false;
+        }
+        clean();
+        return true;
+    }
 
-/** The job that has reserved the destination. */
+    /** The job that has reserved the destination. */
     Optional<Owner> holder() throws IOException;
 
     /** How the URIs of the hidden directories beside the destination begin. */
     String hiddenPrefix();
-
-    
 
     /** Prepares the output so that any worker with the job's feature level can take the later steps. */
     default String prepareAtLevel(int level, List<PrivateFile> chosen, Map<String, Long> counters) throws IOException {

@@ -1,14 +1,11 @@
 package io.rondo.commit.output;
 
-import io.rondo.client.Progress;
-
-import io.rondo.jobmaster.client.protocol.JobSubmission;
-import io.rondo.base.log.Warnings;
-
 import io.rondo.api.io.OutputFile;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.base.log.Warnings;
+import io.rondo.client.Progress;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.OutputGuard;
@@ -17,6 +14,7 @@ import io.rondo.engine.data.storage.Storage.Entry;
 import io.rondo.engine.planned.job.PositionDirectory;
 import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.jobmaster.client.protocol.AttemptId;
+import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import io.rondo.jobmaster.client.protocol.SuccessFile;
 import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
@@ -92,8 +90,8 @@ public final class ForeignOutput implements DirectoryOutput {
 
     private static final String OWNER = "owner";
 
-/** Has room for the outputs of the largest submission. */
-private static final int MAX_OWNER_BYTES = 2 * JobSubmission.MAX_BYTES;
+    /** Has room for the outputs of the largest submission. */
+    private static final int MAX_OWNER_BYTES = 2 * JobSubmission.MAX_BYTES;
 
     private final OutputStorage storage;
     private final String destination;
@@ -122,7 +120,9 @@ private static final int MAX_OWNER_BYTES = 2 * JobSubmission.MAX_BYTES;
      * @param claim empty without a cluster, and up to 0.5.0
      */
     public record Owner(String submission, String job, String run, Optional<ClusterClaim> claim) {
-public Owner(String submission, String job, String run) { this(submission, job, run, Optional.empty()); }
+        public Owner(String submission, String job, String run) {
+            this(submission, job, run, Optional.empty());
+        }
 
         /** A job whose cluster keeps its decision. */
         public Owner(String submission, String job) {
@@ -135,13 +135,15 @@ public Owner(String submission, String job, String run) { this(submission, job, 
             String run = line < 0 ? "" : text.substring(line + 1);
             int space = names.indexOf(' ');
             String submission = space < 0 ? names : names.substring(0, space);
-String job = space < 0 ? "?" : names.substring(space + 1);
-return run.startsWith(ClusterClaim.PREFIX) ? new Owner(submission, job, "", ClusterClaim.parse(run)) : new Owner(submission, job, run);
+            String job = space < 0 ? "?" : names.substring(space + 1);
+            return run.startsWith(ClusterClaim.PREFIX)
+                    ? new Owner(submission, job, "", ClusterClaim.parse(run))
+                    : new Owner(submission, job, run);
         }
 
         String text() {
             String second = claim.map(ClusterClaim::line).orElse(run);
-return submission + " " + job + (second.isEmpty() ? "" : "\n" + second);
+            return submission + " " + job + (second.isEmpty() ? "" : "\n" + second);
         }
     }
 
@@ -296,7 +298,9 @@ return submission + " " + job + (second.isEmpty() ? "" : "\n" + second);
         guard.tryToReserve();
         Optional<Owner> holder = holder();
         if (!isOurs(holder)) {
-            throw reservedBy(holder, destination); } }
+            throw reservedBy(holder, destination);
+        }
+    }
 
     /** Where a job that overwrites has set the earlier output aside, if it has. */
     private Optional<String> replacedBy(Owner job) throws IOException {
@@ -439,7 +443,7 @@ return submission + " " + job + (second.isEmpty() ? "" : "\n" + second);
      * _SUCCESS is read back from the destination. The old files are only set aside, and deleted by {@link #clean}.
      */
     @Override
-public void publish() throws IOException {
+    public void publish() throws IOException {
         if (singleFile) {
             file().run();
             return;
@@ -513,7 +517,10 @@ public void publish() throws IOException {
         }
         Optional<String> replaced = replacedBy(owner);
         if (!kept.any() && replaced.isPresent()) {
-            throw prepared.damaged("is gone, and is not at the destination. If it has been moved from there, put it back." + " The earlier output is in " + PositionDirectory.readable(replaced.get()) + "; " + LostJobs.giveUpCommand(owner.submission(), destination) + " restores that");
+            throw prepared.damaged(
+                    "is gone, and is not at the destination. If it has been moved from there, put it back."
+                            + " The earlier output is in " + PositionDirectory.readable(replaced.get()) + "; "
+                            + LostJobs.giveUpCommand(owner.submission(), destination) + " restores that");
         }
         boolean ofAnotherJob = (overwrite || kept.any())
                 && storage.stat(destination + "/" + SuccessFile.NAME).isPresent();
@@ -602,71 +609,72 @@ public void publish() throws IOException {
     }
 
     /** An output that was published and then moved away looks like one that is only reserved. */
-@Override
-public Progress progress() throws IOException {
- if (setAside().isPresent() || guard.exists(prepared.emptied()) || (!singleFile && containsOurs())) {
-  return Progress.COMMITTED;
- }
- if (!guard.exists(attempts()) || !containsOurs(ready())) {
-  return Progress.RESERVED;
- }
- if (singleFile && prepared.countFiles() == 1) {
-  return Progress.COMMITTED; // only _SUCCESS is left
- }
- try {
-  prepared.requireWhole(this::preparedFile);
- } catch (RondoException damaged) {
-  return Progress.RESERVED;
- }
- return kept.any() && !guard.exists(adding) ? Progress.RESERVED : Progress.PREPARED;
-}
+    @Override
+    public Progress progress() throws IOException {
+        if (setAside().isPresent() || guard.exists(prepared.emptied()) || (!singleFile && containsOurs())) {
+            return Progress.COMMITTED;
+        }
+        if (!guard.exists(attempts()) || !containsOurs(ready())) {
+            return Progress.RESERVED;
+        }
+        if (singleFile && prepared.countFiles() == 1) {
+            return Progress.COMMITTED; // only _SUCCESS is left
+        }
+        try {
+            prepared.requireWhole(this::preparedFile);
+        } catch (RondoException damaged) {
+            return Progress.RESERVED;
+        }
+        return kept.any() && !guard.exists(adding) ? Progress.RESERVED : Progress.PREPARED;
+    }
 
-/** Where the earlier output lies while it is added to or replaced. Once cleaning has begun, {@code old} is only litter. */
-private Optional<String> setAside() throws IOException {
- if (guard.exists(adding + HiddenNames.SET_ASIDE)) {
-  return Optional.of(adding + HiddenNames.SET_ASIDE);
- }
- boolean cleaning = guard.exists(hidden) && !guard.exists(attempts()) && guard.exists(destination);
-return kept.any() || cleaning ? Optional.empty() : replacedBy(owner);
-}
+    /** Where the earlier output lies while it is added to or replaced. Once cleaning has begun, {@code old} is only litter. */
+    private Optional<String> setAside() throws IOException {
+        if (guard.exists(adding + HiddenNames.SET_ASIDE)) {
+            return Optional.of(adding + HiddenNames.SET_ASIDE);
+        }
+        boolean cleaning = guard.exists(hidden) && !guard.exists(attempts()) && guard.exists(destination);
+        return kept.any() || cleaning ? Optional.empty() : replacedBy(owner);
+    }
 
-/** Of two callers only one can rename the attempts. The other might else release the reservation of the next job. */
-@Override
-public boolean freeIfOnlyReserved() throws IOException {
- if (guard.exists(ready()) || progress() != Progress.RESERVED) {
-  return false;
- }
- try {
-  storage.move(attempts(), hidden + "/lost");
- } catch (IOException e) {
-  return false; // another caller was faster, or this user may not write here
- }
- clean();
- return true;
-}
+    /** Of two callers only one can rename the attempts. The other might else release the reservation of the next job. */
+    @Override
+    public boolean freeIfOnlyReserved() throws IOException {
+        if (guard.exists(ready()) || progress() != Progress.RESERVED) {
+            return false;
+        }
+        try {
+            storage.move(attempts(), hidden + "/lost");
+        } catch (IOException e) {
+            return false; // another caller was faster, or this user may not write here
+        }
+        clean();
+        return true;
+    }
 
-/** Deletes no earlier file unless its successor is published. It need not know whether the job adds or overwrites. */
-@Override
-public void abandon() throws IOException {
- Optional<String> aside = setAside();
- if (aside.isPresent() && !containsOurs()) {
-  if (guard.exists(adding + BIN) && !storage.list(adding + BIN).isEmpty()) {
-   String saved = destination + "-replaced-" + owner.submission();
-   storage.move(adding + BIN, saved);
-   Warnings.notice("The files that the job had replaced so far are in " + PositionDirectory.readable(saved) + ".");
-  }
-  putBack(aside.get());
- }
- if (guard.exists(adding)) {
-  guard.endSettingAside(adding, old);
- }
- clean();
- if (owner.submission().equals(LostJobs.UNKNOWN) && holder().isEmpty()) {
-  storage.deleteTree(reserved);
- }
-}
+    /** Deletes no earlier file unless its successor is published. It need not know whether the job adds or overwrites. */
+    @Override
+    public void abandon() throws IOException {
+        Optional<String> aside = setAside();
+        if (aside.isPresent() && !containsOurs()) {
+            if (guard.exists(adding + BIN) && !storage.list(adding + BIN).isEmpty()) {
+                String saved = destination + "-replaced-" + owner.submission();
+                storage.move(adding + BIN, saved);
+                Warnings.notice(
+                        "The files that the job had replaced so far are in " + PositionDirectory.readable(saved) + ".");
+            }
+            putBack(aside.get());
+        }
+        if (guard.exists(adding)) {
+            guard.endSettingAside(adding, old);
+        }
+        clean();
+        if (owner.submission().equals(LostJobs.UNKNOWN) && holder().isEmpty()) {
+            storage.deleteTree(reserved);
+        }
+    }
 
-/** Evidence: a directory can be removed only when it is empty, and the reservation goes last. */
+    /** Evidence: a directory can be removed only when it is empty, and the reservation goes last. */
     @Override
     public void clean() throws IOException {
         if (kept.any()) {

@@ -74,9 +74,11 @@ final class HiddenObjects {
     /** A prepared job may have committed, whatever has become of its reservation. */
     void requireNoOtherPlan(List<Entry> objects) {
         for (Entry object : objects) {
-if (isPlan(object) && !isOwn(object)) {
-String submission = object.uri().substring(ofAll.length()).split("/", 2)[0];
-throw ForeignOutput.reservedBy(Optional.of(new Owner(submission, "?")), destination); } }
+            if (isPlan(object) && !isOwn(object)) {
+                String submission = object.uri().substring(ofAll.length()).split("/", 2)[0];
+                throw ForeignOutput.reservedBy(Optional.of(new Owner(submission, "?")), destination);
+            }
+        }
     }
 
     boolean hasOwnPlan(List<Entry> objects) {
@@ -122,11 +124,14 @@ throw ForeignOutput.reservedBy(Optional.of(new Owner(submission, "?")), destinat
     }
 
     /** The receipts of all preparations, whose plans have the same files. */
-List<String> receipts() throws IOException {
- return bucket.listTree(own).stream().filter(this::isPlan).map(bucket::name).toList();
-}
+    List<String> receipts() throws IOException {
+        return bucket.listTree(own).stream()
+                .filter(this::isPlan)
+                .map(bucket::name)
+                .toList();
+    }
 
-/** The URI of a plan. */
+    /** The URI of a plan. */
     String plan(String receipt) {
         return own + "/" + receipt;
     }

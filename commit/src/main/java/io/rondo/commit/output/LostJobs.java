@@ -1,17 +1,16 @@
 package io.rondo.commit.output;
 
-import java.util.stream.Collectors;
 import io.rondo.base.error.ErrorCode;
-import java.io.IOException;
-import java.util.Optional;
-import io.rondo.engine.planned.job.PositionDirectory;
-import java.util.function.Predicate;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.ShellWords;
-import io.rondo.engine.data.storage.Storage;
-import java.util.function.Supplier;
-
 import io.rondo.commit.output.ForeignOutput.Owner;
+import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.job.PositionDirectory;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Frees the outputs that a cluster's lost jobs had only reserved, and words the advice on all others. A job is lost if its
@@ -33,7 +32,9 @@ public final class LostJobs {
     /** Returns whether the holder was a lost job, and the output is free now. */
     public boolean free(Storage storage, String uri, Owner holder) throws IOException {
         Optional<ClusterClaim> claim = holder.claim().filter(any -> isSubmission(holder.submission()));
-        return claim.isPresent() && isLost(holder, claim.get()) && DirectoryOutput.of(storage, claim.get().target(uri), holder).freeIfOnlyReserved();
+        return claim.isPresent()
+                && isLost(holder, claim.get())
+                && DirectoryOutput.of(storage, claim.get().target(uri), holder).freeIfOnlyReserved();
     }
 
     private boolean isLost(Owner holder, ClusterClaim claim) {
@@ -55,10 +56,14 @@ public final class LostJobs {
             return "If that job runs no more, free the output with " + giveUpCommand(holder.submission(), uri) + ".";
         }
         ClusterClaim claim = holder.claim().get();
-        return "If its cluster has lost that job or is gone, undo it with bin/rondo recover --abort " + ShellWords.quoted(holder.submission()) + " "
+        return "If its cluster has lost that job or is gone, undo it with bin/rondo recover --abort "
+                + ShellWords.quoted(holder.submission()) + " "
                 + claim.directories().stream().map(LostJobs::word).collect(Collectors.joining(" "))
                 + (claim.writesDatabase() ? " JDBC-URL" : "") + ", or finish it with --commit in place of --abort."
-                + (claim.others().isEmpty() ? "" : " Commit only if its rows are in " + String.join(" and ", claim.others()) + ", and abort only if they are not.");
+                + (claim.others().isEmpty()
+                        ? ""
+                        : " Commit only if its rows are in " + String.join(" and ", claim.others())
+                                + ", and abort only if they are not.");
     }
 
     public static String giveUpCommand(String id, String uri) {

@@ -1,13 +1,12 @@
 package io.rondo.commit.output;
 
-import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.base.error.ErrorCode;
-
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.security.TaskUserMark;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -40,8 +39,8 @@ public final class OutputActionRunner {
     private final boolean isolating;
     private final StepSupervisor supervisor;
 
-/** Empty until the store has told it. Threads that ask at once store the same value. */
-private volatile String cluster = "";
+    /** Empty until the store has told it. Threads that ask at once store the same value. */
+    private volatile String cluster = "";
 
     /** @param isolating whether jobs run as other users, so that the worker must not touch local files for them */
     public OutputActionRunner(
@@ -82,8 +81,10 @@ private volatile String cluster = "";
                     : failed(work, target, ErrorKind.USER, "output-unusable", TaskUserMark.NO_LOCAL_OUTPUTS);
         }
         Storage storage = storages.of(target.uri());
-        Optional<ClusterClaim> claim = work.action() == OutputAction.RESERVE ? Optional.of(new ClusterClaim(cluster(), submission.outputs(), work.output())) : Optional.empty();
-DirectoryOutput output = DirectoryOutput.of(
+        Optional<ClusterClaim> claim = work.action() == OutputAction.RESERVE
+                ? Optional.of(new ClusterClaim(cluster(), submission.outputs(), work.output()))
+                : Optional.empty();
+        DirectoryOutput output = DirectoryOutput.of(
                 storage,
                 target,
                 new ForeignOutput.Owner(submission.submission(), work.attempt().job(), "", claim));
@@ -98,9 +99,11 @@ DirectoryOutput output = DirectoryOutput.of(
     }
 
     private String cluster() {
-if (cluster.isEmpty()) { cluster = store.clusterId(); }
-return cluster;
-}
+        if (cluster.isEmpty()) {
+            cluster = store.clusterId();
+        }
+        return cluster;
+    }
 
     private void reserve(DirectoryOutput output, Storage storage, OutputTarget target) throws IOException {
         Set<ForeignOutput.Owner> cleaned = new HashSet<>();
@@ -109,24 +112,39 @@ return cluster;
                 output.reserve();
                 return;
             } catch (RondoException e) {
-                Optional<ForeignOutput.Owner> holder = e.is(ErrorCode.OUTPUT_RESERVED) ? output.holder() : Optional.empty();
-if (holder.isEmpty() || !cleaned.add(holder.get())) { throw e; }
-if (storage instanceof BucketStorage && isLate(holder.get())) {
- DirectoryOutput.of(storage, target, holder.get()).clean();
-} else if (!new LostJobs(this::cluster, this::hasEnded).free(storage, target.uri(), holder.get())) { throw e; }
-} } }
+                Optional<ForeignOutput.Owner> holder =
+                        e.is(ErrorCode.OUTPUT_RESERVED) ? output.holder() : Optional.empty();
+                if (holder.isEmpty() || !cleaned.add(holder.get())) {
+                    throw e;
+                }
+                if (storage instanceof BucketStorage && isLate(holder.get())) {
+                    DirectoryOutput.of(storage, target, holder.get()).clean();
+                } else if (!new LostJobs(this::cluster, this::hasEnded).free(storage, target.uri(), holder.get())) {
+                    throw e;
+                }
+            }
+        }
+    }
 
-/**
- * In a bucket, nothing stops a request that arrives after its job has ended from reserving the output again. False in case
- * of doubt, and for the job of another cluster.
- */
-private boolean isLate(ForeignOutput.Owner holder) {
- try { return hasEnded(holder); } catch (RondoException e) { return false; }
-}
+    /**
+     * In a bucket, nothing stops a request that arrives after its job has ended from reserving the output again. False in case
+     * of doubt, and for the job of another cluster.
+     */
+    private boolean isLate(ForeignOutput.Owner holder) {
+        try {
+            return hasEnded(holder);
+        } catch (RondoException e) {
+            return false;
+        }
+    }
 
-private boolean hasEnded(ForeignOutput.Owner holder) {
- return master.call(WorkerProtocol.HAS_ENDED, new WorkerProtocol.SubmittedJob(holder.job(), holder.submission()), TIMEOUT).ended();
-}
+    private boolean hasEnded(ForeignOutput.Owner holder) {
+        return master.call(
+                        WorkerProtocol.HAS_ENDED,
+                        new WorkerProtocol.SubmittedJob(holder.job(), holder.submission()),
+                        TIMEOUT)
+                .ended();
+    }
 
     private static Report reported(RunOutput work, OutputTarget target, Step step) {
         try {

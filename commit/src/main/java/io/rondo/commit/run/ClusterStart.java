@@ -1,24 +1,24 @@
 package io.rondo.commit.run;
 
-import io.rondo.jobmaster.client.submit.Artifacts;
 import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.commit.output.ForeignOutput;
-import java.io.IOException;
-import io.rondo.engine.recorded.graph.JobPlan;
-import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.commit.output.LostJobs;
+import io.rondo.dfs.model.StoreUri;
+import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.NothingNew;
+import io.rondo.engine.planned.job.PlanningListener;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.submit.Artifacts;
+import io.rondo.jobmaster.client.submit.JobPreparation;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.rondo.commit.output.LostJobs;
-import io.rondo.engine.planned.job.NothingNew;
-import java.util.Optional;
-import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
-import io.rondo.engine.planned.job.PlanningListener;
-import io.rondo.base.error.RondoException;
-import io.rondo.dfs.model.StoreUri;
-import io.rondo.base.log.Warnings;
 
 /**
  * The beginning of a job on a cluster, at its submitter. Before the planner reads a position or an id, it frees what lost
@@ -31,8 +31,6 @@ public final class ClusterStart implements PlanningListener {
     private final LostJobs lost;
     private final JobRequest request;
     private final RunStart start;
-
-    
 
     public ClusterStart(RunSites sites, LostJobs lost, JobRequest request) {
         this.sites = sites;
@@ -67,7 +65,8 @@ public final class ClusterStart implements PlanningListener {
         try {
             Optional<ForeignOutput.Owner> holder = sites.output(uri).holder();
             if (holder.isPresent() && lost.free(sites.storage(uri), uri, holder.get())) {
-                Warnings.notice("Freed " + Recovery.readable(uri) + ", which the lost job " + holder.get().job() + " had only reserved.");
+                Warnings.notice("Freed " + Recovery.readable(uri) + ", which the lost job "
+                        + holder.get().job() + " had only reserved.");
             }
         } catch (IOException | RondoException e) {
             LOG.debug("the reservation of {} is left to a worker: {}", uri, e.toString());
@@ -82,7 +81,7 @@ public final class ClusterStart implements PlanningListener {
     /** The job is compared with the recovered runs as if it had no cluster, since their digests are of local jars. */
     @Override
     public void planned(PlannedJob job) {
-        if ( start.hasPublished()) {
+        if (start.hasPublished()) {
             start.planned(job);
             Optional<JobStatus> done = start.done(JobPreparation.submission(request, job, new Artifacts(null, true)));
             if (done.isPresent()) {

@@ -1,11 +1,10 @@
 package io.rondo.commit.run;
 
-import io.rondo.engine.planned.io.ConnectorFailure;
-import io.rondo.engine.data.storage.JobStorages;
-
 import io.rondo.base.error.RondoException;
 import io.rondo.base.integration.Integrations;
 import io.rondo.base.log.ProcessLog;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
 import io.rondo.jobmaster.client.submit.HadoopJobs;
 import java.io.IOException;
@@ -46,16 +45,21 @@ public final class HadoopRuns {
     }
 
     /** Removes what the Hadoop job with this unique name has not published in a directory, and its reservation. */
-static void clean(String job, String uri, RunSites sites) throws IOException {
- if (!job.matches("[\\w-]+")) { throw new IOException("the reservation of " + Recovery.readable(uri) + " is damaged"); }
- String output = uri.startsWith("file:") ? "file:" + Recovery.readable(uri) : uri;
- JobStorages.Use storages = sites.useStorages();
- try (storages; Sinks sinks = Sinks.load(List.of(), HadoopJobs.installed().standIn(), List.of(output))) {
-  sinks.cleanAfter(job);
- } catch (ConnectorFailure e) { throw new IOException(e.getMessage(), e); }
-}
+    static void clean(String job, String uri, RunSites sites) throws IOException {
+        if (!job.matches("[\\w-]+")) {
+            throw new IOException("the reservation of " + Recovery.readable(uri) + " is damaged");
+        }
+        String output = uri.startsWith("file:") ? "file:" + Recovery.readable(uri) : uri;
+        JobStorages.Use storages = sites.useStorages();
+        try (storages;
+                Sinks sinks = Sinks.load(List.of(), HadoopJobs.installed().standIn(), List.of(output))) {
+            sinks.cleanAfter(job);
+        } catch (ConnectorFailure e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
 
-private static String output(RunRecord run) {
+    private static String output(RunRecord run) {
         return run.sinks().values().iterator().next().name();
     }
 

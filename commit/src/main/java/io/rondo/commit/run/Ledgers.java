@@ -66,12 +66,14 @@ final class Ledgers {
     }
 
     /** Throws if a ledger was passed over. */
-List<RunLedger> all() throws IOException {
-if (failure.isPresent()) { throw new IOException(failure.get()); }
-return ledgers;
-}
+    List<RunLedger> all() throws IOException {
+        if (failure.isPresent()) {
+            throw new IOException(failure.get());
+        }
+        return ledgers;
+    }
 
-/** Why a ledger was passed over, as a clause. */
+    /** Why a ledger was passed over, as a clause. */
     Optional<String> failure() {
         return failure;
     }

@@ -1,13 +1,10 @@
 package io.rondo.commit.run;
 
-import io.rondo.commit.output.LostJobs;
-
 import static io.rondo.commit.run.Recovery.readable;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.base.text.ShellWords;
-import io.rondo.commit.output.DirectoryOutput;
 import io.rondo.commit.output.ForeignOutput;
+import io.rondo.commit.output.LostJobs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -68,9 +65,8 @@ final class LeftReservations {
             throw RondoException.user(
                     "output-reserved",
                     "The output " + readable(uri) + " is reserved by the job " + holder.job()
-                            + " of a cluster or of an earlier release, which has left no record here. " + LostJobs.advice(holder, uri));
+                            + " of a cluster or of an earlier release, which has left no record here. "
+                            + LostJobs.advice(holder, uri));
         }
     }
-
-    
 }

@@ -1,7 +1,6 @@
 package io.rondo.commit.run;
 
 import io.rondo.base.text.ControlCharacters;
-import io.rondo.base.text.ShellWords;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package io.rondo.commit.run;
 
-import io.rondo.commit.output.LostJobs;
-
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -10,6 +8,7 @@ import io.rondo.base.log.ProcessLog;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.ShellWords;
+import io.rondo.commit.output.LostJobs;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.connector.OutputLost;
 import io.rondo.engine.planned.io.ConnectorFailure;
@@ -132,7 +131,9 @@ public final class Recovery {
                                 : failed(
                                         run.place(),
                                         e,
-                                        " If another machine has recovered it, run " + LostJobs.giveUpCommand(RunPlace.idIn(run.place()), sites.runDirectory())
+                                        " If another machine has recovered it, run "
+                                                + LostJobs.giveUpCommand(
+                                                        RunPlace.idIn(run.place()), sites.runDirectory())
                                                 + "."));
             }
         }
@@ -210,10 +211,7 @@ public final class Recovery {
                                     + RunOutputs.reason(e) + "."));
                     continue;
                 }
-                throw failed(
-                        place.uri(),
-                        e,
-                        " To give the run up, run " + giveUpCommand(place.uri()) + ".");
+                throw failed(place.uri(), e, " To give the run up, run " + giveUpCommand(place.uri()) + ".");
             }
         }
         search.holders().forEach((uri, holder) -> reservations.requireRecord(uri, holder, search.ledgers()));
@@ -423,10 +421,10 @@ public final class Recovery {
     }
 
     static String giveUpCommand(String place) {
-return LostJobs.giveUpCommand(RunPlace.idIn(place), LedgerPlace.isInDatabase(place) ? "JDBC-URL" : place);
-}
+        return LostJobs.giveUpCommand(RunPlace.idIn(place), LedgerPlace.isInDatabase(place) ? "JDBC-URL" : place);
+    }
 
-static String commandAt(String uri) {
+    static String commandAt(String uri) {
         if (LedgerPlace.isInDatabase(uri)) {
             return "bin/rondo recover with the URL of "
                     + (RunPlace.isUri(uri) ? uri.substring(0, uri.lastIndexOf('/')) : uri);

@@ -95,9 +95,11 @@ public final class RunSites {
         return JobStorages.use(storages);
     }
 
-    Storage storage(String uri) { return storages.apply(uri); }
+    Storage storage(String uri) {
+        return storages.apply(uri);
+    }
 
-Clock clock() {
+    Clock clock() {
         return clock;
     }
 

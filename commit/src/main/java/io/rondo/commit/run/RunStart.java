@@ -116,9 +116,11 @@ public final class RunStart implements PlanningListener {
     }
 
     /** Whether the recovery has met a committed run whose success nobody has reported. */
-boolean hasPublished() { return !recovery.published().isEmpty() || !recovery.publishedEarlier().isEmpty(); }
+    boolean hasPublished() {
+        return !recovery.published().isEmpty() || !recovery.publishedEarlier().isEmpty();
+    }
 
-private Optional<JobStatus> repeated(JobSubmission submission) {
+    private Optional<JobStatus> repeated(JobSubmission submission) {
         if (incremental || !plan.runId().isEmpty()) {
             return Optional.empty(); // its position or its id has told the planner what is new
         }

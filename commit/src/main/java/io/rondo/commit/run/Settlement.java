@@ -1,32 +1,30 @@
 package io.rondo.commit.run;
 
-import java.util.ArrayList;
-import io.rondo.commit.output.ClusterClaim;
-import java.util.EnumMap;
 import io.rondo.base.error.ErrorCode;
-import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.List;
-import io.rondo.commit.output.LostJobs;
-import java.util.Map;
-import java.util.Optional;
-import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.engine.planned.io.PendingCommit;
 import io.rondo.base.error.RondoException;
+import io.rondo.commit.output.ClusterClaim;
+import io.rondo.commit.output.ForeignOutput.Owner;
+import io.rondo.commit.output.LostJobs;
+import io.rondo.engine.planned.io.PendingCommit;
+import io.rondo.engine.planned.io.PendingCommit.Progress;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.ServerLedger;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-
-import io.rondo.engine.planned.io.PendingCommit.Progress;
-import io.rondo.commit.output.ForeignOutput.Owner;
 
 /**
  * Ends a job whose decision is lost, as a person orders. Only the named targets are touched, so no reservation leads
  * anywhere by itself. All targets are published before any is cleaned, so a settlement that dies can be repeated.
  */
 public final class Settlement {
-    
 
     private final RunSites sites;
     private final List<String> paths;
@@ -41,8 +39,6 @@ public final class Settlement {
         /** Keeps what is published and drops the rest, whatever the job had decided. It also takes a run with a record. */
         GIVE_UP
     }
-
-    
 
     /** @param databases each stands for the programs that write to one database */
     public Settlement(RunSites sites, List<String> paths, List<Sinks> databases) {
@@ -84,12 +80,15 @@ public final class Settlement {
         for (String uri : paths) {
             Optional<Owner> holder = holder(uri, id);
             if (holder.isPresent()) {
-                targets.put(Recovery.readable(uri), sites.output(wholeClaim(holder.get(), uri).target(uri), holder.get()));
+                targets.put(
+                        Recovery.readable(uri),
+                        sites.output(wholeClaim(holder.get(), uri).target(uri), holder.get()));
             }
         }
         Map<Progress, List<String>> found = new EnumMap<>(Progress.class);
         for (Map.Entry<String, PendingCommit> target : targets.entrySet()) {
-            found.computeIfAbsent(target.getValue().progress(), any -> new ArrayList<>()).add(target.getKey());
+            found.computeIfAbsent(target.getValue().progress(), any -> new ArrayList<>())
+                    .add(target.getKey());
         }
         requirePossible(order, found);
         for (PendingCommit target : targets.values()) {
@@ -108,15 +107,28 @@ public final class Settlement {
     }
 
     private Optional<Owner> holder(String uri, String id) throws IOException {
-        return sites.output(uri).holder().filter(holder -> idOf(holder.submission()).equals(id));
+        return sites.output(uri)
+                .holder()
+                .filter(holder -> idOf(holder.submission()).equals(id));
     }
 
     /** Throws unless all of the job's targets are named, since any of them may show its decision. */
     private ClusterClaim wholeClaim(Owner holder, String uri) {
-        ClusterClaim claim = holder.claim().filter(any -> LostJobs.isSubmission(holder.submission())).orElseThrow(() -> refusal("The reservation of " + Recovery.readable(uri) + " does not describe its job. Run " + Recovery.commandAt(uri) + ", or use --give-up."));
-        boolean all = claim.directories().size() == 1 || paths.stream().map(Recovery::readable).toList().containsAll(claim.directories().stream().map(Settlement::withoutSlash).map(Recovery::readable).toList());
+        ClusterClaim claim = holder.claim()
+                .filter(any -> LostJobs.isSubmission(holder.submission()))
+                .orElseThrow(() -> refusal("The reservation of " + Recovery.readable(uri)
+                        + " does not describe its job. Run " + Recovery.commandAt(uri) + ", or use --give-up."));
+        boolean all = claim.directories().size() == 1
+                || paths.stream()
+                        .map(Recovery::readable)
+                        .toList()
+                        .containsAll(claim.directories().stream()
+                                .map(Settlement::withoutSlash)
+                                .map(Recovery::readable)
+                                .toList());
         if (!all || (claim.writesDatabase() && databases.isEmpty())) {
-            throw refusal("The job " + holder.job() + " has further outputs, and all must be named. " + LostJobs.advice(holder, uri));
+            throw refusal("The job " + holder.job() + " has further outputs, and all must be named. "
+                    + LostJobs.advice(holder, uri));
         }
         return claim;
     }
@@ -124,13 +136,21 @@ public final class Settlement {
     private void requirePossible(Order order, Map<Progress, List<String>> found) {
         boolean committed = found.containsKey(Progress.COMMITTED);
         if (order == Order.ABORT && committed) {
-            throw refusal("The job has committed, since it has begun to publish " + found.get(Progress.COMMITTED).get(0) + ". Finish it with --commit.");
+            throw refusal("The job has committed, since it has begun to publish "
+                    + found.get(Progress.COMMITTED).get(0) + ". Finish it with --commit.");
         }
         if (order == Order.COMMIT && committed && found.containsKey(Progress.RESERVED)) {
-throw refusal("The job has committed, but nothing is ready to be published in " + found.get(Progress.RESERVED).get(0) + ". Check whether that has the job's rows, free it alone with --give-up, and repeat this command.");
-}
-if (order == Order.COMMIT && !committed && !found.isEmpty() && found.getOrDefault(Progress.PREPARED, List.of()).size() < paths.size() + databases.size()) {
-            throw refusal("Not all of these outputs are prepared, and none is published. Undo the job with --abort." + " If you have moved a published output away, put it back instead.");
+            throw refusal(
+                    "The job has committed, but nothing is ready to be published in "
+                            + found.get(Progress.RESERVED).get(0)
+                            + ". Check whether that has the job's rows, free it alone with --give-up, and repeat this command.");
+        }
+        if (order == Order.COMMIT
+                && !committed
+                && !found.isEmpty()
+                && found.getOrDefault(Progress.PREPARED, List.of()).size() < paths.size() + databases.size()) {
+            throw refusal("Not all of these outputs are prepared, and none is published. Undo the job with --abort."
+                    + " If you have moved a published output away, put it back instead.");
         }
     }
 
@@ -172,7 +192,13 @@ if (order == Order.COMMIT && !committed && !found.isEmpty() && found.getOrDefaul
             Optional<RunRecord> run = log.recordIfReadable();
             if (run.isPresent() && place.isAt(run.get().place())) {
                 log.beginRecovery();
-                giveUp(run.get().submission(), run.get().outputs().stream().filter(RunRecord::isDirectory).map(OutputTarget::uri).filter(uri -> !(place instanceof LedgerPlace) || uri.startsWith("file:")).toList());
+                giveUp(
+                        run.get().submission(),
+                        run.get().outputs().stream()
+                                .filter(RunRecord::isDirectory)
+                                .map(OutputTarget::uri)
+                                .filter(uri -> !(place instanceof LedgerPlace) || uri.startsWith("file:"))
+                                .toList());
             }
             log.remove();
         }
@@ -185,7 +211,9 @@ if (order == Order.COMMIT && !committed && !found.isEmpty() && found.getOrDefaul
         }
         boolean found = !tables.isEmpty() || id.equals(LostJobs.UNKNOWN);
         for (String uri : directories) {
-            if (RunPlace.isUri(uri) || (id.equals(LostJobs.UNKNOWN) && sites.isInBucket(uri))) { continue; }
+            if (RunPlace.isUri(uri) || (id.equals(LostJobs.UNKNOWN) && sites.isInBucket(uri))) {
+                continue;
+            }
             Optional<Owner> holder = holder(uri, id);
             if (holder.isPresent() && !holder.get().submission().equals(id)) {
                 HadoopRuns.clean(holder.get().submission(), uri, sites); // only those reserve under their unique names
@@ -219,14 +247,19 @@ if (order == Order.COMMIT && !committed && !found.isEmpty() && found.getOrDefaul
         }
 
         private PendingCommit read() throws IOException {
-            return Optional.ofNullable(ledger.pendingCommits().get(job)).orElseThrow(() -> new IOException("somebody else has just ended it"));
+            return Optional.ofNullable(ledger.pendingCommits().get(job))
+                    .orElseThrow(() -> new IOException("somebody else has just ended it"));
         }
 
         @Override
-        public Progress progress() throws IOException { return read().progress(); }
+        public Progress progress() throws IOException {
+            return read().progress();
+        }
 
         @Override
-        public void publish() throws IOException { take(PendingCommit::publish); }
+        public void publish() throws IOException {
+            take(PendingCommit::publish);
+        }
 
         /** The claim goes first, since nothing leads to it once the job has ended. */
         @Override
@@ -244,7 +277,9 @@ if (order == Order.COMMIT && !committed && !found.isEmpty() && found.getOrDefaul
                     return Optional.of(e);
                 }
             });
-            if (failure.isPresent()) { throw failure.get(); }
+            if (failure.isPresent()) {
+                throw failure.get();
+            }
         }
     }
 }

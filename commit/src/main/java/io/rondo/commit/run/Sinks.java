@@ -137,11 +137,14 @@ public final class Sinks implements AutoCloseable {
     }
 
     /** Cleans up after a job that has left no record, by a call that no other follows. */
-void cleanAfter(String job) {
- call(() -> { Participant.of(plan, job).forEach(sink -> sink.clean(Long.MAX_VALUE, Optional.empty())); return null; });
-}
+    void cleanAfter(String job) {
+        call(() -> {
+            Participant.of(plan, job).forEach(sink -> sink.clean(Long.MAX_VALUE, Optional.empty()));
+            return null;
+        });
+    }
 
-boolean haveTables() {
+    boolean haveTables() {
         return tables().findAny().isPresent();
     }
 

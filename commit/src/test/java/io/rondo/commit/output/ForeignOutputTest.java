@@ -167,8 +167,8 @@ class ForeignOutputTest {
                 assertThrows(RondoException.class, second::publish).code());
         assertEquals(List.of("_SUCCESS", "part-r-00000", "part-r-00001"), names(old));
         output(storage, SUBMISSION, false).abandon();
-assertEquals("the old content", Files.readString(destination.resolve("part-r-00001")));
-assertEquals(List.of(destination.getFileName().toString()), names(parent));
+        assertEquals("the old content", Files.readString(destination.resolve("part-r-00001")));
+        assertEquals(List.of(destination.getFileName().toString()), names(parent));
     }
 
     @Test

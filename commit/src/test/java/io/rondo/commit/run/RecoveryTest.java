@@ -1,7 +1,5 @@
 package io.rondo.commit.run;
 
-import io.rondo.engine.planned.job.NothingNew;
-
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,6 +15,7 @@ import io.rondo.base.time.Clock;
 import io.rondo.commit.output.ForeignOutput;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.planned.job.NothingNew;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
@@ -138,42 +137,44 @@ class RecoveryTest {
     }
 
     @ParameterizedTest
-@ValueSource(booleans = {false, true})
-void theAdvisedCommandGivesARunUpAndKeepsTheEarlierOutput(boolean recordLost) throws IOException {
- String aside = dieWhileAdding();
- world.files.put("mem:/x/a", Optional.of(new byte[1]));
- world.files.keySet().removeIf(path -> recordLost && path.contains(".rondo-run-"));
- String said = assertThrows(RondoException.class, () -> world.process().recover("mem:/x/a")).getMessage();
- String[] words = said.replaceFirst(".*--give-up (.*)\\.", "$1").split(" ", -1);
- world.passTime();
- refusal("destination-in-the-way", () -> world.process().giveUp(words[0], words[1]));
- assertTrue(world.files.containsKey(aside + "/part-m-00000"));
+    @ValueSource(booleans = {false, true})
+    void theAdvisedCommandGivesARunUpAndKeepsTheEarlierOutput(boolean recordLost) throws IOException {
+        String aside = dieWhileAdding();
+        world.files.put("mem:/x/a", Optional.of(new byte[1]));
+        world.files.keySet().removeIf(path -> recordLost && path.contains(".rondo-run-"));
+        String said = assertThrows(RondoException.class, () -> world.process().recover("mem:/x/a"))
+                .getMessage();
+        String[] words = said.replaceFirst(".*--give-up (.*)\\.", "$1").split(" ", -1);
+        world.passTime();
+        refusal("destination-in-the-way", () -> world.process().giveUp(words[0], words[1]));
+        assertTrue(world.files.containsKey(aside + "/part-m-00000"));
 
- world.files.remove("mem:/x/a");
- world.passTime();
- world.process().giveUp(words[0], words[1]);
- assertTrue(world.files.containsKey("mem:/x/a/part-m-00000"));
- assertEquals(List.of(), world.hidden());
-}
+        world.files.remove("mem:/x/a");
+        world.passTime();
+        world.process().giveUp(words[0], words[1]);
+        assertTrue(world.files.containsKey("mem:/x/a/part-m-00000"));
+        assertEquals(List.of(), world.hidden());
+    }
 
-@Test
-void aJobOnAClusterFinishesTheDeadRunThatItRepeats() throws IOException {
- dieAfterDecision(ALL);
- assertTrue(assertThrows(NothingNew.class, () -> world.process().planForCluster(ALL)).hasCommitted());
- assertOnce(world, ALL, "");
-}
+    @Test
+    void aJobOnAClusterFinishesTheDeadRunThatItRepeats() throws IOException {
+        dieAfterDecision(ALL);
+        assertTrue(assertThrows(NothingNew.class, () -> world.process().planForCluster(ALL))
+                .hasCommitted());
+        assertOnce(world, ALL, "");
+    }
 
-@Test
-void aJobOnAClusterUndoesADeadRunButNoLivingOne() throws IOException {
- world.process().prepare(ALL, false);
- List<String> before = world.hidden();
- world.process().planForCluster(ALL);
- assertEquals(before, world.hidden());
- world.passTime();
- world.process().planForCluster(ALL);
- assertEquals(List.of(), world.hidden());
- assertEquals(Set.of(), world.open);
-}
+    @Test
+    void aJobOnAClusterUndoesADeadRunButNoLivingOne() throws IOException {
+        world.process().prepare(ALL, false);
+        List<String> before = world.hidden();
+        world.process().planForCluster(ALL);
+        assertEquals(before, world.hidden());
+        world.passTime();
+        world.process().planForCluster(ALL);
+        assertEquals(List.of(), world.hidden());
+        assertEquals(Set.of(), world.open);
+    }
 
     @Test
     void anObstacleThatCannotBeMovedIsReportedToo() {

@@ -1,31 +1,31 @@
 package io.rondo.commit.run;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.rondo.commit.output.ClusterClaim;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.rondo.commit.output.ForeignOutput;
-import java.io.IOException;
-import io.rondo.dfs.model.Kept;
-import java.util.List;
-import io.rondo.commit.output.LostJobs;
-import java.util.Map;
-import java.util.Optional;
-import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
-import io.rondo.base.error.RondoException;
-import java.util.Set;
-import io.rondo.base.config.Settings;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import java.util.UUID;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.config.Settings;
+import io.rondo.base.error.RondoException;
+import io.rondo.commit.output.ClusterClaim;
+import io.rondo.commit.output.ForeignOutput;
 import io.rondo.commit.output.ForeignOutput.Owner;
+import io.rondo.commit.output.LostJobs;
 import io.rondo.commit.run.Settlement.Order;
+import io.rondo.dfs.model.Kept;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import io.rondo.jobmaster.client.protocol.TaskManifest.PrivateFile;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cluster's job with two directories is lost at each change that its commit makes. */
 class SettlementTest {
@@ -43,14 +43,21 @@ class SettlementTest {
         files = new MemoryFiles(world.files, Set.of(), Set.of(), () -> {});
         AtomicInteger left = new AtomicInteger(Integer.MAX_VALUE);
         MemoryFiles dying = new MemoryFiles(world.files, Set.of(), Set.of(), () -> {
-            if (left.getAndDecrement() <= 0) { throw new World.Death(); }
+            if (left.getAndDecrement() <= 0) {
+                throw new World.Death();
+            }
         });
-        List<OutputTarget> targets = BOTH.stream().map(uri -> new OutputTarget("", uri, !kept.any(), kept)).toList();
+        List<OutputTarget> targets = BOTH.stream()
+                .map(uri -> new OutputTarget("", uri, !kept.any(), kept))
+                .toList();
         List<ForeignOutput> outputs = new ArrayList<>();
         for (OutputTarget target : targets) {
             files.makeDirectories(target.uri());
             files.create(target.uri() + "/part-m-00000").close();
-            ForeignOutput output = new ForeignOutput(dying, target, new Owner(ID, "j1-1", "", Optional.of(new ClusterClaim("ours", targets, outputs.size()))));
+            ForeignOutput output = new ForeignOutput(
+                    dying,
+                    target,
+                    new Owner(ID, "j1-1", "", Optional.of(new ClusterClaim("ours", targets, outputs.size()))));
             output.reserve();
             files.create(output.attempts() + "/file").close();
             outputs.add(output);
@@ -58,11 +65,16 @@ class SettlementTest {
         left.set(changes);
         try {
             for (ForeignOutput output : outputs) {
-                output.prepare(List.of(new PrivateFile("part-m-00001-" + ID, output.attempts() + "/file", 0, 0)), Map.of());
+                output.prepare(
+                        List.of(new PrivateFile("part-m-00001-" + ID, output.attempts() + "/file", 0, 0)), Map.of());
             }
             decided = true;
-            for (ForeignOutput output : outputs) { output.publish(); }
-            for (ForeignOutput output : outputs) { output.clean(); }
+            for (ForeignOutput output : outputs) {
+                output.publish();
+            }
+            for (ForeignOutput output : outputs) {
+                output.clean();
+            }
             return false;
         } catch (World.Death e) {
             return true;

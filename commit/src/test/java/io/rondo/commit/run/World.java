@@ -1,7 +1,5 @@
 package io.rondo.commit.run;
 
-import io.rondo.commit.output.LostJobs;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,6 +18,7 @@ import io.rondo.api.io.SinkWriter;
 import io.rondo.base.config.Settings;
 import io.rondo.base.time.Clock;
 import io.rondo.commit.output.ForeignOutput;
+import io.rondo.commit.output.LostJobs;
 import io.rondo.engine.executed.sampling.KeySampler;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
@@ -323,18 +322,24 @@ final class World implements Clock {
         }
 
         void planForCluster(String outputs) {
- CURRENT.set(this);
- try (LoadedProgram program = LoadedProgram.load(List.of(), Job.class.getName())) {
-  JobRequest request = JobRequest.of(program, List.of(outputs), List.of(), jobSettings, SETTINGS, mode);
-  new JobPlanner(uri -> storage, new PathResolution(true), KeySampler::withRanges).plan(request, output -> {}, new ClusterStart(sites, new LostJobs(() -> "ours", holder -> false), request));
- } finally { CURRENT.remove(); }
-}
+            CURRENT.set(this);
+            try (LoadedProgram program = LoadedProgram.load(List.of(), Job.class.getName())) {
+                JobRequest request = JobRequest.of(program, List.of(outputs), List.of(), jobSettings, SETTINGS, mode);
+                new JobPlanner(uri -> storage, new PathResolution(true), KeySampler::withRanges)
+                        .plan(
+                                request,
+                                output -> {},
+                                new ClusterStart(sites, new LostJobs(() -> "ours", holder -> false), request));
+            } finally {
+                CURRENT.remove();
+            }
+        }
 
-void giveUp(String id, String uri) throws IOException {
- new Settlement(sites, List.of(uri), List.of()).settle(id, Settlement.Order.GIVE_UP);
-}
+        void giveUp(String id, String uri) throws IOException {
+            new Settlement(sites, List.of(uri), List.of()).settle(id, Settlement.Order.GIVE_UP);
+        }
 
-/** As {@code bin/recover} without a program. */
+        /** As {@code bin/recover} without a program. */
         List<Recovered> recover(String uri) throws IOException {
             return new Recovery(sites, recovered -> {}).at(uri, (run, own) -> {
                 throw new IllegalPlan("no program");

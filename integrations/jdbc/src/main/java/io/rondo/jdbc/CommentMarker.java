@@ -108,10 +108,13 @@ final class CommentMarker extends Marker {
                 OF_JOB + prefix + "%");
     }
 
-/** As {@link TableMarker#unended}. */
-static List<List<String>> unended(PostgresServer server) throws SQLException {
- return server.rows("SELECT replace(relname, '_commit', ''), substr(obj_description(oid, 'pg_class'), " + (OF_JOB.length() + 1)
-  + ") FROM pg_class WHERE relkind = 'v' AND pg_table_is_visible(oid)" + " AND obj_description(oid, 'pg_class') LIKE '" + OF_JOB + "%' AND col_description(oid, " + (Field.ENDED.ordinal() + 1)
-  + ") IS NULL AND col_description(oid, " + (Field.STATE.ordinal() + 1) + ") <> '" + NOTE + "'");
-}
+    /** As {@link TableMarker#unended}. */
+    static List<List<String>> unended(PostgresServer server) throws SQLException {
+        return server.rows("SELECT replace(relname, '_commit', ''), substr(obj_description(oid, 'pg_class'), "
+                + (OF_JOB.length() + 1)
+                + ") FROM pg_class WHERE relkind = 'v' AND pg_table_is_visible(oid)"
+                + " AND obj_description(oid, 'pg_class') LIKE '" + OF_JOB + "%' AND col_description(oid, "
+                + (Field.ENDED.ordinal() + 1)
+                + ") IS NULL AND col_description(oid, " + (Field.STATE.ordinal() + 1) + ") <> '" + NOTE + "'");
+    }
 }

@@ -1,8 +1,7 @@
 package io.rondo.jdbc;
 
-import io.rondo.engine.planned.io.PendingCommit;
-
 import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.planned.io.PendingCommit;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.ServerLedger;
 import java.io.IOException;
@@ -103,9 +102,11 @@ final class DatabaseLedger implements ServerLedger {
     }
 
     @Override
-public Map<String, PendingCommit> pendingCommits() throws IOException { return call(server -> MarkedCommit.all(database, server)); }
+    public Map<String, PendingCommit> pendingCommits() throws IOException {
+        return call(server -> MarkedCommit.all(database, server));
+    }
 
-@Override
+    @Override
     public Optional<String> get(String key) throws IOException {
         return call(server -> valueIn(server.note(key, tables).get(Marker.Field.RECEIPTS)));
     }

@@ -1,22 +1,21 @@
 package io.rondo.jdbc;
 
-import java.util.ArrayList;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import io.rondo.engine.planned.io.PendingCommit;
+import io.rondo.engine.planned.io.PendingCommit.Progress;
 import io.rondo.formats.row.RowType;
-import java.sql.SQLException;
-import java.nio.charset.StandardCharsets;
-import java.util.TreeMap;
+import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-
-import io.rondo.engine.planned.io.PendingCommit.Progress;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A job's commit as its {@link Marker} shows it. The marker names the job's tables from the reservation on, so neither the
@@ -26,7 +25,9 @@ import io.rondo.engine.planned.io.PendingCommit.Progress;
  * @param vote what preparing has returned, made anew from the marker
  * @param call later than all calls so far
  */
-record MarkedCommit(Database database, String id, String job, List<StagingTable> tables, Progress progress, String vote, long call) implements PendingCommit {
+record MarkedCommit(
+        Database database, String id, String job, List<StagingTable> tables, Progress progress, String vote, long call)
+        implements PendingCommit {
     private static final Pattern TABLE_LINE = Pattern.compile("table (rondo_[0-9a-f]{32}) (.+)");
 
     /** Above the calls of a master, which have the ordinal of their step in their upper half. */
@@ -34,7 +35,9 @@ record MarkedCommit(Database database, String id, String job, List<StagingTable>
 
     /** The lines that name these tables among a marker's receipts. */
     static List<String> lines(List<StagingTable> tables) {
-        return tables.stream().map(table -> "table " + table.name() + " " + URLEncoder.encode(table.table(), StandardCharsets.UTF_8)).toList();
+        return tables.stream()
+                .map(table -> "table " + table.name() + " " + URLEncoder.encode(table.table(), StandardCharsets.UTF_8))
+                .toList();
     }
 
     /** As {@link DatabaseLedger#pendingCommits}. */
@@ -58,11 +61,20 @@ record MarkedCommit(Database database, String id, String job, List<StagingTable>
         List<String> stored = marker.receipts();
         long latest = Long.parseLong(Objects.requireNonNullElse(marker.get(Marker.Field.LATEST_CALL), "0"));
         boolean checked = marker.is(Marker.CHECKED);
-        Progress progress = checked || server.isPrepared(new Branch(marker.id, latest)) ? Progress.PREPARED : Progress.RESERVED;
-        return new MarkedCommit(database, marker.id, marker.job,
-                stored.stream().map(TABLE_LINE::matcher).filter(Matcher::matches).map(line -> standIn(line.group(1), URLDecoder.decode(line.group(2), StandardCharsets.UTF_8))).toList(),
+        Progress progress =
+                checked || server.isPrepared(new Branch(marker.id, latest)) ? Progress.PREPARED : Progress.RESERVED;
+        return new MarkedCommit(
+                database,
+                marker.id,
+                marker.job,
+                stored.stream()
+                        .map(TABLE_LINE::matcher)
+                        .filter(Matcher::matches)
+                        .map(line -> standIn(line.group(1), URLDecoder.decode(line.group(2), StandardCharsets.UTF_8)))
+                        .toList(),
                 marker.is(Marker.PUBLISHED) || marker.is(Marker.REPEAT) ? Progress.COMMITTED : progress,
-                TableCommitter.voteOf(stored, checked, latest), Math.max(FIRST_CALL, latest + 1));
+                TableCommitter.voteOf(stored, checked, latest),
+                Math.max(FIRST_CALL, latest + 1));
     }
 
     private static StagingTable standIn(String staging, String target) {
@@ -93,6 +105,7 @@ record MarkedCommit(Database database, String id, String job, List<StagingTable>
     }
 
     private IOException failed(Exception cause) {
-        return new IOException(database.url() + ": " + database.url().hiddenIn(String.valueOf(cause.getMessage())), cause);
+        return new IOException(
+                database.url() + ": " + database.url().hiddenIn(String.valueOf(cause.getMessage())), cause);
     }
 }

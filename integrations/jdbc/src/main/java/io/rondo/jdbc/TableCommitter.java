@@ -102,8 +102,9 @@ final class TableCommitter implements ReplacingCommitter {
             server.takeOver(marker, call);
             server.transaction(() -> {
                 marker.hold(call);
-marker.setReceipts(MarkedCommit.lines(tables));
-for (StagingTable table : tables) { table.create(server);
+                marker.setReceipts(MarkedCommit.lines(tables));
+                for (StagingTable table : tables) {
+                    table.create(server);
                 }
                 if (server.hasOtherCommitter(marker)) {
                     throw new IllegalPlan("The job writes to this database through another URL too, and its rows must"
@@ -123,7 +124,7 @@ for (StagingTable table : tables) { table.create(server);
         retrying((server, marker) -> {
             server.takeOver(marker, call);
             List<String> stored = new ArrayList<>(written);
-stored.addAll(MarkedCommit.lines(tables));
+            stored.addAll(MarkedCommit.lines(tables));
             if (began.isPresent()) {
                 stored.add(Replacements.line(server, began.get()));
             }
@@ -300,11 +301,11 @@ stored.addAll(MarkedCommit.lines(tables));
     }
 
     /** The vote of the call that has stored these lines, on the assumption that nobody has altered them. */
-static String voteOf(List<String> stored, boolean rehearsed, long call) {
- return new Vote(rehearsed ? Vote.UNPREPARED : call, digest(changesIn(stored))).text();
-}
+    static String voteOf(List<String> stored, boolean rehearsed, long call) {
+        return new Vote(rehearsed ? Vote.UNPREPARED : call, digest(changesIn(stored))).text();
+    }
 
-private static List<Change> changesIn(List<String> stored) {
+    private static List<Change> changesIn(List<String> stored) {
         return stored.stream()
                 .filter(line -> line.startsWith(Change.PREFIX))
                 .map(Change::parse)

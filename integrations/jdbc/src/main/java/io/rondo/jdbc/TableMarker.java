@@ -137,8 +137,10 @@ final class TableMarker extends Marker {
                 : String.format(Locale.ROOT, "%s %10s", latest.get(0), latest.get(1));
     }
 
-/** The id and the job of each marker whose job has not ended. */
-static List<List<String>> unended(Server server) throws SQLException {
- return server.exists(TABLE) ? server.rows("SELECT id, job FROM rondo_commits WHERE ended IS NULL AND state <> '" + NOTE + "'") : List.of();
-}
+    /** The id and the job of each marker whose job has not ended. */
+    static List<List<String>> unended(Server server) throws SQLException {
+        return server.exists(TABLE)
+                ? server.rows("SELECT id, job FROM rondo_commits WHERE ended IS NULL AND state <> '" + NOTE + "'")
+                : List.of();
+    }
 }

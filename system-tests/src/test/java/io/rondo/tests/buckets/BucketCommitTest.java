@@ -1,7 +1,5 @@
 package io.rondo.tests.buckets;
 
-import io.rondo.engine.planned.io.PendingCommit;
-
 import static io.rondo.tests.buckets.BucketJobs.S3;
 import static io.rondo.tests.buckets.BucketJobs.read;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -26,6 +24,7 @@ import io.rondo.commit.output.ForeignOutput.Owner;
 import io.rondo.commit.run.Recovered;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.BucketStorage;
+import io.rondo.engine.planned.io.PendingCommit;
 import io.rondo.engine.planned.job.WholeFiles;
 import io.rondo.formats.Csv;
 import io.rondo.formats.Parquet;
@@ -778,16 +777,16 @@ class BucketCommitTest {
         assertEquals(otherUploads, server.pendingUploads(bucket));
     }
 
-@ParameterizedTest
-@ValueSource(booleans = {false, true})
-void aLostJobIsFreedIfOnlyReservedAndElsePublishedWithoutItsReceipt(boolean oneFile) throws IOException {
- singleFile = oneFile;
- assertTrue(new Commit("old").take(0, 1).on(S3).freeIfOnlyReserved());
- DirectoryOutput lost = new Commit("new").take(0, 2).on(S3);
- assertFalse(lost.freeIfOnlyReserved());
- lost.publish();
- assertEquals(PendingCommit.Progress.COMMITTED, lost.progress());
- lost.abandon();
- assertOnly(of("new"), "settled");
-}
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLostJobIsFreedIfOnlyReservedAndElsePublishedWithoutItsReceipt(boolean oneFile) throws IOException {
+        singleFile = oneFile;
+        assertTrue(new Commit("old").take(0, 1).on(S3).freeIfOnlyReserved());
+        DirectoryOutput lost = new Commit("new").take(0, 2).on(S3);
+        assertFalse(lost.freeIfOnlyReserved());
+        lost.publish();
+        assertEquals(PendingCommit.Progress.COMMITTED, lost.progress());
+        lost.abandon();
+        assertOnly(of("new"), "settled");
+    }
 }

@@ -1,50 +1,51 @@
 package io.rondo.tests.jdbc;
 
-import io.rondo.testing.database.Clients;
-import io.rondo.tests.commands.Commands;
-import org.junit.jupiter.api.parallel.Isolated;
-import io.rondo.jdbc.Jdbc;
-import io.rondo.engine.recorded.graph.JobPlan;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import io.rondo.engine.recorded.Plans;
-import io.rondo.testing.postgres.Postgres;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.rondo.api.io.Attempt;
 import io.rondo.engine.planned.io.Participant;
+import io.rondo.engine.recorded.Plans;
+import io.rondo.engine.recorded.graph.JobPlan;
+import io.rondo.jdbc.Jdbc;
+import io.rondo.testing.database.Clients;
+import io.rondo.tests.commands.Commands;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A job with a run id is lost after each step of its commit, and {@code rondo recover} settles it from the database alone. */
 @Isolated("runs commands in this JVM")
 class LostLoadsTest {
-    @Test
-    void inSqlite(@TempDir Path directory) throws Exception {
-        settleAfterEachStep("jdbc:sqlite:" + directory.resolve("shop.db"));
+    private static WrittenDatabases databases;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        databases = new WrittenDatabases(directory);
     }
 
-    @Test
-    @Tag("process")
-    void inPostgresWithMarkersInATableAndInTheCatalog() throws Exception {
-        try (Postgres server = new Postgres()) {
-            String url = server.newSchema("plain");
-            settleAfterEachStep(url);
-            assertEquals(List.of(), Postgres.leftovers(url));
-        }
+    @AfterAll
+    static void stop() throws IOException {
+        databases.close();
     }
 
-    private static void settleAfterEachStep(String url) throws Exception {
+    @OnDatabases
+    void anOrderIsFollowedUnlessTheMarkerContradictsIt(WrittenDatabases.Kind kind) throws Exception {
+        WrittenDatabases.Schema schema = databases.newSchema(kind);
+        String url = schema.url();
         Clients.sql(url, "CREATE TABLE events (id bigint)");
         Clients.sql(url, "CREATE TABLE copies (id bigint)");
         assertEquals(0, rowsAfter(url, 1, "--commit", "--abort"));
         assertEquals(0, rowsAfter(url, 2, "--abort"));
         assertEquals(2, rowsAfter(url, 2, "--commit"));
         assertEquals(4, rowsAfter(url, 3, "--abort", "--commit"));
+        assertEquals(List.of(), schema.leftovers());
     }
 
     /** @param orders all but the last must be refused */
@@ -55,17 +56,26 @@ class LostLoadsTest {
         tables.reserve(1);
         Map<Integer, String> written = Map.of(0, write(url, "events", job), 1, write(url, "copies", job));
         String vote = steps > 1 ? tables.prepare(2, List.of(written)) : "";
-        if (steps > 2) { tables.publish(3, vote); }
+        if (steps > 2) {
+            tables.publish(3, vote);
+        }
         for (int i = 0; i < orders.length; i++) {
             Commands.run(i < orders.length - 1 ? 2 : 0, List.of("recover", orders[i], job, url));
         }
-        assertEquals(orders[orders.length - 1].equals("--commit") ? 2 : 0, tables.loadedTables().size());
-        assertFalse(Commands.run(0, List.of("recover", "--abort", job, url)).get("settled").asBoolean());
-        return Clients.sql(url, "SELECT id FROM events UNION ALL SELECT id FROM copies").size();
+        assertEquals(
+                orders[orders.length - 1].equals("--commit") ? 2 : 0,
+                tables.loadedTables().size());
+        assertFalse(Commands.run(0, List.of("recover", "--abort", job, url))
+                .get("settled")
+                .asBoolean());
+        return Clients.sql(url, "SELECT id FROM events UNION ALL SELECT id FROM copies")
+                .size();
     }
 
     private static String write(String url, String table, String job) throws Exception {
-        try (var writer = Jdbc.database(url).table(table, RunIdsTest.Event.class).open(new Attempt(job, 0, 0, RunIdsTest.Event.class))) {
+        try (var writer = Jdbc.database(url)
+                .table(table, RunIdsTest.Event.class)
+                .open(new Attempt(job, 0, 0, RunIdsTest.Event.class))) {
             writer.write(null, new RunIdsTest.Event(1));
             return writer.prepare();
         }

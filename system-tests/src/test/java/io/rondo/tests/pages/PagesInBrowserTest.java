@@ -229,11 +229,11 @@ class PagesInBrowserTest {
         browser.open(site + "/jobs/" + job + "/attempts");
         browser.await("//td/a[contains(., 'reduce-00000-0')]");
         browser.open(site + "/jobs/" + job);
-browser.await("//*[@id='reduce'][contains(., 'reduce-00000-0 has run for')]");
-assertShows("#reduce", "0 finished tasks");
-assertShows("#why", "The job is in stage reduce");
-inspect("stuck");
-browser.open(site + "/jobs/" + job + "/attempts/reduce-00000-0");
+        browser.await("//*[@id='reduce'][contains(., 'reduce-00000-0 has run for')]");
+        assertShows("#reduce", "0 finished tasks");
+        assertShows("#why", "The job is in stage reduce");
+        inspect("stuck");
+        browser.open(site + "/jobs/" + job + "/attempts/reduce-00000-0");
         browser.await("//*[@id='stack'][contains(., 'Gated.setup(ShownJobs.java:')]");
         assertShows("#stack p", "heap ");
         inspect("stack");

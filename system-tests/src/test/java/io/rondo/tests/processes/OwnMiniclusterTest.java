@@ -1,7 +1,5 @@
 package io.rondo.tests.processes;
 
-import io.rondo.testing.Conditions;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +15,7 @@ import io.rondo.client.Rondo;
 import io.rondo.client.Submission;
 import io.rondo.dfs.hadoop.FsCommand;
 import io.rondo.minicluster.command.MiniClusterCommand;
+import io.rondo.testing.Conditions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -146,12 +145,13 @@ class OwnMiniclusterTest {
         assertPrints(0, "", FsCommand.class, "-put in");
     }
 
-@Test
-void aTemporaryClusterFreesTheOutputsOfItsJobsWhenItStops() throws Exception {
- startCluster("-D rondo.task-heap=128m");
- assertPrints(0, "", SubmitCommand.class, "--cluster mini --detach examples pi 2 100000000000 results/out");
- Conditions.until("the output is reserved", () -> Files.exists(directory.resolve("results/.out.rondo-reserved")));
- stopClusters();
- assertEquals(List.of(), List.of(directory.resolve("results").toFile().list()));
-}
+    @Test
+    void aTemporaryClusterFreesTheOutputsOfItsJobsWhenItStops() throws Exception {
+        startCluster("-D rondo.task-heap=128m");
+        assertPrints(0, "", SubmitCommand.class, "--cluster mini --detach examples pi 2 100000000000 results/out");
+        Conditions.until(
+                "the output is reserved", () -> Files.exists(directory.resolve("results/.out.rondo-reserved")));
+        stopClusters();
+        assertEquals(List.of(), List.of(directory.resolve("results").toFile().list()));
+    }
 }

@@ -100,7 +100,8 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         return submission.jvmPerTask() && attempt.kind() != StageKind.OUTPUT;
     }
 
-    private ProcessPool.Request request(Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log) {
+    private ProcessPool.Request request(
+            Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log) {
         AttemptId id = attempt.id();
         boolean single = needsOwnProcess(id, submission);
         TaskJvm jvm = TaskJvm.of(submission.requests(), processes, memory, slots, assignment, single);

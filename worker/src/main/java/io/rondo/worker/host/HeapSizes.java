@@ -47,8 +47,12 @@ public record HeapSizes(long taskHeap, long engine, long machine, long workerHea
         long shared = options.taskHeap(taskHeap > 0 ? taskHeap : Math.max(least, usual));
         long single = options.taskHeap(taskHeap > 0 ? taskHeap : Math.max(least, Math.min(usual, total / slots)));
         long slot = options.taskHeap(taskHeap > 0 ? taskHeap : Math.max(LEAST_PER_TASK, total / slots));
-long mostForEngine = (long) (shared * TaskMemory.ENGINE_SHARE);
+        long mostForEngine = (long) (shared * TaskMemory.ENGINE_SHARE);
         return new TaskMemory(
-                Math.max(total, shared), shared, single, engine > 0 ? Math.min(engine, mostForEngine) : mostForEngine, slot);
+                Math.max(total, shared),
+                shared,
+                single,
+                engine > 0 ? Math.min(engine, mostForEngine) : mostForEngine,
+                slot);
     }
 }

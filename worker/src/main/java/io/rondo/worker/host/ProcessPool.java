@@ -105,7 +105,10 @@ final class ProcessPool {
 
         /** False if the job has outgrown its first heap, for which the master would count the next job. */
         private boolean isOfWorkspaceKind() {
-            return workspace.kind().filter(kind -> kind.jvm().heapBytes() >= heapBytes).isPresent();
+            return workspace
+                    .kind()
+                    .filter(kind -> kind.jvm().heapBytes() >= heapBytes)
+                    .isPresent();
         }
     }
 
@@ -162,9 +165,11 @@ final class ProcessPool {
                 allIn(own).forEach(member -> member.process.retireIfInherited());
             }
             if (!request.single()) {
- sharedIn(own).filter(member -> member.heapBytes < request.heapBytes()).ifPresent(member -> member.process.retire());
-}
-Optional<Member> found = own == null
+                sharedIn(own)
+                        .filter(member -> member.heapBytes < request.heapBytes())
+                        .ifPresent(member -> member.process.retire());
+            }
+            Optional<Member> found = own == null
                     ? takeWarm(job, request, toDiscard)
                     : request.single() ? Optional.empty() : sharedIn(own);
             boolean awaitsHandover = own == null
@@ -298,8 +303,7 @@ Optional<Member> found = own == null
         synchronized (this) {
             workspace = byJob.remove(job);
             all = allIn(workspace);
-            reusable =
-                    all.size() == 1 && all.get(0).uses == 0 && all.get(0).isOfWorkspaceKind();
+            reusable = all.size() == 1 && all.get(0).uses == 0 && all.get(0).isOfWorkspaceKind();
         }
         boolean kept;
         try {

@@ -1,7 +1,5 @@
 package io.rondo.worker.host;
 
-import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
-
 import com.sun.management.OperatingSystemMXBean;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -9,6 +7,7 @@ import io.rondo.base.text.Quantities;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.TaskRequests;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,8 +31,13 @@ record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOpti
      * @param single whether the process will run only this attempt
      */
     static TaskJvm of(
-            TaskRequests asked, TaskProcesses how, TaskMemory memory, int slots, Assignment assignment, boolean single) {
-StageKind kind = assignment.attempt().kind();
+            TaskRequests asked,
+            TaskProcesses how,
+            TaskMemory memory,
+            int slots,
+            Assignment assignment,
+            boolean single) {
+        StageKind kind = assignment.attempt().kind();
         if (kind != StageKind.OUTPUT && !memory.suffices(asked)) {
             throw new RondoException(
                     ErrorKind.RESOURCE,
@@ -43,7 +47,9 @@ StageKind kind = assignment.attempt().kind();
         }
         List<String> own = asked.javaOptions(single && kind == StageKind.REDUCE);
         return new TaskJvm(
-                single ? memory.processFor(asked, slots, true) : memory.sharedProcessFor(asked, slots, assignment.width()),
+                single
+                        ? memory.processFor(asked, slots, true)
+                        : memory.sharedProcessFor(asked, slots, assignment.width()),
                 new UserOptions(System.getenv(), how.users().isEmpty(), own),
                 !own.isEmpty());
     }

@@ -35,13 +35,24 @@ class HeapSizesTest {
         assertTrue(options.containsAll(List.of("-Xmx" + heap + "m", "-Xmn" + young + "m")), options::toString);
     }
 
-/** The worker has 16 slots and 32 GiB. Sizes are in MiB. */
-@ParameterizedTest
-@CsvSource({
- // rondo.task-heap, rondo.task-memory, tasks at once; heap
- "0, 0, 1, 1536", "0, 0, 2, 3072", "0, 0, 3, 6144", "0, 0, 99, 6144", "0, 4g, 1, 4096", "0, 4g, 3, 12288", "0, 4g, 99, 24576", "5000, 0, 1, 5000"})
-void aHeapFollowsTheTasksOfItsJob(long set, String asked, int width, long heap) {
- TaskMemory memory = new HeapSizes(set << 20, 0, 32L << 30, 2L << 30).memory(16, NONE);
- assertEquals(heap << 20, memory.sharedProcessFor(new TaskRequests(Map.of("rondo.task-memory", asked)), 16, width).heap());
-}
+    /** The worker has 16 slots and 32 GiB. Sizes are in MiB. */
+    @ParameterizedTest
+    @CsvSource({
+        // rondo.task-heap, rondo.task-memory, tasks at once; heap
+        "0, 0, 1, 1536",
+        "0, 0, 2, 3072",
+        "0, 0, 3, 6144",
+        "0, 0, 99, 6144",
+        "0, 4g, 1, 4096",
+        "0, 4g, 3, 12288",
+        "0, 4g, 99, 24576",
+        "5000, 0, 1, 5000"
+    })
+    void aHeapFollowsTheTasksOfItsJob(long set, String asked, int width, long heap) {
+        TaskMemory memory = new HeapSizes(set << 20, 0, 32L << 30, 2L << 30).memory(16, NONE);
+        assertEquals(
+                heap << 20,
+                memory.sharedProcessFor(new TaskRequests(Map.of("rondo.task-memory", asked)), 16, width)
+                        .heap());
+    }
 }

@@ -81,16 +81,16 @@ class ProcessPoolTest {
     }
 
     @Test
-void aJobThatNeedsALargerHeapGetsANewProcessWhichNoSmallJobInherits() throws Exception {
- ChildProcess small = use("j1-1", HEAP);
- ChildProcess large = use("j1-1", 2 * HEAP);
- assertFalse(small.isAlive());
- assertSame(large, use("j1-1", HEAP));
- pool.forget("j1-1");
- assertNotSame(large, run("j1-2"));
-}
+    void aJobThatNeedsALargerHeapGetsANewProcessWhichNoSmallJobInherits() throws Exception {
+        ChildProcess small = use("j1-1", HEAP);
+        ChildProcess large = use("j1-1", 2 * HEAP);
+        assertFalse(small.isAlive());
+        assertSame(large, use("j1-1", HEAP));
+        pool.forget("j1-1");
+        assertNotSame(large, run("j1-2"));
+    }
 
-private void pass(Duration time) {
+    private void pass(Duration time) {
         clock.advance(time);
         pool.endWarm(kind -> false);
     }
@@ -98,20 +98,22 @@ private void pass(Duration time) {
     /** Runs a job that takes an hour, and returns its process. */
     private ChildProcess run(String job) throws Exception {
         ChildProcess process = use(job, HEAP);
-pass(Duration.ofHours(1));
-pool.forget(job);
-return process; }
+        pass(Duration.ofHours(1));
+        pool.forget(job);
+        return process;
+    }
 
-private ChildProcess use(String job, long heapBytes) throws Exception {
-TaskProcesses how = TaskProcesses.of(Settings.of(Map.of()), List.of(), Secrets.none());
+    private ChildProcess use(String job, long heapBytes) throws Exception {
+        TaskProcesses how = TaskProcesses.of(Settings.of(Map.of()), List.of(), Secrets.none());
         ProcessPool.Member member = pool.acquire(new ProcessPool.Request(
                 new RunningAttempt(new AttemptId(job, 0, 0, 0), report -> {}),
-                Optional.of(new Workspace.Kind(JOB.user(), "", JVM, List.of())), heapBytes,
+                Optional.of(new Workspace.Kind(JOB.user(), "", JVM, List.of())),
+                heapBytes,
                 false,
                 workspace -> ChildProcess.start(how, JVM, workspace, JOB, Optional.empty(), timer, System.err::write),
                 (process, workspace) -> begin(job, process, workspace)));
         pool.release(member);
-        
+
         return member.process();
     }
 

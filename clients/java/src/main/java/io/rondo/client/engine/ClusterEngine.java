@@ -1,16 +1,15 @@
 package io.rondo.client.engine;
 
-import io.rondo.base.time.Clock;
-import io.rondo.commit.run.ClusterStart;
-import io.rondo.commit.output.LostJobs;
-import io.rondo.commit.run.RunSites;
-
 import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
+import io.rondo.base.time.Clock;
+import io.rondo.commit.output.LostJobs;
+import io.rondo.commit.run.ClusterStart;
+import io.rondo.commit.run.RunSites;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.protocol.UserIdentity;
@@ -114,8 +113,10 @@ public final class ClusterEngine implements Engine {
     @Override
     public PreparedJob prepare(JobRequest request) {
         JobRequest sized = onWorkers(request);
-LostJobs lost = new LostJobs(store::clusterId, holder -> jobs.status(holder.job()).state().isFinal());
-JobSubmission submission = new JobPreparation(store, storages::of, paths).prepare(sized, new ClusterStart(new RunSites(storages::of, settings, Clock.SYSTEM), lost, sized));
+        LostJobs lost = new LostJobs(
+                store::clusterId, holder -> jobs.status(holder.job()).state().isFinal());
+        JobSubmission submission = new JobPreparation(store, storages::of, paths)
+                .prepare(sized, new ClusterStart(new RunSites(storages::of, settings, Clock.SYSTEM), lost, sized));
         return new PreparedJob(submission.outputs(), () -> submit(submission));
     }
 

@@ -40,7 +40,7 @@ public final class MiniClusterCommand extends DaemonCommand {
 
     private MiniClusterSettings shape;
     private Optional<String> logFile;
-private volatile boolean started;
+    private volatile boolean started;
 
     public MiniClusterCommand() {
         super(DaemonKind.MINICLUSTER, "Runs a whole cluster on this machine until stopped with Ctrl-C.");
@@ -149,8 +149,8 @@ private volatile boolean started;
         String addresses;
         if (line.hasOption("processes")) {
             Machines here = Machines.here(settings.text(SettingKey.BIND));
-Machines machines = shape.temporary() ? new ShieldedDaemons(here, () -> started) : here;
-ProcessCluster cluster = closer.add(
+            Machines machines = shape.temporary() ? new ShieldedDaemons(here, () -> started) : here;
+            ProcessCluster cluster = closer.add(
                     line.hasOption("certificates")
                             ? ProcessCluster.startWithCertificates(shape, machines)
                             : ProcessCluster.start(shape, machines));
@@ -173,10 +173,11 @@ ProcessCluster cluster = closer.add(
             addresses = cluster.addresses();
         }
         webSettings.put(SettingKey.CLUSTER.key(), addresses);
-if (shape.temporary()) {
-Map<String, String> ofCommand = new HashMap<>(webSettings);
-ofCommand.remove(SettingKey.SECRETS.key()); // the web server's certificate may kill no job
-closer.add(new RemainingJobs(Settings.of(ofCommand))); }
+        if (shape.temporary()) {
+            Map<String, String> ofCommand = new HashMap<>(webSettings);
+            ofCommand.remove(SettingKey.SECRETS.key()); // the web server's certificate may kill no job
+            closer.add(new RemainingJobs(Settings.of(ofCommand)));
+        }
         System.out.println("Pages at " + new WebService(web, Settings.of(webSettings), closer).urlWithToken());
         if (!metricsUrl().isEmpty()) {
             System.out.println("Metrics at " + metricsUrl());
@@ -194,6 +195,6 @@ closer.add(new RemainingJobs(Settings.of(ofCommand))); }
                 + " and bin/submit --cluster mini also takes plain paths."
                 + (settings.text(SettingKey.BIND).equals("127.0.0.1") ? "" : "\nIt listens beyond this machine."));
         started = true;
-return addresses;
+        return addresses;
     }
 }

@@ -1,19 +1,19 @@
 package io.rondo.minicluster.command;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import io.rondo.base.lifecycle.DaemonThreads;
-import io.rondo.jobmaster.client.JobClient;
-import io.rondo.jobmaster.client.protocol.JobFilter;
-import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.rondo.base.rpc.PeerRole;
-import io.rondo.dfs.client.RemoteStore;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.rpc.PeerRole;
+import io.rondo.dfs.client.RemoteStore;
+import io.rondo.jobmaster.client.JobClient;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.jobmaster.client.protocol.JobFilter;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Kills the jobs of a temporary minicluster when it stops. They could never resume, and would keep their outputs reserved.
@@ -35,17 +35,23 @@ final class RemainingJobs implements AutoCloseable {
     @Override
     public void close() {
         try {
-            CompletableFuture.runAsync(this::kill, new DaemonThreads("remaining-jobs").atMost(1)).orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+            CompletableFuture.runAsync(this::kill, new DaemonThreads("remaining-jobs").atMost(1))
+                    .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                    .join();
         } catch (CompletionException e) {
-            LOG.warn("Some jobs may not have ended. If an output stays reserved, run bin/rondo recover on it. The cause: {}", e.getCause().toString());
+            LOG.warn(
+                    "Some jobs may not have ended. If an output stays reserved, run bin/rondo recover on it. The cause: {}",
+                    e.getCause().toString());
         }
     }
 
     private void kill() {
         try (RemoteStore remote = RemoteStore.open(PeerRole.CLIENT, settings.text(SettingKey.CLUSTER), settings)) {
-JobClient jobs = JobClient.connect(remote.addresses(), remote.rpc());
-        List<JobStatus> unfinished = jobs.jobs(Integer.MAX_VALUE, "", JobFilter.of("", "running", "")).jobs();
-        unfinished.forEach(job -> jobs.kill(job.job(), "Its temporary minicluster was stopped."));
-        unfinished.forEach(job -> jobs.await(job.job(), status -> {})); }
+            JobClient jobs = JobClient.connect(remote.addresses(), remote.rpc());
+            List<JobStatus> unfinished = jobs.jobs(Integer.MAX_VALUE, "", JobFilter.of("", "running", ""))
+                    .jobs();
+            unfinished.forEach(job -> jobs.kill(job.job(), "Its temporary minicluster was stopped."));
+            unfinished.forEach(job -> jobs.await(job.job(), status -> {}));
+        }
     }
 }

@@ -1,9 +1,9 @@
 package io.rondo.minicluster.command;
 
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import java.util.List;
 import io.rondo.minicluster.Machines;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs daemons that ignore Ctrl-C, which a terminal sends to all of them at once. They thus outlast the {@link RemainingJobs},
@@ -23,7 +23,9 @@ final class ShieldedDaemons implements Machines {
     }
 
     @Override
-    public String address(String daemon) { return machines.address(daemon); }
+    public String address(String daemon) {
+        return machines.address(daemon);
+    }
 
     @Override
     public List<String> command(String daemon, List<String> words) {

@@ -36,11 +36,14 @@ record StageSection(JobProfile job, ShownStage shown, StageProfile stage) {
 
     static List<Html> all(JobProfile job) {
         List<ShownStage> measured = ShownStage.all(job).stream()
-                .filter(stage -> (stage.begun() || stage.profile().finished() > 0) && stage.spec().kind() != StageKind.PLAN)
+                .filter(stage -> (stage.begun() || stage.profile().finished() > 0)
+                        && stage.spec().kind() != StageKind.PLAN)
                 .toList();
         List<Html> sections = new ArrayList<>();
         measured.stream()
-                .sorted(Comparator.comparing((ShownStage stage) -> stage.done() < stage.spec().tasks()).thenComparingLong(stage -> stage.profile().span())
+                .sorted(Comparator.comparing((ShownStage stage) ->
+                                stage.done() < stage.spec().tasks())
+                        .thenComparingLong(stage -> stage.profile().span())
                         .reversed())
                 .limit(MAX_STAGES)
                 .sorted(Comparator.comparingInt(ShownStage::position))
@@ -48,7 +51,10 @@ record StageSection(JobProfile job, ShownStage shown, StageProfile stage) {
         if (measured.size() > MAX_STAGES) {
             sections.add(tag(
                     "p",
-                    muted("These are the ", MAX_STAGES, " unfinished or longest stages. The graph leads to the attempts of all.")));
+                    muted(
+                            "These are the ",
+                            MAX_STAGES,
+                            " unfinished or longest stages. The graph leads to the attempts of all.")));
         }
         return sections;
     }
@@ -72,22 +78,36 @@ record StageSection(JobProfile job, ShownStage shown, StageProfile stage) {
                         " · ",
                         count(stage.finished(), "finished task"),
                         files == 0 ? "" : " · " + count(files, "file"),
-                        stage.finished() == 0 ? "" : spills == 0 ? " · no spills" : " · " + count(spills, "spill") + " of " + bytes(stage.counter(AttemptRun.SPILLED_BYTES))
-                                        + " in all",
+                        stage.finished() == 0
+                                ? ""
+                                : spills == 0
+                                        ? " · no spills"
+                                        : " · " + count(spills, "spill") + " of "
+                                                + bytes(stage.counter(AttemptRun.SPILLED_BYTES)) + " in all",
                         HeapUse.in(stage.counters()).map(heap -> " · " + heap.text())),
                 stage.longest().filter(StageProfile.LongestTask::running).map(this::running),
-StepList.whole(shown.spec(), stage.counters()).html(),
+                StepList.whole(shown.spec(), stage.counters()).html(),
                 tag(
                         "div.spreads",
                         spread("Time", stage.millis(), Quantities::duration),
                         spread("Bytes read", stage.bytes(), Quantities::bytes),
                         spread("Records read", stage.records(), Quantities::count)),
-                stage.finished() == 0 ? null : work()); }
+                stage.finished() == 0 ? null : work());
+    }
 
-private Html running(StageProfile.LongestTask task) {
- String name = task.attempt().name();
- return tag("p", link(Routes.attempt(job.status().job(), name), name), " has run for ", Quantities.duration(task.millis()), " on ", task.worker(), ", and has read ", count(task.records(), "record"), ".");
-}
+    private Html running(StageProfile.LongestTask task) {
+        String name = task.attempt().name();
+        return tag(
+                "p",
+                link(Routes.attempt(job.status().job(), name), name),
+                " has run for ",
+                Quantities.duration(task.millis()),
+                " on ",
+                task.worker(),
+                ", and has read ",
+                count(task.records(), "record"),
+                ".");
+    }
 
     private Url attempts() {
         return Routes.attempts(job.status().job()).with("stage", stage.name());

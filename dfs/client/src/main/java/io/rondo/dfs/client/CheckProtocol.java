@@ -81,7 +81,7 @@ public final class CheckProtocol {
         SHARED_ADDRESS,
         LAGGING_COPY,
         LOST_CHUNKS,
-FULL_DISK
+        FULL_DISK
     }
 
     /** @param why in sentences, with what to do */

@@ -1,7 +1,6 @@
 package io.rondo.dfs.client;
 
 import io.rondo.api.Internal;
-
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -23,9 +22,11 @@ public interface FileStore extends AutoCloseable {
     /** The user who owns the files that this client makes: the name in its certificate, if it has one. */
     String user();
 
-/** The id of the cluster, which a restore keeps. Empty if the store does not tell. */
-@Internal
-default String clusterId() { return ""; }
+    /** The id of the cluster, which a restore keeps. Empty if the store does not tell. */
+    @Internal
+    default String clusterId() {
+        return "";
+    }
 
     Optional<PathStatus> status(String path);
 

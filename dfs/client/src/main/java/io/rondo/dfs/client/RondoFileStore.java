@@ -1,8 +1,6 @@
 package io.rondo.dfs.client;
 
 import io.rondo.api.Internal;
-import java.util.Objects;
-
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
@@ -25,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -247,13 +246,14 @@ public final class RondoFileStore implements FileStore {
     }
 
     @Internal
-@Override
-public String clusterId() {
- NamespaceReply.Table reply = (NamespaceReply.Table) namespace.call(new NamespaceRequest.GetTable(Long.MAX_VALUE));
- return Objects.requireNonNullElse(reply.cluster(), "");
-}
+    @Override
+    public String clusterId() {
+        NamespaceReply.Table reply =
+                (NamespaceReply.Table) namespace.call(new NamespaceRequest.GetTable(Long.MAX_VALUE));
+        return Objects.requireNonNullElse(reply.cluster(), "");
+    }
 
-@Override
+    @Override
     public Space space() {
         long used = 0;
         long free = 0;

@@ -47,8 +47,11 @@ public sealed interface NamespaceReply
     record Sealed(PathStatus directory, List<ChunkRef> manifest, String inside) implements NamespaceReply {}
 
     /** @param cluster the id of the cluster; null up to 0.5.0 */
-record Table(Optional<SlotTable> table, String cluster) implements NamespaceReply {
-public Table(Optional<SlotTable> table) { this(table, ""); } }
+    record Table(Optional<SlotTable> table, String cluster) implements NamespaceReply {
+        public Table(Optional<SlotTable> table) {
+            this(table, "");
+        }
+    }
 
     /**
      * Delete orders for a storage node, sorted by number.
@@ -96,7 +99,9 @@ public Table(Optional<SlotTable> table) { this(table, ""); } }
             int skipped,
             String lostJournal,
             int replication,
-            Long lostChunks, List<String> dissenters) implements NamespaceReply {
+            Long lostChunks,
+            List<String> dissenters)
+            implements NamespaceReply {
         public Ring {
             replication =
                     replication == 0 && table != null ? table.replicas() : replication; // earlier versions send none
@@ -112,8 +117,17 @@ public Table(Optional<SlotTable> table) { this(table, ""); } }
             this(cluster, table, nodes, lastMoves, skipped, lostJournal, 0, null);
         }
 
-public Ring(String cluster, SlotTable table, List<RingNode> nodes, Optional<SlotMoves> lastMoves, int skipped, String lostJournal, int replication, Long lostChunks) {
-this(cluster, table, nodes, lastMoves, skipped, lostJournal, replication, lostChunks, List.of()); }
+        public Ring(
+                String cluster,
+                SlotTable table,
+                List<RingNode> nodes,
+                Optional<SlotMoves> lastMoves,
+                int skipped,
+                String lostJournal,
+                int replication,
+                Long lostChunks) {
+            this(cluster, table, nodes, lastMoves, skipped, lostJournal, replication, lostChunks, List.of());
+        }
 
         /** False under a leader of 0.4.0 or earlier, which passes on neither the nodes' versions nor their copies' lags. */
         public boolean knowsVersions() {

@@ -1,7 +1,5 @@
 package io.rondo.dfs.namespace;
 
-import java.util.HashSet;
-
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -21,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -178,9 +177,7 @@ public final class NamespaceRestore {
     private Optional<Copy> newest(List<Copy> copies) {
         List<Copy> candidates = copies.isEmpty()
                 ? copies
-                : judgedRing(copies)
-                        .map(ring -> withoutFollowers(copies, ring))
-                        .orElse(copies);
+                : judgedRing(copies).map(ring -> withoutFollowers(copies, ring)).orElse(copies);
         return candidates.stream()
                 .max(Comparator.<Copy>comparingLong(copy -> copy.end().position())
                         .thenComparingLong(copy -> copy.end().time()));
@@ -192,11 +189,14 @@ public final class NamespaceRestore {
      * wait is limited, since a journal that cannot be read gets no leader.
      */
     private Optional<NamespaceReply.Ring> judgedRing(List<Copy> copies) {
-        boolean oneJournal = copies.stream().map(copy -> copy.end().term()).distinct().count() == 1;
+        boolean oneJournal =
+                copies.stream().map(copy -> copy.end().term()).distinct().count() == 1;
         long deadline = System.nanoTime() + NamespaceImport.TIMEOUT.toNanos();
         while (true) {
             Optional<NamespaceReply.Ring> ring = importer.servedRing();
-            if (oneJournal || ring.filter(served -> hasJudged(served, copies)).isPresent() || System.nanoTime() - deadline >= 0) {
+            if (oneJournal
+                    || ring.filter(served -> hasJudged(served, copies)).isPresent()
+                    || System.nanoTime() - deadline >= 0) {
                 return ring;
             }
             LockSupport.parkNanos(PAUSE_NANOS);
@@ -205,7 +205,9 @@ public final class NamespaceRestore {
 
     private static boolean hasJudged(NamespaceReply.Ring ring, List<Copy> copies) {
         Set<String> judged = new HashSet<>(ring.dissenters());
-        ring.nodes().stream().filter(NamespaceReply.RingNode::hasReported).forEach(node -> judged.add(node.node().id()));
+        ring.nodes().stream()
+                .filter(NamespaceReply.RingNode::hasReported)
+                .forEach(node -> judged.add(node.node().id()));
         return copies.stream().anyMatch(copy -> !copy.end().cluster().equals(ring.cluster()))
                 || copies.stream().allMatch(copy -> judged.contains(copy.node().id()));
     }

@@ -123,8 +123,7 @@ final class PendingUploads implements Place {
     }
 
     private ConnectorRefusal taken(Optional<String> claim) {
-        return Place.taken(
-                destination, claim.map(text -> text.getBytes(StandardCharsets.UTF_8)));
+        return Place.taken(destination, claim.map(text -> text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private void requireHeld() throws IOException {

@@ -1,7 +1,6 @@
 package io.rondo.mapreduce.commit;
 
 import io.rondo.base.text.ShellWords;
-
 import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.OutputGuard;
 import io.rondo.engine.planned.io.ConnectorRefusal;
@@ -349,7 +348,8 @@ final class SiblingDirectory implements Place {
         } else if (files.exists(adding) || files.exists(aside)) {
             Path old = files.exists(aside) ? aside : destination;
             throw new IOException("The job's hidden file " + damage + ", and others may have joined the old output, in "
-                    + old + ". To give the job up and keep those files, run bin/rondo recover --give-up " + job + " " + ShellWords.path(destination.toString()) + ".");
+                    + old + ". To give the job up and keep those files, run bin/rondo recover --give-up " + job + " "
+                    + ShellWords.path(destination.toString()) + ".");
         }
     }
 

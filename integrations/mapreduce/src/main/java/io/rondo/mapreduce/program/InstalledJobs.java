@@ -73,11 +73,11 @@ public final class InstalledJobs implements HadoopJobs {
 
     @Override
     public Optional<String> standIn(String programClass) {
-        return programClass.equals(HadoopProgram.class.getName())
-                ? Optional.of(standIn())
-                : Optional.empty();
+        return programClass.equals(HadoopProgram.class.getName()) ? Optional.of(standIn()) : Optional.empty();
     }
 
-@Override
-public String standIn() { return DeadJobProgram.class.getName(); }
+    @Override
+    public String standIn() {
+        return DeadJobProgram.class.getName();
+    }
 }

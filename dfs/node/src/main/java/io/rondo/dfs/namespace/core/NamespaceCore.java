@@ -286,7 +286,8 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
 
     private NamespaceReply table(long known) {
         SlotTable table = state.nodes.table();
-        return new NamespaceReply.Table(table.version() > known ? Optional.of(table) : Optional.empty(), state.nodes.cluster());
+        return new NamespaceReply.Table(
+                table.version() > known ? Optional.of(table) : Optional.empty(), state.nodes.cluster());
     }
 
     private CommandResult<NamespaceRecord, NamespaceEffect> removeSkipped(RemoveSkipped remove) {

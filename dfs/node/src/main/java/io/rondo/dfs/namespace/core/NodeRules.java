@@ -263,7 +263,8 @@ final class NodeRules {
                 state.skipped.current().size(),
                 lostJournal(),
                 state.nodes.replication(),
-                lostChunks, List.copyOf(evidence.keySet()));
+                lostChunks,
+                List.copyOf(evidence.keySet()));
     }
 
     void setLostChunks(long counted) {

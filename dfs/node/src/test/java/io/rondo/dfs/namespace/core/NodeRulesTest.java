@@ -237,9 +237,9 @@ class NodeRulesTest {
         report("a");
         for (NodeReport knowing : List.of(founded("a", 7, 0), founded("a", 0, 2), founded("a", 0, 0, 100))) {
             assertJournalLost(knowing);
-assertEquals(List.of("a"), ring().dissenters());
-assertJournalLost(new NamespaceRequest.Stat("/"));
-assertJournalLost(new NamespaceRequest.ListDirectory("/", "", false));
+            assertEquals(List.of("a"), ring().dissenters());
+            assertJournalLost(new NamespaceRequest.Stat("/"));
+            assertJournalLost(new NamespaceRequest.ListDirectory("/", "", false));
             assertJournalLost(new NamespaceRequest.MakeDirectories("r", "/d", "me"));
             assertJournalLost(new NamespaceRequest.FenceIdleWriters(List.of("i5"), 0, List.of()));
             assertJournalLost(new NamespaceRequest.FindLiveChunks(List.of("i5"), List.of()));

@@ -88,15 +88,19 @@ final class IdClaims {
     }
 
     /** As {@link #settle}, for a job whose id is not known. */
-static void settleAny(RunLedger ledger, String job, boolean committed, Instant now) throws IOException {
- for (String key : ledger.keys(PREFIX)) {
-  if (key.endsWith("." + RunLedger.digest(job) + "." + CLAIM)) {
-   ledger.put(key.substring(0, key.length() - CLAIM.length()) + (committed ? COMMITTED : ABORTED) + now.toEpochMilli(), "");
-  }
- }
-}
+    static void settleAny(RunLedger ledger, String job, boolean committed, Instant now) throws IOException {
+        for (String key : ledger.keys(PREFIX)) {
+            if (key.endsWith("." + RunLedger.digest(job) + "." + CLAIM)) {
+                ledger.put(
+                        key.substring(0, key.length() - CLAIM.length())
+                                + (committed ? COMMITTED : ABORTED)
+                                + now.toEpochMilli(),
+                        "");
+            }
+        }
+    }
 
-/** Commits and aborts are counted apart, so that a job which keeps failing pushes no commit out. */
+    /** Commits and aborts are counted apart, so that a job which keeps failing pushes no commit out. */
     private void forgetOld(List<String> keys, long oldestMillis) throws IOException {
         Map<String, Integer> counts = new HashMap<>();
         List<Matcher> old = new ArrayList<>();

@@ -1,14 +1,13 @@
 package io.rondo.engine.planned.io;
 
-import java.time.Instant;
-import java.util.Map;
-
 import io.rondo.engine.data.storage.Storage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -46,9 +45,13 @@ public interface RunLedger {
     /** Empty if the target has no files that Rondo could write beside. */
     Optional<Site> site();
 
-/** The jobs that have not ended here, alive or not, by {@link io.rondo.api.io.Attempt#job}. Only databases know them. */
-default Map<String, PendingCommit> pendingCommits() throws IOException { return Map.of(); }
+    /** The jobs that have not ended here, alive or not, by {@link io.rondo.api.io.Attempt#job}. Only databases know them. */
+    default Map<String, PendingCommit> pendingCommits() throws IOException {
+        return Map.of();
+    }
 
-/** Ends a job's claim to its run id, if it has one. */
-default void settleClaim(String job, boolean committed) throws IOException { IdClaims.settleAny(this, job, committed, Instant.now()); }
+    /** Ends a job's claim to its run id, if it has one. */
+    default void settleClaim(String job, boolean committed) throws IOException {
+        IdClaims.settleAny(this, job, committed, Instant.now());
+    }
 }

@@ -111,7 +111,8 @@ public final class PositionDirectory {
                     "output-reserved",
                     "The position " + this + " is reserved by another run. Wait for its end. If it ran without a"
                             + " cluster and has died, bin/rondo recover " + ShellWords.path(toString())
-                            + " finishes or undoes it; in a bucket or from another machine, after two minutes." + " If a cluster has lost it, that command says how to settle it.");
+                            + " finishes or undoes it; in a bucket or from another machine, after two minutes."
+                            + " If a cluster has lost it, that command says how to settle it.");
         }
     }
 

@@ -59,7 +59,8 @@ public record Diagnosis(String summary, List<Finding> findings) {
                         .stream()
                         .map(same -> merged(same, job.millis()))
                         .map(finding -> withSettings(finding, job.submission().shownSettings()))
-                        .filter(finding -> finding.cause() == Cause.STUCK_STAGE || finding.millis() >= Math.max(MIN_MILLIS, MIN_SHARE * job.millis()))
+                        .filter(finding -> finding.cause() == Cause.STUCK_STAGE
+                                || finding.millis() >= Math.max(MIN_MILLIS, MIN_SHARE * job.millis()))
                         .sorted(Comparator.comparing((Finding finding) -> finding.cause() == Cause.UNREACHABLE_WORKER)
                                 .thenComparingLong(Finding::millis)
                                 .reversed())
@@ -67,18 +68,24 @@ public record Diagnosis(String summary, List<Finding> findings) {
     }
 
     /** Names the stage that holds a running job up, which need not be its longest so far. */
-private static String presentStage(JobProfile job) {
- if (job.status().state() != JobState.RUNNING) { return ""; }
- return job.stages().stream().filter(stage -> stage.ended() > 0 && stage.finished() < tasksOf(job, stage))
-  .max(Comparator.comparingLong(StageProfile::span))
-  .map(stage -> "The job is in stage " + job.label(stage.number()) + ", which has finished " + count(stage.finished()) + " of " + count(tasksOf(job, stage), "task") + " in " + duration(stage.span()) + ". ").orElse("");
-}
+    private static String presentStage(JobProfile job) {
+        if (job.status().state() != JobState.RUNNING) {
+            return "";
+        }
+        return job.stages().stream()
+                .filter(stage -> stage.ended() > 0 && stage.finished() < tasksOf(job, stage))
+                .max(Comparator.comparingLong(StageProfile::span))
+                .map(stage -> "The job is in stage " + job.label(stage.number()) + ", which has finished "
+                        + count(stage.finished()) + " of " + count(tasksOf(job, stage), "task") + " in "
+                        + duration(stage.span()) + ". ")
+                .orElse("");
+    }
 
-private static int tasksOf(JobProfile job, StageProfile stage) {
- return job.submission().stages().get(job.stages().indexOf(stage)).tasks();
-}
+    private static int tasksOf(JobProfile job, StageProfile stage) {
+        return job.submission().stages().get(job.stages().indexOf(stage)).tasks();
+    }
 
-private static String presentWait(JobWait wait) {
+    private static String presentWait(JobWait wait) {
         return wait == null || wait.reason() == JobWait.Reason.OWN_TASKS
                 ? ""
                 : " The job waits for " + wait.text() + ".";

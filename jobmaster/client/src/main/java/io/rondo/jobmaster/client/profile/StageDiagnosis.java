@@ -51,7 +51,8 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
     /** Where two rules would explain the same time, only the more specific one speaks. */
     List<Finding> findings() {
         return Stream.of(
-                        stuck(), slowWorker(),
+                        stuck(),
+                        slowWorker(),
                         onlyPartition().or(this::outlier),
                         idleCores(),
                         smallFiles().or(this::tinyTasks),
@@ -84,13 +85,20 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
     }
 
     /** The other rules compare with finished tasks, and so are silent about a stage that has none. */
-private Optional<Finding> stuck() {
- return stage.longest().filter(task -> stage.finished() == 0 && task.millis() >= WARM_UP_MILLIS).flatMap(task -> found(Cause.STUCK_STAGE, (double) task.millis(),
-  "Stage " + stage.name() + " has finished 0 of " + count(tasks, "task") + ". " + task.attempt().name() + " has run for " + duration(task.millis()) + " on " + task.worker() + ", and has read " + input(task.records(), task.bytes()) + ".",
-  "If that is longer than you expect, see what it does with bin/jobs stack " + task.attempt().job() + " " + task.attempt().name() + "."));
-}
+    private Optional<Finding> stuck() {
+        return stage.longest()
+                .filter(task -> stage.finished() == 0 && task.millis() >= WARM_UP_MILLIS)
+                .flatMap(task -> found(
+                        Cause.STUCK_STAGE,
+                        (double) task.millis(),
+                        "Stage " + stage.name() + " has finished 0 of " + count(tasks, "task") + ". "
+                                + task.attempt().name() + " has run for " + duration(task.millis()) + " on "
+                                + task.worker() + ", and has read " + input(task.records(), task.bytes()) + ".",
+                        "If that is longer than you expect, see what it does with bin/jobs stack "
+                                + task.attempt().job() + " " + task.attempt().name() + "."));
+    }
 
-private Optional<WorkerPace> slowPace() {
+    private Optional<WorkerPace> slowPace() {
         return stage.slowest()
                 .filter(pace -> pace.slowdown() >= SLOW_WORKER_FACTOR
                         && pace.medianMillis() - pace.expectedMillis() >= MIN_DELAY_MILLIS);

@@ -315,8 +315,11 @@ public final class WorkerProtocol {
          *
          * @param committed the receipt of a sink's preparation, once the job is committed
          */
-        record RunOutput(AttemptId attempt, int output, OutputAction action, Optional<String> committed, int width) implements Assignment {
-public RunOutput(AttemptId attempt, int output, OutputAction action, Optional<String> committed) { this(attempt, output, action, committed, TaskMemory.ALL_SLOTS); }
+        record RunOutput(AttemptId attempt, int output, OutputAction action, Optional<String> committed, int width)
+                implements Assignment {
+            public RunOutput(AttemptId attempt, int output, OutputAction action, Optional<String> committed) {
+                this(attempt, output, action, committed, TaskMemory.ALL_SLOTS);
+            }
 
             /**
              * Grows with each step of an output and each attempt of a step, since the master never returns to an

@@ -37,8 +37,8 @@ public interface HadoopJobs {
      */
     Optional<String> standIn(String programClass);
 
-/** The same program, for a job that has left no record. */
-String standIn();
+    /** The same program, for a job that has left no record. */
+    String standIn();
 
     /**
      * Drops what is kept of a job in static fields, so that this process can go on to another job. Returns false if that

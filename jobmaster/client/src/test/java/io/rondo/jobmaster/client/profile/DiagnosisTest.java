@@ -283,12 +283,16 @@ class DiagnosisTest {
                 Diagnosis.of(maps(16, USUAL).profile(JobState.SUCCEEDED)).summary());
     }
 
-@Test
-void aStuckStageIsNamedThoughAnEarlierOneTookLonger() {
- PlayedJob job = new PlayedJob(4, 1).run(MAP, 4, (task, worker) -> new Cost(600_000, SPLIT)).attempt(REDUCE, 0, 1, Outcome.RUNNING, 600_000, new Cost(30_000, 0));
- assertEquals(List.of(Cause.STUCK_STAGE), causes(job, JobState.RUNNING));
- Diagnosis diagnosis = Diagnosis.of(job.profile(JobState.RUNNING));
- assertEquals("reduce", diagnosis.findings().get(0).stage());
- assertTrue(diagnosis.summary().startsWith("The job is in stage reduce, which has finished 0 of 1 task in 30 s."), diagnosis::summary);
-}
+    @Test
+    void aStuckStageIsNamedThoughAnEarlierOneTookLonger() {
+        PlayedJob job = new PlayedJob(4, 1)
+                .run(MAP, 4, (task, worker) -> new Cost(600_000, SPLIT))
+                .attempt(REDUCE, 0, 1, Outcome.RUNNING, 600_000, new Cost(30_000, 0));
+        assertEquals(List.of(Cause.STUCK_STAGE), causes(job, JobState.RUNNING));
+        Diagnosis diagnosis = Diagnosis.of(job.profile(JobState.RUNNING));
+        assertEquals("reduce", diagnosis.findings().get(0).stage());
+        assertTrue(
+                diagnosis.summary().startsWith("The job is in stage reduce, which has finished 0 of 1 task in 30 s."),
+                diagnosis::summary);
+    }
 }

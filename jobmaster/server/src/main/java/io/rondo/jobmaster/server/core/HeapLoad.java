@@ -1,14 +1,13 @@
 package io.rondo.jobmaster.server.core;
 
-import java.util.function.Predicate;
-import io.rondo.jobmaster.client.protocol.TaskRequests;
-
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
+import io.rondo.jobmaster.client.protocol.TaskRequests;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Counts the heaps that a worker's running attempts need, by the rules of its {@link TaskMemory}. Idle processes do not
@@ -20,24 +19,26 @@ final class HeapLoad {
     private final JobMasterState state;
     private final Workers.Worker worker;
     private final RetryPolicy retries;
-private final Map<String, Integer> widths = new HashMap<>();
-private final Map<String, Integer> tasksByJob = new HashMap<>();
+    private final Map<String, Integer> widths = new HashMap<>();
+    private final Map<String, Integer> tasksByJob = new HashMap<>();
 
     /** The jobs with a running step of a sink, which takes no slot but needs the job's process. */
     private final Set<String> committing = new HashSet<>();
 
     HeapLoad(JobMasterState state, Workers.Worker worker, RetryPolicy retries) {
- this(state, worker, retries, attempt -> true);
-}
+        this(state, worker, retries, attempt -> true);
+    }
 
-private HeapLoad(JobMasterState state, Workers.Worker worker, RetryPolicy retries, Predicate<Attempt> counted) {
-this.retries = retries;
+    private HeapLoad(JobMasterState state, Workers.Worker worker, RetryPolicy retries, Predicate<Attempt> counted) {
+        this.retries = retries;
         this.state = state;
         this.worker = worker;
         if (isLimited()) {
             for (Attempt attempt : state.atWorkers().running(worker.id())) {
-                if (!counted.test(attempt)) { continue; }
-Job job = state.job(attempt.id().job());
+                if (!counted.test(attempt)) {
+                    continue;
+                }
+                Job job = state.job(attempt.id().job());
                 if (attempt.id().kind() != StageKind.OUTPUT) {
                     add(job, 1);
                 } else if (isSink(job, Job.outputOf(attempt.id().task()))) {
@@ -48,28 +49,28 @@ Job job = state.job(attempt.id().job());
     }
 
     /** The load of some of the attempts that ran before this poll. */
-HeapLoad only(Predicate<Attempt> counted) {
- return new HeapLoad(state, worker, retries, counted);
-}
+    HeapLoad only(Predicate<Attempt> counted) {
+        return new HeapLoad(state, worker, retries, counted);
+    }
 
-/** As {@link JobWidth#now}. */
-int width(Job job) {
- return widths.computeIfAbsent(job.id(), id -> JobWidth.now(job, worker, retries));
-}
+    /** As {@link JobWidth#now}. */
+    int width(Job job) {
+        return widths.computeIfAbsent(job.id(), id -> JobWidth.now(job, worker, retries));
+    }
 
-boolean includes(Job job) {
- return tasksByJob.containsKey(job.id()) || committing.contains(job.id());
-}
+    boolean includes(Job job) {
+        return tasksByJob.containsKey(job.id()) || committing.contains(job.id());
+    }
 
-/** The bytes that one more task or step of the job adds. */
-long costOf(Job job, boolean step) {
- if (job.submission().jvmPerTask() && !step) {
-  return size(job, true).heap();
- }
- return hasSharedProcess(job) ? 0 : size(job, false).heap();
-}
+    /** The bytes that one more task or step of the job adds. */
+    long costOf(Job job, boolean step) {
+        if (job.submission().jvmPerTask() && !step) {
+            return size(job, true).heap();
+        }
+        return hasSharedProcess(job) ? 0 : size(job, false).heap();
+    }
 
-private boolean isLimited() {
+    private boolean isLimited() {
         return worker.memory() != null && worker.memory().total() > 0;
     }
 
@@ -96,7 +97,9 @@ private boolean isLimited() {
             return 0;
         }
         // A narrow job needs no limit of its own: its graph allows no more tasks than its process is sized for.
-int atOnce = worker.memory().processFor(job.submission().requests(), worker.slots(), false).tasks();
+        int atOnce = worker.memory()
+                .processFor(job.submission().requests(), worker.slots(), false)
+                .tasks();
         return atOnce < worker.slots() ? Math.max(0, atOnce - tasksByJob.getOrDefault(job.id(), 0)) : UNLIMITED;
     }
 
@@ -145,6 +148,8 @@ int atOnce = worker.memory().processFor(job.submission().requests(), worker.slot
 
     private TaskMemory.ProcessSize size(Job job, boolean single) {
         TaskRequests asked = job.submission().requests();
-return single ? worker.memory().processFor(asked, worker.slots(), true) : worker.memory().sharedProcessFor(asked, worker.slots(), width(job));
+        return single
+                ? worker.memory().processFor(asked, worker.slots(), true)
+                : worker.memory().sharedProcessFor(asked, worker.slots(), width(job));
     }
 }

@@ -1,16 +1,16 @@
 package io.rondo.jobmaster.server.core;
 
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.stream.IntStream;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
-import java.util.Map;
 import io.rondo.jobmaster.client.protocol.Replanning;
-import java.util.Set;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.TaskRequests;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Finds the number of tasks for which a job's process is sized. A narrow job begins with a small heap, and gets the heap
@@ -57,10 +57,12 @@ final class JobWidth {
             last.removeAll(inputs);
             last.add(stage.number());
         }
-        return (int) Math.max(1, Math.min(most, last.stream().mapToLong(widths::get).sum()));
+        return (int)
+                Math.max(1, Math.min(most, last.stream().mapToLong(widths::get).sum()));
     }
 
     private static boolean hasFailure(Job job) {
-        return IntStream.of(job.stageNumbers()).anyMatch(stage -> job.tasks(stage).count(StageTasks.Condition.FAILED_BEFORE) > 0);
+        return IntStream.of(job.stageNumbers())
+                .anyMatch(stage -> job.tasks(stage).count(StageTasks.Condition.FAILED_BEFORE) > 0);
     }
 }

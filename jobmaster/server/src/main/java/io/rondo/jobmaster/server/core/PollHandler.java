@@ -36,7 +36,7 @@ final class PollHandler {
     private final OutputMigrations migrations;
     private final ShareTree shares;
     private final LiveProgress live;
-private final RetryPolicy retries;
+    private final RetryPolicy retries;
     /** By job and stage. Read from the job files; neither journaled nor recovered. */
     private final Map<String, Map<Integer, MapLocality>> localMaps = new HashMap<>();
 
@@ -47,7 +47,8 @@ private final RetryPolicy retries;
             Stragglers stragglers,
             OutputMigrations migrations,
             ShareTree shares,
-            LiveProgress live, RetryPolicy retries) {
+            LiveProgress live,
+            RetryPolicy retries) {
         this.epoch = epoch;
         this.state = state;
         this.workers = workers;
@@ -55,7 +56,7 @@ private final RetryPolicy retries;
         this.migrations = migrations;
         this.shares = shares;
         this.live = live;
-this.retries = retries;
+        this.retries = retries;
     }
 
     void splitsKnown(Job job, List<List<String>> hosts) {
@@ -101,7 +102,7 @@ this.retries = retries;
         List<AttemptId> cancel = toCancel(poll);
         if (records.isEmpty()) { // otherwise these records are applied first, and the next poll follows at once
             HeapLoad heaps = new HeapLoad(state, worker, retries);
-TaskScheduler.Choices choices =
+            TaskScheduler.Choices choices =
                     new TaskScheduler(state, workers, localMaps, stragglers, shares, live, worker, heaps, now).choose();
             workers.reserve(worker.id(), choices.reservedFor());
             for (Attempt early : choices.cancel()) {
@@ -172,7 +173,8 @@ TaskScheduler.Choices choices =
                         id,
                         Job.outputOf(id.task()),
                         Job.actionOf(id.task()),
-                        state.job(id.job()).commitment().committed(Job.outputOf(id.task())), width);
+                        state.job(id.job()).commitment().committed(Job.outputOf(id.task())),
+                        width);
         };
     }
 

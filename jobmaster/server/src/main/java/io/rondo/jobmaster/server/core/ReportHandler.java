@@ -1,7 +1,5 @@
 package io.rondo.jobmaster.server.core;
 
-import io.rondo.jobmaster.client.protocol.TaskMemory;
-
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -13,6 +11,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.FailedFetch;
 import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.JobRecord.AttemptEnd;
@@ -246,19 +245,22 @@ final class ReportHandler {
                 .filter(attempt -> attempt.message().equals(message))
                 .count();
         if (failed.attempt().kind() == StageKind.OUTPUT) {
- return retries.ofOutput(Job.actionOf(failed.attempt().task()), failed.kind(), task.failures(), same);
-}
-Verdict verdict = retries.ofJob(job.submission().settings(), failed.attempt().kind() == StageKind.MAP)
-                        .ofTask(failed.kind(), failed.code(), task.failures(), same);
-// The limits of records and lookups follow the heap, so only a refusal in the full heap is final.
-return verdict == Verdict.FAIL_JOB && task.failures() == 0 && mayHaveSmallHeap(job) ? Verdict.RETRY : verdict;
-}
+            return retries.ofOutput(Job.actionOf(failed.attempt().task()), failed.kind(), task.failures(), same);
+        }
+        Verdict verdict = retries.ofJob(
+                        job.submission().settings(), failed.attempt().kind() == StageKind.MAP)
+                .ofTask(failed.kind(), failed.code(), task.failures(), same);
+        // The limits of records and lookups follow the heap, so only a refusal in the full heap is final.
+        return verdict == Verdict.FAIL_JOB && task.failures() == 0 && mayHaveSmallHeap(job) ? Verdict.RETRY : verdict;
+    }
 
-/** A worker may report to a new leader before it has registered there. */
-private boolean mayHaveSmallHeap(Job job) {
- Workers.Worker known = workers.find(worker);
- return known == null ? retries.allowsRetries(job.submission().settings()) : JobWidth.atFirst(job, known, retries) != TaskMemory.ALL_SLOTS;
-}
+    /** A worker may report to a new leader before it has registered there. */
+    private boolean mayHaveSmallHeap(Job job) {
+        Workers.Worker known = workers.find(worker);
+        return known == null
+                ? retries.allowsRetries(job.submission().settings())
+                : JobWidth.atFirst(job, known, retries) != TaskMemory.ALL_SLOTS;
+    }
 
     private Failure failure(Report.Failed failed, Task task, String message) {
         String first = task.attempts().stream()

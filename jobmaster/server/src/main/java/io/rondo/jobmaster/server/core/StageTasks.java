@@ -42,7 +42,7 @@ final class StageTasks {
                 case RUNNING -> task.runs();
                 case TRIED -> task.tried() > 0;
                 case RUNNING_TWICE -> task.tried() > 1 && task.running().size() > 1;
-case FAILED_BEFORE -> task.failures() > 0;
+                case FAILED_BEFORE -> task.failures() > 0;
             };
         }
     }

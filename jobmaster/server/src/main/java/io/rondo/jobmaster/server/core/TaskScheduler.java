@@ -69,7 +69,7 @@ final class TaskScheduler {
     private final Map<StageId, PrimitiveIterator.OfInt> unvisited = new HashMap<>();
 
     /** Null unless a job waits for this worker's memory. */
-private Backfill backfill;
+    private Backfill backfill;
 
     /** The attempts to start, the early reduces to cancel for them, and the job for which the worker is reserved. */
     record Choices(Collection<AttemptId> start, List<Attempt> cancel, Optional<String> reservedFor) {}
@@ -84,7 +84,9 @@ private Backfill backfill;
             Stragglers stragglers,
             ShareTree shares,
             LiveProgress live,
-            Workers.Worker worker, HeapLoad heaps, long now) {
+            Workers.Worker worker,
+            HeapLoad heaps,
+            long now) {
         this.state = state;
         this.workers = workers;
         this.localMaps = localMaps;
@@ -127,7 +129,10 @@ private Backfill backfill;
                 }
             }
         }
-        return new Choices(chosen, yielding, Optional.ofNullable(backfill).map(Backfill::waiting).map(Job::id));
+        return new Choices(
+                chosen,
+                yielding,
+                Optional.ofNullable(backfill).map(Backfill::waiting).map(Job::id));
     }
 
     private void chooseReady() {
@@ -150,7 +155,7 @@ private Backfill backfill;
     private boolean take(QueuedJob queued, int offered, boolean prefetch) {
         Job job = queued.job();
         int most = backfill == null ? offered : Math.min(1, offered);
-if (most == 0 || !jobMayRun(job, worker.id()) || (backfill != null && !backfill.admits(job))) {
+        if (most == 0 || !jobMayRun(job, worker.id()) || (backfill != null && !backfill.admits(job))) {
             return false;
         }
         int taken = 0;
@@ -171,8 +176,10 @@ if (most == 0 || !jobMayRun(job, worker.id()) || (backfill != null && !backfill.
         }
         if (taken > 0) {
             shares.started(queued, taken);
-workers.gotMemory(job.id(), worker.id());
-if (backfill != null) { backfill.add(job, taken); }
+            workers.gotMemory(job.id(), worker.id());
+            if (backfill != null) {
+                backfill.add(job, taken);
+            }
         }
         return taken > 0;
     }
@@ -190,14 +197,18 @@ if (backfill != null) { backfill.add(job, taken); }
 
     /** Reserves this worker, unless it is reserved or the job has another for each waiting task. */
     private void reserve(Job job, int waitingTasks, long bytes) {
-if (backfill != null) { return; }
+        if (backfill != null) {
+            return;
+        }
         long elsewhere = workers.reservations().entrySet().stream()
                 .filter(held ->
                         held.getValue().equals(job.id()) && !held.getKey().equals(worker.id()))
                 .count();
         if (elsewhere < waitingTasks) {
             backfill = new Backfill(job, bytes, heaps, workers.awaitsMemory(job.id(), worker.id()));
-chosen.stream().filter(id -> id.kind() != StageKind.OUTPUT).forEach(id -> backfill.add(state.job(id.job()), 1));
+            chosen.stream()
+                    .filter(id -> id.kind() != StageKind.OUTPUT)
+                    .forEach(id -> backfill.add(state.job(id.job()), 1));
         }
     }
 

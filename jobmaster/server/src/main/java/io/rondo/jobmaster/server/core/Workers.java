@@ -231,7 +231,7 @@ final class Workers {
 
     void forgetJob(String job) {
         unstatedLevels.remove(job);
-memoryWaits.remove(job);
+        memoryWaits.remove(job);
         fetchFailures.keySet().removeIf(map -> map.job().equals(job));
     }
 

@@ -1,19 +1,18 @@
 package io.rondo.jobmaster.server.core;
 
-import java.util.Collections;
-import io.rondo.base.error.ErrorKind;
-import java.util.stream.IntStream;
-import io.rondo.jobmaster.client.protocol.WorkerProtocol;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.error.ErrorKind;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Workers have two slots, and give a job a heap of 2 GiB unless it asks for more. */
@@ -154,51 +153,59 @@ class MemoryAdmissionTest {
         assertEquals(List.of(job), jobs(join("restarted", 8)));
     }
 
-/** Polls as a worker with 16 slots, and a GiB for each. */
-private List<WorkerProtocol.Assignment> pollWide(List<AttemptId> running) {
- driver.memory.put("w", new TaskMemory(16 * GIB, 4 * GIB, 2 * GIB, GIB, GIB));
- return driver.work("w", 16, true, running, List.of()).start();
-}
+    /** Polls as a worker with 16 slots, and a GiB for each. */
+    private List<WorkerProtocol.Assignment> pollWide(List<AttemptId> running) {
+        driver.memory.put("w", new TaskMemory(16 * GIB, 4 * GIB, 2 * GIB, GIB, GIB));
+        return driver.work("w", 16, true, running, List.of()).start();
+    }
 
-@Test
-void twelveJobsOfOneTaskRunAtOnce() {
- IntStream.range(0, 12).forEach(user -> submit("user" + user, 1, 1, user % 2 == 0 ? "0" : "1g"));
- assertEquals(Collections.nCopies(12, 1), pollWide(List.of()).stream().map(WorkerProtocol.Assignment::width).toList());
-}
+    @Test
+    void twelveJobsOfOneTaskRunAtOnce() {
+        IntStream.range(0, 12).forEach(user -> submit("user" + user, 1, 1, user % 2 == 0 ? "0" : "1g"));
+        assertEquals(
+                Collections.nCopies(12, 1),
+                pollWide(List.of()).stream()
+                        .map(WorkerProtocol.Assignment::width)
+                        .toList());
+    }
 
-@Test
-void aRefusalInASmallHeapIsTriedAgainInTheFullOne() {
- String job = submit("ann", 1, 0, "0");
- for (int width : List.of(1, TaskMemory.ALL_SLOTS)) {
-  assertNull(driver.status(job).failure());
-  WorkerProtocol.Assignment started = pollWide(List.of()).get(0);
-  assertEquals(width, started.width());
-  driver.report("w", new WorkerProtocol.Report.Failed(started.attempt(), ErrorKind.USER, "lookup-too-large", "Too large.", "", ""));
- }
- assertEquals("lookup-too-large", driver.status(job).failure().code());
-}
+    @Test
+    void aRefusalInASmallHeapIsTriedAgainInTheFullOne() {
+        String job = submit("ann", 1, 0, "0");
+        for (int width : List.of(1, TaskMemory.ALL_SLOTS)) {
+            assertNull(driver.status(job).failure());
+            WorkerProtocol.Assignment started = pollWide(List.of()).get(0);
+            assertEquals(width, started.width());
+            driver.report(
+                    "w",
+                    new WorkerProtocol.Report.Failed(
+                            started.attempt(), ErrorKind.USER, "lookup-too-large", "Too large.", "", ""));
+        }
+        assertEquals("lookup-too-large", driver.status(job).failure().code());
+    }
 
-@Test
-void aTaskWithOneAttemptGetsTheFullHeapAtOnce() {
- driver.submit(Graphs.of("ann", Map.of("mapreduce.map.maxattempts", "1"), CoreDriver.submission(1, 0, "rondo:/ann")));
- assertEquals(TaskMemory.ALL_SLOTS, pollWide(List.of()).get(0).width());
-}
+    @Test
+    void aTaskWithOneAttemptGetsTheFullHeapAtOnce() {
+        driver.submit(
+                Graphs.of("ann", Map.of("mapreduce.map.maxattempts", "1"), CoreDriver.submission(1, 0, "rondo:/ann")));
+        assertEquals(TaskMemory.ALL_SLOTS, pollWide(List.of()).get(0).width());
+    }
 
-@Test
-void smallJobsPassALargeOneOnlyWhileEarlierTasksKeepItOut() {
- submit("ann", 1, 0, "0");
- AttemptId earlier = join("w", 8).get(0);
- String large = submit("bob", 1, 0, "8g");
- assertEquals(List.of(), driver.poll("w", earlier));
- String small = submit("cat", 99, 0, "0");
- List<AttemptId> passing = driver.poll("w", earlier);
- assertEquals(List.of(small), jobs(passing));
- assertEquals(List.of(), driver.poll("w", earlier, passing.get(0)));
+    @Test
+    void smallJobsPassALargeOneOnlyWhileEarlierTasksKeepItOut() {
+        submit("ann", 1, 0, "0");
+        AttemptId earlier = join("w", 8).get(0);
+        String large = submit("bob", 1, 0, "8g");
+        assertEquals(List.of(), driver.poll("w", earlier));
+        String small = submit("cat", 99, 0, "0");
+        List<AttemptId> passing = driver.poll("w", earlier);
+        assertEquals(List.of(small), jobs(passing));
+        assertEquals(List.of(), driver.poll("w", earlier, passing.get(0)));
 
- driver.report("w", driver.end(earlier));
- submit("dan", 1, 0, "0");
- assertEquals(List.of(), driver.poll("w", passing.get(0)));
- driver.report("w", driver.end(passing.get(0)));
- assertEquals(List.of(large), jobs(driver.poll("w")));
-}
+        driver.report("w", driver.end(earlier));
+        submit("dan", 1, 0, "0");
+        assertEquals(List.of(), driver.poll("w", passing.get(0)));
+        driver.report("w", driver.end(passing.get(0)));
+        assertEquals(List.of(large), jobs(driver.poll("w")));
+    }
 }
