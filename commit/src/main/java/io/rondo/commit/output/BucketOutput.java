@@ -4,7 +4,6 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.wire.Wire;
-import io.rondo.client.Progress;
 import io.rondo.commit.output.ForeignOutput.Owner;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.BucketLayout;

@@ -1,7 +1,6 @@
 package io.rondo.commit.output;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.client.Progress;
 import io.rondo.commit.output.ForeignOutput.Owner;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.OutputStorage;

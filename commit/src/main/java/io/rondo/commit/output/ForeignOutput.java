@@ -5,7 +5,6 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.log.Warnings;
-import io.rondo.client.Progress;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.OutputGuard;

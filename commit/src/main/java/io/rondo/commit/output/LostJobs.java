@@ -59,7 +59,7 @@ public final class LostJobs {
         return "If its cluster has lost that job or is gone, undo it with bin/rondo recover --abort "
                 + ShellWords.quoted(holder.submission()) + " "
                 + claim.directories().stream().map(LostJobs::word).collect(Collectors.joining(" "))
-                + (claim.writesDatabase() ? " JDBC-URL" : "") + ", or finish it with --commit in place of --abort."
+                + " JDBC-URL".repeat((int) claim.databases()) + ", or finish it with --commit in place of --abort."
                 + (claim.others().isEmpty()
                         ? ""
                         : " Commit only if its rows are in " + String.join(" and ", claim.others())

@@ -72,7 +72,8 @@ public final class Settlement {
         if (!LostJobs.isSubmission(id) && !id.equals(LostJobs.UNKNOWN)) {
             throw refusal(name + " is no id of a job. bin/rondo recover with one of its outputs prints the id.");
         }
-        if (order == Order.GIVE_UP) {
+        requireNoRecord(id);
+if (order == Order.GIVE_UP) {
             boolean hadRecord = giveUpRecords(id);
             return giveUp(id, paths) || hadRecord;
         }
@@ -102,7 +103,27 @@ public final class Settlement {
         return !targets.isEmpty();
     }
 
-    private static String idOf(String name) {
+    /** A run with a record may be alive, and has its decision there. */
+private void requireNoRecord(String id) throws IOException {
+ List<RunPlace> places = new ArrayList<>();
+ for (String uri : paths) {
+  Optional<String> place = holder(uri, id).map(Owner::run);
+  if (place.filter(LedgerPlace::isInDatabase).isPresent() && databases.isEmpty()) {
+   throw refusal("The run has its record in a database. Run " + Recovery.commandAt(place.get()) + ".");
+  }
+  place.flatMap(sites::at).ifPresent(places::add);
+ }
+ for (Sinks database : databases) {
+  places.addAll(RunSearch.inTables(sites, database, any -> true).found());
+ }
+ for (RunPlace place : places) {
+  if (new RunLog(place).recordIfReadable().filter(run -> run.submission().equals(id)).isPresent()) {
+   throw refusal("The run has a record. Recover it with " + Recovery.commandAt(place.uri()) + ", or give it up with " + Recovery.giveUpCommand(place.uri()) + ".");
+  }
+ }
+}
+
+private static String idOf(String name) {
         return name.substring(Math.max(0, name.length() - RunPlace.ID_LENGTH));
     }
 
@@ -126,7 +147,7 @@ public final class Settlement {
                                 .map(Settlement::withoutSlash)
                                 .map(Recovery::readable)
                                 .toList());
-        if (!all || (claim.writesDatabase() && databases.isEmpty())) {
+        if (!all || databases.size() < claim.databases()) {
             throw refusal("The job " + holder.job() + " has further outputs, and all must be named. "
                     + LostJobs.advice(holder, uri));
         }

@@ -165,6 +165,16 @@ class RecoveryTest {
     }
 
     @Test
+void aLivingRunIsNotGivenUp() throws IOException {
+World.Runner living = world.process();
+living.prepare(ALL, false);
+refusal("output-reserved", () -> world.process().giveUp(living.submission().submission(), "mem:/y/b"));
+living.commit();
+living.end();
+assertOnce(world, ALL, "");
+}
+
+@Test
     void aJobOnAClusterUndoesADeadRunButNoLivingOne() throws IOException {
         world.process().prepare(ALL, false);
         List<String> before = world.hidden();

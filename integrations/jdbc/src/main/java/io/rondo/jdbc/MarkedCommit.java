@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 record MarkedCommit(
         Database database, String id, String job, List<StagingTable> tables, Progress progress, String vote, long call)
         implements PendingCommit {
-    private static final Pattern TABLE_LINE = Pattern.compile("table (rondo_[0-9a-f]{32}) (.+)");
+    private static final Pattern TABLE_LINE = Pattern.compile("table (rondo_[0-9a-f]{32}) (\\S+)( skips)?");
 
     /** Above the calls of a master, which have the ordinal of their step in their upper half. */
     private static final long FIRST_CALL = 4L << Integer.SIZE;
@@ -36,7 +36,7 @@ record MarkedCommit(
     /** The lines that name these tables among a marker's receipts. */
     static List<String> lines(List<StagingTable> tables) {
         return tables.stream()
-                .map(table -> "table " + table.name() + " " + URLEncoder.encode(table.table(), StandardCharsets.UTF_8))
+                .map(table -> "table " + table.name() + " " + URLEncoder.encode(table.table(), StandardCharsets.UTF_8) + (table.mode().allowsSkippedRows() ? " skips" : ""))
                 .toList();
     }
 
@@ -70,15 +70,15 @@ record MarkedCommit(
                 stored.stream()
                         .map(TABLE_LINE::matcher)
                         .filter(Matcher::matches)
-                        .map(line -> standIn(line.group(1), URLDecoder.decode(line.group(2), StandardCharsets.UTF_8)))
+                        .map(line -> standIn(line.group(1), URLDecoder.decode(line.group(2), StandardCharsets.UTF_8), line.group(3) != null))
                         .toList(),
                 marker.is(Marker.PUBLISHED) || marker.is(Marker.REPEAT) ? Progress.COMMITTED : progress,
                 TableCommitter.voteOf(stored, checked, latest),
                 Math.max(FIRST_CALL, latest + 1));
     }
 
-    private static StagingTable standIn(String staging, String target) {
-        return new StagingTable(staging, target, RowType.untyped(List.of()), WriteMode.append());
+    private static StagingTable standIn(String staging, String target, boolean skips) {
+        return new StagingTable(staging, target, RowType.untyped(List.of()), skips ? WriteMode.append().allowingSkippedRows() : WriteMode.append());
     }
 
     @Override
@@ -97,7 +97,7 @@ record MarkedCommit(
     @Override
     public void abandon() throws IOException {
         try {
-            new TableCommitter(database, tables.isEmpty() ? List.of(standIn(id, id)) : tables, job, call)
+            new TableCommitter(database, tables.isEmpty() ? List.of(standIn(id, id, false)) : tables, job, call)
                     .clean(progress == Progress.COMMITTED ? Optional.of(vote) : Optional.empty());
         } catch (Exception e) {
             throw failed(e);

@@ -8,6 +8,7 @@ import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.TaskRequests;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
+import io.rondo.plan.format.RecordLimit;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,13 +17,18 @@ import java.util.List;
  * The size and the options of one process for a job's tasks.
  *
  * @param hasOwnOptions whether some of the user's options are the job's
+ * @param fullHeap the bytes of heap that the job gets after a failure
  */
-record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOptions) {
+record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOptions, long fullHeap) {
     /** All tasks stop for each collection, so more tasks must not make collections more frequent. */
     private static final long YOUNG_MEGABYTES_PER_TASK = 96;
 
     /** Room for tables and sorts, as without a cluster. A heap grows only by full collections, and shrinks between jobs. */
     private static final long INITIAL_MEGABYTES_PER_TASK = 512;
+
+    TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOptions) {
+        this(size, user, hasOwnOptions, size.heap());
+    }
 
     /**
      * Throws RESOURCE {@code too-much-memory} if this worker is too small for the task, which an older master does not
@@ -51,7 +57,8 @@ record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOpti
                         ? memory.processFor(asked, slots, true)
                         : memory.sharedProcessFor(asked, slots, assignment.width()),
                 new UserOptions(System.getenv(), how.users().isEmpty(), own),
-                !own.isEmpty());
+                !own.isEmpty(),
+                memory.processFor(asked, slots, single).heap());
     }
 
     long heapBytes() {
@@ -71,6 +78,9 @@ record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOpti
         flags.replaceAll(flag -> flag.startsWith("-Xmn") ? "-Xmn" + young + "m" : flag);
         flags.add("-Xms" + Math.min(megabytes / 2, size.tasks() * INITIAL_MEGABYTES_PER_TASK) + "m");
         flags.addAll(JvmFlags.ofEveryChild());
+        if (fullHeap > heapBytes()) {
+            flags.add("-D" + RecordLimit.FULL_HEAP + "=" + fullHeap);
+        }
         flags.addAll(further);
         return user.over(flags, heapBytes());
     }

@@ -10,6 +10,9 @@ public record RecordLimit(int bytes) {
     /** The largest limit, which leaves room for a line end in an array. */
     public static final int MAX_BYTES = Integer.MAX_VALUE - 64;
 
+    /** The system property with the bytes of heap that a retry would get. A smaller first heap must reject no further row. */
+    public static final String FULL_HEAP = "io.rondo.fullHeap";
+
     private static final int MIB = 1 << 20;
     private static final String NAMED = ", the limit of rondo.max-record-size. ";
     private static final ThreadLocal<RecordLimit> OF_THREAD = new ThreadLocal<>();
@@ -22,7 +25,7 @@ public record RecordLimit(int bytes) {
 
     /** @param setting the value of {@code rondo.max-record-size}; 0 for the limit that suits this process's heap */
     public static RecordLimit of(long setting) {
-        return setting == 0 ? ofHeap(Runtime.getRuntime().maxMemory()) : atMost(setting);
+        return setting == 0 ? ofHeap(Long.getLong(FULL_HEAP, Runtime.getRuntime().maxMemory())) : atMost(setting);
     }
 
     /** The largest power of two below half of the heap: a buffer that doubles has no room to grow beyond it. */

@@ -123,8 +123,9 @@ final class HeapLoad {
         return fits;
     }
 
+    /** A heap that grows after a failure can exceed the total. No job then gets a task until it fits. */
     private boolean fitsSharedProcess(Job job) {
-        return hasSharedProcess(job) || size(job, false).heap() <= free();
+        return costOf(job, true) <= free();
     }
 
     private boolean hasSharedProcess(Job job) {

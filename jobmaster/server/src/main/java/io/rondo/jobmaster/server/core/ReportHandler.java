@@ -12,6 +12,7 @@ import io.rondo.jobmaster.client.protocol.FailedFetch;
 import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
+import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.server.core.JobGraph.Stage;
 import io.rondo.jobmaster.server.core.JobRecord.AttemptEnd;
@@ -245,6 +246,11 @@ final class ReportHandler {
                 .filter(attempt -> attempt.message().equals(message))
                 .count();
         if (failed.attempt().kind() == StageKind.OUTPUT) {
+            int step = failed.attempt().task();
+            boolean preparesSink = Job.actionOf(step) == OutputAction.PREPARE && job.isSink(Job.outputOf(step));
+            if (preparesSink && task.failures() == 0 && mayHaveSmallHeap(job)) {
+                return Verdict.RETRY;
+            }
             return retries.ofOutput(Job.actionOf(failed.attempt().task()), failed.kind(), task.failures(), same);
         }
         Verdict verdict = retries.ofJob(
