@@ -19,6 +19,7 @@ import io.rondo.dfs.client.CheckProtocol.Target;
 import io.rondo.dfs.client.SettingsAnnouncer;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.jobmaster.client.protocol.WorkerHealth;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,6 +38,9 @@ final class CheckReport {
     /** As in the alert for clocks. */
     private static final long MAX_SKEW_MILLIS = 10_000;
 
+    /** As in the alert for full disks. */
+    private static final long MIN_FREE_BYTES = 32 << 20;
+
     private static final int MAX_NAMED = 6;
     private static final String HERE = "this host";
 
@@ -49,6 +53,7 @@ final class CheckReport {
     private final Set<Target> announced = new LinkedHashSet<>();
     private final Set<Target> shared = new LinkedHashSet<>();
     private final List<Problem> ofStore = new ArrayList<>();
+    private final List<Problem> ofWorkers = new ArrayList<>();
     private boolean anyMaster;
     private boolean anyLeads;
     private Result own;
@@ -80,6 +85,20 @@ final class CheckReport {
     void addOwn(Result result) {
         own = result;
         clocks.put(HERE, 0L);
+    }
+
+    /** A size of 0 means that the worker could not measure its disk. */
+    void addWorker(String name, String address, WorkerHealth health) {
+        if (health.scratchSize() > 0 && health.scratchFree() < MIN_FREE_BYTES) {
+            String title = title(new Daemon(PeerRole.WORKER, name));
+            ofWorkers.add(new Problem(
+                    Cause.FULL_DISK,
+                    address,
+                    List.of(title),
+                    "The scratch disk of " + title + " is full: " + Quantities.bytes(health.scratchFree()) + " of "
+                            + Quantities.bytes(health.scratchSize())
+                            + " are free.\n  Make room there, or restart the worker with another --scratch."));
+        }
     }
 
     void addStoreRefusal(String why) {
@@ -125,6 +144,10 @@ final class CheckReport {
         }
     }
 
+    boolean hasLeader() {
+        return anyLeads;
+    }
+
     boolean awaitsResults() {
         return !silent().isEmpty();
     }
@@ -149,7 +172,12 @@ final class CheckReport {
         results.forEach((daemon, result) -> byTitle.put(title(daemon), result));
         byTitle.put(HERE, own);
         List<Problem> problems = Stream.of(
-                        failedTries(byTitle), expiries(byTitle), wrongClocks(), missing(), ofStore.stream())
+                        failedTries(byTitle),
+                        expiries(byTitle),
+                        wrongClocks(),
+                        missing(),
+                        ofStore.stream(),
+                        ofWorkers.stream())
                 .flatMap(some -> some)
                 .toList();
         int tried = byTitle.values().stream().mapToInt(Result::tried).sum();

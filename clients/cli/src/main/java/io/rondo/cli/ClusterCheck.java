@@ -3,6 +3,7 @@ package io.rondo.cli;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcClient;
@@ -18,6 +19,7 @@ import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.client.SettingsAnnouncer;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.jobmaster.client.JobClient;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -76,6 +78,9 @@ final class ClusterCheck {
         report.addOwn(own.join());
         if (role == PeerRole.CLIENT && !masters.isEmpty()) {
             askStore();
+            if (report.hasLeader()) {
+                askWorkers();
+            }
         }
         return report;
     }
@@ -88,6 +93,16 @@ final class ClusterCheck {
             if (e.is(ErrorCode.JOURNAL_UNREADABLE)) { // the tries of the addresses explain other failures
                 report.addStoreRefusal(e.getMessage());
             }
+        }
+    }
+
+    private void askWorkers() {
+        try {
+            JobClient.connect(List.copyOf(masters), remote.rpc()).workers(CALL).stream()
+                    .filter(worker -> worker.health() != null)
+                    .forEach(worker -> report.addWorker(worker.worker(), worker.bulk(), worker.health()));
+        } catch (RondoException e) {
+            Warnings.notice("The workers' disks were not checked: " + e.getMessage());
         }
     }
 

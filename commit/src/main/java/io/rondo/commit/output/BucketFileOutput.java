@@ -61,11 +61,6 @@ public final class BucketFileOutput implements DirectoryOutput {
     }
 
     @Override
-    public Optional<String> hiddenInBucket() {
-        return Optional.of(hidden.directory());
-    }
-
-    @Override
     public Optional<Owner> holder() throws IOException {
         return hidden.holder();
     }
@@ -153,6 +148,32 @@ public final class BucketFileOutput implements DirectoryOutput {
         // The condition keeps a late call from reviving a plan that has been cleaned.
         bucket.putIfMatch(
                 hidden.plan(receipt), stored.identity(), Wire.of(Plan.class).encode(new Plan(file, true)));
+    }
+
+    @Override
+    public void publish() throws IOException {
+        if (progress() == Progress.PREPARED) {
+            publish(hidden.receipts().get(0));
+        }
+    }
+
+    @Override
+    public Progress progress() throws IOException {
+        for (String receipt : hidden.receipts()) {
+            Plan plan = Wire.of(Plan.class)
+                    .decode(bucket.get(hidden.plan(receipt))
+                            .orElseThrow(() -> hidden.planRemoved(receipt))
+                            .bytes());
+            PrivateFile file = plan.file();
+            requireAtDestination(file);
+            if (bucket.partsOf(HiddenObjects.upload(file)).isPresent()) {
+                return Progress.PREPARED;
+            } else if (plan.published()
+                    || FileEvidence.matches(bucket, destination, file.length(), OptionalInt.of(file.crc()))) {
+                return Progress.COMMITTED;
+            }
+        }
+        return Progress.RESERVED;
     }
 
     /**

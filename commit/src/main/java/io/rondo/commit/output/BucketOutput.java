@@ -84,11 +84,6 @@ public final class BucketOutput implements DirectoryOutput {
         return HiddenNames.beside(destination);
     }
 
-    @Override
-    public Optional<String> hiddenInBucket() {
-        return Optional.of(hidden.directory());
-    }
-
     /** Evidence: the ETags of the reservation and of its copy, and then a listing that shows no other job's. */
     @Override
     public void reserve() throws IOException {
@@ -265,6 +260,25 @@ public final class BucketOutput implements DirectoryOutput {
         }
         FaultPoint.OUTPUT_PUBLISHED.reached();
         bucket.delete(plan.oldFiles());
+    }
+
+    @Override
+    public void publish() throws IOException {
+        List<String> receipts = hidden.receipts();
+        if (!receipts.isEmpty()) {
+            publish(receipts.get(0));
+        }
+    }
+
+    /** An upload is completed only after the decision. */
+    @Override
+    public Progress progress() throws IOException {
+        if (isPublished()
+                || BucketLayout.objects(bucket, destination).stream()
+                        .anyMatch(object -> !hidden.contains(object) && isOurs(object.uri()))) {
+            return Progress.COMMITTED;
+        }
+        return hidden.receipts().isEmpty() ? Progress.RESERVED : Progress.PREPARED;
     }
 
     private void complete(PrivateFile file) throws IOException {

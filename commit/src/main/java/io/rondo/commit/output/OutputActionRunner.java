@@ -1,10 +1,12 @@
 package io.rondo.commit.output;
 
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.security.TaskUserMark;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.storage.Storages;
+import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.jobmaster.client.JobMasterClient;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -36,6 +38,9 @@ public final class OutputActionRunner {
 
     private final boolean isolating;
     private final StepSupervisor supervisor;
+
+    /** Empty until the store has told it. Threads that ask at once store the same value. */
+    private volatile String cluster = "";
 
     /** @param isolating whether jobs run as other users, so that the worker must not touch local files for them */
     public OutputActionRunner(
@@ -76,10 +81,13 @@ public final class OutputActionRunner {
                     : failed(work, target, ErrorKind.USER, "output-unusable", TaskUserMark.NO_LOCAL_OUTPUTS);
         }
         Storage storage = storages.of(target.uri());
+        Optional<ClusterClaim> claim = work.action() == OutputAction.RESERVE
+                ? Optional.of(new ClusterClaim(cluster(), submission.outputs(), work.output()))
+                : Optional.empty();
         DirectoryOutput output = DirectoryOutput.of(
                 storage,
                 target,
-                new ForeignOutput.Owner(submission.submission(), work.attempt().job()));
+                new ForeignOutput.Owner(submission.submission(), work.attempt().job(), "", claim));
         String receipt = "";
         switch (work.action()) {
             case RESERVE -> reserve(output, storage, target);
@@ -90,7 +98,13 @@ public final class OutputActionRunner {
         return new Report.OutputDone(work.attempt(), receipt);
     }
 
-    /** In a bucket, nothing stops a request that arrives after its job has ended from reserving the output again. */
+    private String cluster() {
+        if (cluster.isEmpty()) {
+            cluster = store.clusterId();
+        }
+        return cluster;
+    }
+
     private void reserve(DirectoryOutput output, Storage storage, OutputTarget target) throws IOException {
         Set<ForeignOutput.Owner> cleaned = new HashSet<>();
         while (true) {
@@ -98,29 +112,38 @@ public final class OutputActionRunner {
                 output.reserve();
                 return;
             } catch (RondoException e) {
-                Optional<ForeignOutput.Owner> ended =
-                        output.hiddenInBucket().isPresent() && e.code().equals("output-reserved")
-                                ? output.holder().filter(this::hasEnded)
-                                : Optional.empty();
-                if (ended.isEmpty() || !cleaned.add(ended.get())) {
+                Optional<ForeignOutput.Owner> holder =
+                        e.is(ErrorCode.OUTPUT_RESERVED) ? output.holder() : Optional.empty();
+                if (holder.isEmpty() || !cleaned.add(holder.get())) {
                     throw e;
                 }
-                DirectoryOutput.of(storage, target, ended.get()).clean();
+                if (storage instanceof BucketStorage && isLate(holder.get())) {
+                    DirectoryOutput.of(storage, target, holder.get()).clean();
+                } else if (!new LostJobs(this::cluster, this::hasEnded).free(storage, target.uri(), holder.get())) {
+                    throw e;
+                }
             }
         }
     }
 
-    /** False in case of doubt, and for the job of another cluster. */
-    private boolean hasEnded(ForeignOutput.Owner holder) {
+    /**
+     * In a bucket, nothing stops a request that arrives after its job has ended from reserving the output again. False in case
+     * of doubt, and for the job of another cluster.
+     */
+    private boolean isLate(ForeignOutput.Owner holder) {
         try {
-            return master.call(
-                            WorkerProtocol.HAS_ENDED,
-                            new WorkerProtocol.SubmittedJob(holder.job(), holder.submission()),
-                            TIMEOUT)
-                    .ended();
+            return hasEnded(holder);
         } catch (RondoException e) {
             return false;
         }
+    }
+
+    private boolean hasEnded(ForeignOutput.Owner holder) {
+        return master.call(
+                        WorkerProtocol.HAS_ENDED,
+                        new WorkerProtocol.SubmittedJob(holder.job(), holder.submission()),
+                        TIMEOUT)
+                .ended();
     }
 
     private static Report reported(RunOutput work, OutputTarget target, Step step) {

@@ -1,7 +1,6 @@
 package io.rondo.commit.run;
 
 import io.rondo.base.text.ControlCharacters;
-import io.rondo.base.text.ShellWords;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +56,6 @@ public record Recovered(RunRecord run, Outcome outcome, Map<String, Long> counte
                 leftovers.isEmpty()
                         ? line
                         : line + " Not cleaned: " + String.join("; ", leftovers) + ". " + advice()
-                                + " clean by hand and remove " + ShellWords.path(Recovery.readable(run.place())) + ".");
+                                + " clean its sinks yourself and run " + Recovery.giveUpCommand(run.place()) + ".");
     }
 }

@@ -8,6 +8,7 @@ import io.rondo.base.log.ProcessLog;
 import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.ShellWords;
+import io.rondo.commit.output.LostJobs;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.connector.OutputLost;
 import io.rondo.engine.planned.io.ConnectorFailure;
@@ -130,9 +131,9 @@ public final class Recovery {
                                 : failed(
                                         run.place(),
                                         e,
-                                        " If another machine has recovered it, remove "
-                                                + ShellWords.path(LocalRecords.file(sites.runDirectory(), run.place())
-                                                        .toString())
+                                        " If another machine has recovered it, run "
+                                                + LostJobs.giveUpCommand(
+                                                        RunPlace.idIn(run.place()), sites.runDirectory())
                                                 + "."));
             }
         }
@@ -210,14 +211,7 @@ public final class Recovery {
                                     + RunOutputs.reason(e) + "."));
                     continue;
                 }
-                throw failed(
-                        place.uri(),
-                        e,
-                        place instanceof LedgerPlace
-                                ? " To give the run up, delete the rows of rondo_commits whose job contains "
-                                        + place.id() + "."
-                                : " To give the run up, remove that directory and the hidden ones beside its outputs."
-                                        + reservations.warnings(place));
+                throw failed(place.uri(), e, " To give the run up, run " + giveUpCommand(place.uri()) + ".");
             }
         }
         search.holders().forEach((uri, holder) -> reservations.requireRecord(uri, holder, search.ledgers()));
@@ -424,6 +418,10 @@ public final class Recovery {
                 .map(OutputTarget::uri)
                 .findFirst()
                 .orElse(parent));
+    }
+
+    static String giveUpCommand(String place) {
+        return LostJobs.giveUpCommand(RunPlace.idIn(place), LedgerPlace.isInDatabase(place) ? "JDBC-URL" : place);
     }
 
     static String commandAt(String uri) {

@@ -95,6 +95,10 @@ public final class RunSites {
         return JobStorages.use(storages);
     }
 
+    Storage storage(String uri) {
+        return storages.apply(uri);
+    }
+
     Clock clock() {
         return clock;
     }

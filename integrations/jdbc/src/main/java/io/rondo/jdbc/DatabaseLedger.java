@@ -1,6 +1,7 @@
 package io.rondo.jdbc;
 
 import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.engine.planned.io.PendingCommit;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.ServerLedger;
 import java.io.IOException;
@@ -98,6 +99,11 @@ final class DatabaseLedger implements ServerLedger {
             keys.addAll(TableMarker.jobs(server, prefix));
             return keys;
         });
+    }
+
+    @Override
+    public Map<String, PendingCommit> pendingCommits() throws IOException {
+        return call(server -> MarkedCommit.all(database, server));
     }
 
     @Override

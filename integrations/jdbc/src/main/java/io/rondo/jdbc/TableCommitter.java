@@ -102,6 +102,7 @@ final class TableCommitter implements ReplacingCommitter {
             server.takeOver(marker, call);
             server.transaction(() -> {
                 marker.hold(call);
+                marker.setReceipts(MarkedCommit.lines(tables));
                 for (StagingTable table : tables) {
                     table.create(server);
                 }
@@ -123,6 +124,7 @@ final class TableCommitter implements ReplacingCommitter {
         retrying((server, marker) -> {
             server.takeOver(marker, call);
             List<String> stored = new ArrayList<>(written);
+            stored.addAll(MarkedCommit.lines(tables));
             if (began.isPresent()) {
                 stored.add(Replacements.line(server, began.get()));
             }
@@ -296,6 +298,11 @@ final class TableCommitter implements ReplacingCommitter {
                             + marker.statementFor(Marker.PUBLISHED) + ".",
                     e);
         }
+    }
+
+    /** The vote of the call that has stored these lines, on the assumption that nobody has altered them. */
+    static String voteOf(List<String> stored, boolean rehearsed, long call) {
+        return new Vote(rehearsed ? Vote.UNPREPARED : call, digest(changesIn(stored))).text();
     }
 
     private static List<Change> changesIn(List<String> stored) {

@@ -102,6 +102,14 @@ final class ProcessPool {
         ChildProcess process() {
             return process;
         }
+
+        /** False if the job has outgrown its first heap, for which the master would count the next job. */
+        private boolean isOfWorkspaceKind() {
+            return workspace
+                    .kind()
+                    .filter(kind -> kind.jvm().heapBytes() >= heapBytes)
+                    .isPresent();
+        }
     }
 
     /** @param maxIdle how many idle processes may stay when another starts */
@@ -155,6 +163,11 @@ final class ProcessPool {
             }
             if (request.isRetry()) {
                 allIn(own).forEach(member -> member.process.retireIfInherited());
+            }
+            if (!request.single()) {
+                sharedIn(own)
+                        .filter(member -> member.heapBytes < request.heapBytes())
+                        .ifPresent(member -> member.process.retire());
             }
             Optional<Member> found = own == null
                     ? takeWarm(job, request, toDiscard)
@@ -290,8 +303,7 @@ final class ProcessPool {
         synchronized (this) {
             workspace = byJob.remove(job);
             all = allIn(workspace);
-            reusable =
-                    all.size() == 1 && all.get(0).uses == 0 && workspace.kind().isPresent();
+            reusable = all.size() == 1 && all.get(0).uses == 0 && all.get(0).isOfWorkspaceKind();
         }
         boolean kept;
         try {

@@ -46,7 +46,12 @@ public sealed interface NamespaceReply
      */
     record Sealed(PathStatus directory, List<ChunkRef> manifest, String inside) implements NamespaceReply {}
 
-    record Table(Optional<SlotTable> table) implements NamespaceReply {}
+    /** @param cluster the id of the cluster; null up to 0.5.0 */
+    record Table(Optional<SlotTable> table, String cluster) implements NamespaceReply {
+        public Table(Optional<SlotTable> table) {
+            this(table, "");
+        }
+    }
 
     /**
      * Delete orders for a storage node, sorted by number.
@@ -80,10 +85,11 @@ public sealed interface NamespaceReply
      * The store's nodes and the moves of the last change of slot owners.
      *
      * @param skipped the number of journal records that were left out; see {@link NamespaceRequest.ListSkipped}
-     * @param lostJournal why the namespace leader refuses all changes: its journal is older than what the nodes know;
+     * @param lostJournal why the namespace leader refuses reads and changes: its journal is older than what the nodes know;
      *     usually empty
      * @param replication how many replicas each chunk should have; the table has fewer if there are too few nodes
      * @param lostChunks the chunks of files of which no node has a whole replica; null until this leader has counted
+     * @param dissenters the ids of the nodes whose reports contradict the journal
      */
     record Ring(
             String cluster,
@@ -93,7 +99,8 @@ public sealed interface NamespaceReply
             int skipped,
             String lostJournal,
             int replication,
-            Long lostChunks)
+            Long lostChunks,
+            List<String> dissenters)
             implements NamespaceReply {
         public Ring {
             replication =
@@ -108,6 +115,18 @@ public sealed interface NamespaceReply
                 int skipped,
                 String lostJournal) {
             this(cluster, table, nodes, lastMoves, skipped, lostJournal, 0, null);
+        }
+
+        public Ring(
+                String cluster,
+                SlotTable table,
+                List<RingNode> nodes,
+                Optional<SlotMoves> lastMoves,
+                int skipped,
+                String lostJournal,
+                int replication,
+                Long lostChunks) {
+            this(cluster, table, nodes, lastMoves, skipped, lostJournal, replication, lostChunks, List.of());
         }
 
         /** False under a leader of 0.4.0 or earlier, which passes on neither the nodes' versions nor their copies' lags. */

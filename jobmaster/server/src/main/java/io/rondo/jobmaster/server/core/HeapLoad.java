@@ -2,10 +2,12 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
+import io.rondo.jobmaster.client.protocol.TaskRequests;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Counts the heaps that a worker's running attempts need, by the rules of its {@link TaskMemory}. Idle processes do not
@@ -16,16 +18,26 @@ final class HeapLoad {
 
     private final JobMasterState state;
     private final Workers.Worker worker;
+    private final RetryPolicy retries;
+    private final Map<String, Integer> widths = new HashMap<>();
     private final Map<String, Integer> tasksByJob = new HashMap<>();
 
     /** The jobs with a running step of a sink, which takes no slot but needs the job's process. */
     private final Set<String> committing = new HashSet<>();
 
-    HeapLoad(JobMasterState state, Workers.Worker worker) {
+    HeapLoad(JobMasterState state, Workers.Worker worker, RetryPolicy retries) {
+        this(state, worker, retries, attempt -> true);
+    }
+
+    private HeapLoad(JobMasterState state, Workers.Worker worker, RetryPolicy retries, Predicate<Attempt> counted) {
+        this.retries = retries;
         this.state = state;
         this.worker = worker;
         if (isLimited()) {
             for (Attempt attempt : state.atWorkers().running(worker.id())) {
+                if (!counted.test(attempt)) {
+                    continue;
+                }
                 Job job = state.job(attempt.id().job());
                 if (attempt.id().kind() != StageKind.OUTPUT) {
                     add(job, 1);
@@ -34,6 +46,28 @@ final class HeapLoad {
                 }
             }
         }
+    }
+
+    /** The load of some of the attempts that ran before this poll. */
+    HeapLoad only(Predicate<Attempt> counted) {
+        return new HeapLoad(state, worker, retries, counted);
+    }
+
+    /** As {@link JobWidth#now}. */
+    int width(Job job) {
+        return widths.computeIfAbsent(job.id(), id -> JobWidth.now(job, worker, retries));
+    }
+
+    boolean includes(Job job) {
+        return tasksByJob.containsKey(job.id()) || committing.contains(job.id());
+    }
+
+    /** The bytes that one more task or step of the job adds. */
+    long costOf(Job job, boolean step) {
+        if (job.submission().jvmPerTask() && !step) {
+            return size(job, true).heap();
+        }
+        return hasSharedProcess(job) ? 0 : size(job, false).heap();
     }
 
     private boolean isLimited() {
@@ -62,7 +96,10 @@ final class HeapLoad {
         if (!fitsSharedProcess(job)) {
             return 0;
         }
-        int atOnce = size(job, false).tasks();
+        // A narrow job needs no limit of its own: its graph allows no more tasks than its process is sized for.
+        int atOnce = worker.memory()
+                .processFor(job.submission().requests(), worker.slots(), false)
+                .tasks();
         return atOnce < worker.slots() ? Math.max(0, atOnce - tasksByJob.getOrDefault(job.id(), 0)) : UNLIMITED;
     }
 
@@ -86,8 +123,9 @@ final class HeapLoad {
         return fits;
     }
 
+    /** A heap that grows after a failure can exceed the total. No job then gets a task until it fits. */
     private boolean fitsSharedProcess(Job job) {
-        return hasSharedProcess(job) || size(job, false).heap() <= free();
+        return costOf(job, true) <= free();
     }
 
     private boolean hasSharedProcess(Job job) {
@@ -95,7 +133,7 @@ final class HeapLoad {
                 || (tasksByJob.containsKey(job.id()) && !job.submission().jvmPerTask());
     }
 
-    private long free() {
+    long free() {
         Set<String> jobs = new HashSet<>(committing);
         jobs.addAll(tasksByJob.keySet());
         long free = worker.memory().total();
@@ -110,6 +148,9 @@ final class HeapLoad {
     }
 
     private TaskMemory.ProcessSize size(Job job, boolean single) {
-        return worker.memory().processFor(job.submission().requests(), worker.slots(), single);
+        TaskRequests asked = job.submission().requests();
+        return single
+                ? worker.memory().processFor(asked, worker.slots(), true)
+                : worker.memory().sharedProcessFor(asked, worker.slots(), width(job));
     }
 }
