@@ -90,7 +90,7 @@ final class JobProcess {
                         () -> begin.token().isEmpty() ? Secrets.none() : Secrets.forTask(begin.job(), begin.token()));
         RpcNetwork rpc = new GrpcNetwork(PeerRole.TASK, secrets);
         connections.add(rpc);
-        BulkNetwork bulk = new TcpBulkNetwork(PeerRole.TASK, secrets);
+        TcpBulkNetwork bulk = new TcpBulkNetwork(PeerRole.TASK, secrets); begin.shortcuts().forEach((announced, host) -> bulk.addShortcut(Address.parse(announced), host));
         connections.add(bulk);
         ToChild.Store how = begin.store();
         this.store = RondoFileStore.connect(

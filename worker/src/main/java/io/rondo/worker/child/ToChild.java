@@ -1,5 +1,7 @@
 package io.rondo.worker.child;
 
+import java.util.Map;
+
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.security.Bundle;
 import io.rondo.engine.data.storage.BucketGrant;
@@ -28,6 +30,7 @@ public sealed interface ToChild
      * @param slots the largest number of concurrent attempts
      * @param certificate takes the place of the token on a cluster with certificates
      * @param asksForGrants whether buckets are used only as the worker allows
+     * @param shortcuts the host on which the worker listens, by the address that it announces
      */
     record Begin(
             String job,
@@ -40,7 +43,7 @@ public sealed interface ToChild
             int slots,
             Store store,
             Optional<Bundle.Text> certificate,
-            boolean asksForGrants)
+            boolean asksForGrants, Map<String, String> shortcuts)
             implements ToChild {}
 
     /** The process is done with its job, of which no attempt runs. The next message begins another job. */

@@ -130,8 +130,7 @@ class ProcessPoolTest {
                         JVM.size().engine(),
                         1,
                         new ToChild.Store(1, 1, 1 << 20, 1_000),
-                        Optional.empty(),
-                        false),
+                        Optional.empty(), false, Map.of()),
                 new JobMapOutputs(job, workspace.jobDirectory(), null));
     }
 }

@@ -1,5 +1,7 @@
 package io.rondo.base.transfer;
 
+import java.net.InetAddress;
+
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.rondo.base.error.ErrorKind;
@@ -55,7 +57,10 @@ public final class TcpBulkNetwork implements BulkNetwork {
     /** Idle connections by peer, the most recently used ones first. */
     private final Map<Peer, ConcurrentLinkedDeque<IdleConnection>> idle = new ConcurrentHashMap<>();
 
-    /** Connections are kept by what was expected of the server, so that one to a pool never carries chunks. */
+    /** The host to connect to, for peers that are not reached at the address which they announce. */
+private final Map<Address, String> shortcuts = new ConcurrentHashMap<>();
+
+/** Connections are kept by what was expected of the server, so that one to a pool never carries chunks. */
     record Peer(Address address, boolean worker) {
         /** Written out for the same reason as in {@link Address}. */
         @Override
@@ -117,7 +122,18 @@ public final class TcpBulkNetwork implements BulkNetwork {
         }
     }
 
-    @Override
+    /**
+ * Reaches a server of this host where it listens, since a host behind NAT may not reach its own announced address. The
+ * server's certificate must still have that address.
+ */
+public void addShortcut(Address announced, String listeningHost) { shortcuts.put(announced, listeningHost); }
+
+private InetSocketAddress socketOf(Address peer) {
+ InetSocketAddress socket = new InetSocketAddress(shortcuts.getOrDefault(peer, peer.host()), peer.port());
+ return !socket.isUnresolved() && socket.getAddress().isAnyLocalAddress() ? new InetSocketAddress(InetAddress.getLoopbackAddress(), peer.port()) : socket;
+}
+
+@Override
     public BulkClient client(Address peer) {
         return new TcpBulkClient(this, new Peer(peer, false));
     }
@@ -159,7 +175,7 @@ public final class TcpBulkNetwork implements BulkNetwork {
 
     private Link link(Peer called) throws IOException {
         Address peer = called.address();
-        SocketLink socket = SocketLink.connect(new InetSocketAddress(peer.host(), peer.port()), CONNECT_MILLIS);
+        SocketLink socket = SocketLink.connect(socketOf(peer), CONNECT_MILLIS);
         if (tls.isEmpty()) {
             return socket;
         }
