@@ -140,7 +140,8 @@ public final class Worker implements AutoCloseable {
         Optional<TaskRunner> inChildren = settings.processes()
                 .map(processes -> new ChildJvmTaskRunner(
                         processes,
-                        settings.id(), Map.of(bulkAddress, settings.bulkBind().host()),
+                        settings.id(),
+                        Map.of(bulkAddress, settings.bulkBind().host()),
                         settings.scratch(),
                         settings.slots(),
                         mapOutputs,

@@ -48,14 +48,16 @@ public record ClusterClaim(String cluster, List<OutputTarget> outputs, int outpu
                 .toList();
     }
 
-    
-
     /** The number of databases, as far as the names of their tables tell them apart. */
-public long databases() {
-return outputs.stream().filter(ClusterClaim::isInDatabase).map(one -> one.place().substring(one.place().lastIndexOf(" of jdbc:"))).distinct().count();
-}
+    public long databases() {
+        return outputs.stream()
+                .filter(ClusterClaim::isInDatabase)
+                .map(one -> one.place().substring(one.place().lastIndexOf(" of jdbc:")))
+                .distinct()
+                .count();
+    }
 
-/** The outputs that no command settles: those in the store, Iceberg tables and custom sinks. */
+    /** The outputs that no command settles: those in the store, Iceberg tables and custom sinks. */
     public List<String> others() {
         return outputs.stream()
                 .filter(one -> one.inStore() || (one.isSink() && !isInDatabase(one)))

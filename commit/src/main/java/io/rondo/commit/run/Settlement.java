@@ -73,7 +73,7 @@ public final class Settlement {
             throw refusal(name + " is no id of a job. bin/rondo recover with one of its outputs prints the id.");
         }
         requireNoRecord(id);
-if (order == Order.GIVE_UP) {
+        if (order == Order.GIVE_UP) {
             boolean hadRecord = giveUpRecords(id);
             return giveUp(id, paths) || hadRecord;
         }
@@ -104,26 +104,30 @@ if (order == Order.GIVE_UP) {
     }
 
     /** A run with a record may be alive, and has its decision there. */
-private void requireNoRecord(String id) throws IOException {
- List<RunPlace> places = new ArrayList<>();
- for (String uri : paths) {
-  Optional<String> place = holder(uri, id).map(Owner::run);
-  if (place.filter(LedgerPlace::isInDatabase).isPresent() && databases.isEmpty()) {
-   throw refusal("The run has its record in a database. Run " + Recovery.commandAt(place.get()) + ".");
-  }
-  place.flatMap(sites::at).ifPresent(places::add);
- }
- for (Sinks database : databases) {
-  places.addAll(RunSearch.inTables(sites, database, any -> true).found());
- }
- for (RunPlace place : places) {
-  if (new RunLog(place).recordIfReadable().filter(run -> run.submission().equals(id)).isPresent()) {
-   throw refusal("The run has a record. Recover it with " + Recovery.commandAt(place.uri()) + ", or give it up with " + Recovery.giveUpCommand(place.uri()) + ".");
-  }
- }
-}
+    private void requireNoRecord(String id) throws IOException {
+        List<RunPlace> places = new ArrayList<>();
+        for (String uri : paths) {
+            Optional<String> place = holder(uri, id).map(Owner::run);
+            if (place.filter(LedgerPlace::isInDatabase).isPresent() && databases.isEmpty()) {
+                throw refusal("The run has its record in a database. Run " + Recovery.commandAt(place.get()) + ".");
+            }
+            place.flatMap(sites::at).ifPresent(places::add);
+        }
+        for (Sinks database : databases) {
+            places.addAll(RunSearch.inTables(sites, database, any -> true).found());
+        }
+        for (RunPlace place : places) {
+            if (new RunLog(place)
+                    .recordIfReadable()
+                    .filter(run -> run.submission().equals(id))
+                    .isPresent()) {
+                throw refusal("The run has a record. Recover it with " + Recovery.commandAt(place.uri())
+                        + ", or give it up with " + Recovery.giveUpCommand(place.uri()) + ".");
+            }
+        }
+    }
 
-private static String idOf(String name) {
+    private static String idOf(String name) {
         return name.substring(Math.max(0, name.length() - RunPlace.ID_LENGTH));
     }
 

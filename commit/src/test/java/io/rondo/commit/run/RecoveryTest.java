@@ -165,16 +165,18 @@ class RecoveryTest {
     }
 
     @Test
-void aLivingRunIsNotGivenUp() throws IOException {
-World.Runner living = world.process();
-living.prepare(ALL, false);
-refusal("output-reserved", () -> world.process().giveUp(living.submission().submission(), "mem:/y/b"));
-living.commit();
-living.end();
-assertOnce(world, ALL, "");
-}
+    void aLivingRunIsNotGivenUp() throws IOException {
+        World.Runner living = world.process();
+        living.prepare(ALL, false);
+        refusal(
+                "output-reserved",
+                () -> world.process().giveUp(living.submission().submission(), "mem:/y/b"));
+        living.commit();
+        living.end();
+        assertOnce(world, ALL, "");
+    }
 
-@Test
+    @Test
     void aJobOnAClusterUndoesADeadRunButNoLivingOne() throws IOException {
         world.process().prepare(ALL, false);
         List<String> before = world.hidden();

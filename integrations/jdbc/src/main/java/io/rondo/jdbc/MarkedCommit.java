@@ -36,7 +36,8 @@ record MarkedCommit(
     /** The lines that name these tables among a marker's receipts. */
     static List<String> lines(List<StagingTable> tables) {
         return tables.stream()
-                .map(table -> "table " + table.name() + " " + URLEncoder.encode(table.table(), StandardCharsets.UTF_8) + (table.mode().allowsSkippedRows() ? " skips" : ""))
+                .map(table -> "table " + table.name() + " " + URLEncoder.encode(table.table(), StandardCharsets.UTF_8)
+                        + (table.mode().allowsSkippedRows() ? " skips" : ""))
                 .toList();
     }
 
@@ -70,7 +71,10 @@ record MarkedCommit(
                 stored.stream()
                         .map(TABLE_LINE::matcher)
                         .filter(Matcher::matches)
-                        .map(line -> standIn(line.group(1), URLDecoder.decode(line.group(2), StandardCharsets.UTF_8), line.group(3) != null))
+                        .map(line -> standIn(
+                                line.group(1),
+                                URLDecoder.decode(line.group(2), StandardCharsets.UTF_8),
+                                line.group(3) != null))
                         .toList(),
                 marker.is(Marker.PUBLISHED) || marker.is(Marker.REPEAT) ? Progress.COMMITTED : progress,
                 TableCommitter.voteOf(stored, checked, latest),
@@ -78,7 +82,11 @@ record MarkedCommit(
     }
 
     private static StagingTable standIn(String staging, String target, boolean skips) {
-        return new StagingTable(staging, target, RowType.untyped(List.of()), skips ? WriteMode.append().allowingSkippedRows() : WriteMode.append());
+        return new StagingTable(
+                staging,
+                target,
+                RowType.untyped(List.of()),
+                skips ? WriteMode.append().allowingSkippedRows() : WriteMode.append());
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcNetwork;
 import io.rondo.base.rpc.grpc.GrpcNetwork;
 import io.rondo.base.security.Secrets;
-import io.rondo.base.transfer.BulkNetwork;
 import io.rondo.base.transfer.TcpBulkNetwork;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RondoFileStore;
@@ -90,7 +89,8 @@ final class JobProcess {
                         () -> begin.token().isEmpty() ? Secrets.none() : Secrets.forTask(begin.job(), begin.token()));
         RpcNetwork rpc = new GrpcNetwork(PeerRole.TASK, secrets);
         connections.add(rpc);
-        TcpBulkNetwork bulk = new TcpBulkNetwork(PeerRole.TASK, secrets); begin.shortcuts().forEach((announced, host) -> bulk.addShortcut(Address.parse(announced), host));
+        TcpBulkNetwork bulk = new TcpBulkNetwork(PeerRole.TASK, secrets);
+        begin.shortcuts().forEach((announced, host) -> bulk.addShortcut(Address.parse(announced), host));
         connections.add(bulk);
         ToChild.Store how = begin.store();
         this.store = RondoFileStore.connect(

@@ -1,7 +1,5 @@
 package io.rondo.worker.child;
 
-import java.util.Map;
-
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.security.Bundle;
 import io.rondo.engine.data.storage.BucketGrant;
@@ -9,6 +7,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The messages from a worker to a job's process. */
@@ -43,7 +42,8 @@ public sealed interface ToChild
             int slots,
             Store store,
             Optional<Bundle.Text> certificate,
-            boolean asksForGrants, Map<String, String> shortcuts)
+            boolean asksForGrants,
+            Map<String, String> shortcuts)
             implements ToChild {}
 
     /** The process is done with its job, of which no attempt runs. The next message begins another job. */

@@ -1,7 +1,5 @@
 package io.rondo.worker.host;
 
-import java.util.Map;
-
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
@@ -21,6 +19,7 @@ import io.rondo.worker.log.LogSink;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -38,7 +37,8 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     private static final Logger LOG = LoggerFactory.getLogger(ChildJvmTaskRunner.class);
 
     private final TaskProcesses processes;
-    private final String worker; private final Map<String, String> shortcuts;
+    private final String worker;
+    private final Map<String, String> shortcuts;
     private final TaskMemory memory;
     private final int slots;
     private final MapOutputRegistry outputs;
@@ -52,14 +52,17 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     /** @param certifier asks the master for the key and certificate of a job */
     public ChildJvmTaskRunner(
             TaskProcesses processes,
-            String worker, Map<String, String> shortcuts, Path scratch,
+            String worker,
+            Map<String, String> shortcuts,
+            Path scratch,
             int slots,
             MapOutputRegistry outputs,
             UnaryOperator<String> certifier) {
         this.certificates =
                 processes.secrets().certificates(PeerRole.WORKER).map(own -> new JobCertificates(own, certifier));
         this.processes = processes;
-        this.worker = worker; this.shortcuts = shortcuts;
+        this.worker = worker;
+        this.shortcuts = shortcuts;
         this.memory = processes.memory(slots);
         this.slots = slots;
         this.outputs = outputs;
@@ -136,7 +139,8 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                         processes.store().chunkSize(),
                         processes.store().timeout().toMillis()),
                 bundle,
-                processes.buckets().isPresent(), shortcuts);
+                processes.buckets().isPresent(),
+                shortcuts);
     }
 
     private void keepUp() {

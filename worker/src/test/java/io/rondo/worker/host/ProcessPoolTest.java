@@ -130,7 +130,9 @@ class ProcessPoolTest {
                         JVM.size().engine(),
                         1,
                         new ToChild.Store(1, 1, 1 << 20, 1_000),
-                        Optional.empty(), false, Map.of()),
+                        Optional.empty(),
+                        false,
+                        Map.of()),
                 new JobMapOutputs(job, workspace.jobDirectory(), null));
     }
 }

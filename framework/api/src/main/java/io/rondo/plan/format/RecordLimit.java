@@ -25,7 +25,9 @@ public record RecordLimit(int bytes) {
 
     /** @param setting the value of {@code rondo.max-record-size}; 0 for the limit that suits this process's heap */
     public static RecordLimit of(long setting) {
-        return setting == 0 ? ofHeap(Long.getLong(FULL_HEAP, Runtime.getRuntime().maxMemory())) : atMost(setting);
+        return setting == 0
+                ? ofHeap(Long.getLong(FULL_HEAP, Runtime.getRuntime().maxMemory()))
+                : atMost(setting);
     }
 
     /** The largest power of two below half of the heap: a buffer that doubles has no room to grow beyond it. */

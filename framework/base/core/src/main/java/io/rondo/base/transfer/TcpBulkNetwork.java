@@ -1,7 +1,5 @@
 package io.rondo.base.transfer;
 
-import java.net.InetAddress;
-
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.rondo.base.error.ErrorKind;
@@ -15,6 +13,7 @@ import io.rondo.base.security.Certificates;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.wire.FeatureLevels;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
@@ -58,9 +57,9 @@ public final class TcpBulkNetwork implements BulkNetwork {
     private final Map<Peer, ConcurrentLinkedDeque<IdleConnection>> idle = new ConcurrentHashMap<>();
 
     /** The host to connect to, for peers that are not reached at the address which they announce. */
-private final Map<Address, String> shortcuts = new ConcurrentHashMap<>();
+    private final Map<Address, String> shortcuts = new ConcurrentHashMap<>();
 
-/** Connections are kept by what was expected of the server, so that one to a pool never carries chunks. */
+    /** Connections are kept by what was expected of the server, so that one to a pool never carries chunks. */
     record Peer(Address address, boolean worker) {
         /** Written out for the same reason as in {@link Address}. */
         @Override
@@ -123,17 +122,21 @@ private final Map<Address, String> shortcuts = new ConcurrentHashMap<>();
     }
 
     /**
- * Reaches a server of this host where it listens, since a host behind NAT may not reach its own announced address. The
- * server's certificate must still have that address.
- */
-public void addShortcut(Address announced, String listeningHost) { shortcuts.put(announced, listeningHost); }
+     * Reaches a server of this host where it listens, since a host behind NAT may not reach its own announced address. The
+     * server's certificate must still have that address.
+     */
+    public void addShortcut(Address announced, String listeningHost) {
+        shortcuts.put(announced, listeningHost);
+    }
 
-private InetSocketAddress socketOf(Address peer) {
- InetSocketAddress socket = new InetSocketAddress(shortcuts.getOrDefault(peer, peer.host()), peer.port());
- return !socket.isUnresolved() && socket.getAddress().isAnyLocalAddress() ? new InetSocketAddress(InetAddress.getLoopbackAddress(), peer.port()) : socket;
-}
+    private InetSocketAddress socketOf(Address peer) {
+        InetSocketAddress socket = new InetSocketAddress(shortcuts.getOrDefault(peer, peer.host()), peer.port());
+        return !socket.isUnresolved() && socket.getAddress().isAnyLocalAddress()
+                ? new InetSocketAddress(InetAddress.getLoopbackAddress(), peer.port())
+                : socket;
+    }
 
-@Override
+    @Override
     public BulkClient client(Address peer) {
         return new TcpBulkClient(this, new Peer(peer, false));
     }

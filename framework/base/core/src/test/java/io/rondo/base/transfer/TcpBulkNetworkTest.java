@@ -338,7 +338,8 @@ class TcpBulkNetworkTest extends BulkContract {
         }
     }
 
-    private static BulkHandler silent() { return new BulkHandler() {
+    private static BulkHandler silent() {
+        return new BulkHandler() {
             @Override
             public BulkSource read(byte[] request, Caller caller) {
                 return new BulkSource.Memory(ByteBuffer.allocate(0));
@@ -349,9 +350,12 @@ class TcpBulkNetworkTest extends BulkContract {
                 throw new UnsupportedOperationException();
             }
         };
-        }
+    }
 
-@Test void idleConnectionsDoNotGrowWithThePeers() throws Exception { BulkHandler silent = silent(); try (Closer all = new Closer()) {
+    @Test
+    void idleConnectionsDoNotGrowWithThePeers() throws Exception {
+        BulkHandler silent = silent();
+        try (Closer all = new Closer()) {
             TcpBulkNetwork calling = all.add(new TcpBulkNetwork(PeerRole.WORKER, Secrets.none()));
             for (int i = 0; i <= TcpBulkNetwork.MAX_IDLE_PEERS; i++) {
                 readAll(
@@ -363,15 +367,18 @@ class TcpBulkNetworkTest extends BulkContract {
         }
     }
 
-    @Test void aServerOfThisHostIsReachedWhereItListens() throws Exception {
- try (TcpBulkNetwork calling = new TcpBulkNetwork(PeerRole.WORKER, Secrets.none()); BulkServer own = calling.serve(new Address("127.0.0.1", 0), silent())) {
-  Address announced = new Address("behind-nat.invalid", own.address().port());
-  calling.addShortcut(announced, "0.0.0.0");
-  readAll(calling, announced);
-  assertEquals(1, calling.idlePeers());
- } }
+    @Test
+    void aServerOfThisHostIsReachedWhereItListens() throws Exception {
+        try (TcpBulkNetwork calling = new TcpBulkNetwork(PeerRole.WORKER, Secrets.none());
+                BulkServer own = calling.serve(new Address("127.0.0.1", 0), silent())) {
+            Address announced = new Address("behind-nat.invalid", own.address().port());
+            calling.addShortcut(announced, "0.0.0.0");
+            readAll(calling, announced);
+            assertEquals(1, calling.idlePeers());
+        }
+    }
 
-@Test
+    @Test
     void aClientWithAnotherSecretIsRefused() {
         Secrets.generate(directory.resolve("others"), java.util.List.of("worker"));
         try (BulkNetwork unauthenticated =

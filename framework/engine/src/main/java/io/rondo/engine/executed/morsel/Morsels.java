@@ -30,7 +30,8 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Morsels {
     private static final int MAX_ROWS = 4096;
 
-    // Threads go on with later morsels while one takes longer. But records that wait long leave the cache, and survive collections.
+    // Threads go on with later morsels while one takes longer. But records that wait long leave the cache, and survive
+    // collections.
     private static final int MIN_PER_THREAD = 4;
     private static final int MAX_PER_THREAD = 16;
     private static final long CACHED_BYTES = 1 << 20;

@@ -32,7 +32,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,15 +66,15 @@ class MorselsTest {
     }
 
     /** Time flies for the task's thread, so that it lends after a few records. */
-private static IdleCores lend(int count) {
- Random random = new Random(count);
- Thread owner = Thread.currentThread();
- Map<Thread, Long> now = new ConcurrentHashMap<>();
- return IdleCores.open(() -> count, () -> {
-   boolean jumps = random.nextInt(Thread.currentThread() == owner ? 2 : 30) == 0;
-   return now.merge(Thread.currentThread(), jumps ? 200_000_000L : random.nextInt(300_000), Long::sum);
- });
-}
+    private static IdleCores lend(int count) {
+        Random random = new Random(count);
+        Thread owner = Thread.currentThread();
+        Map<Thread, Long> now = new ConcurrentHashMap<>();
+        return IdleCores.open(() -> count, () -> {
+            boolean jumps = random.nextInt(Thread.currentThread() == owner ? 2 : 30) == 0;
+            return now.merge(Thread.currentThread(), jumps ? 200_000_000L : random.nextInt(300_000), Long::sum);
+        });
+    }
 
     private interface Steps {
         Dataset<?, ?> after(Plan plan, Dataset<Long, String> lines);
