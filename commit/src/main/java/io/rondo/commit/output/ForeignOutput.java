@@ -297,7 +297,21 @@ public final class ForeignOutput implements DirectoryOutput {
         guard.tryToReserve();
         Optional<Owner> holder = holder();
         if (!isOurs(holder)) {
-            throw reservedBy(holder, destination);
+            RondoException refusal = reservedBy(holder, destination);
+            String whereabouts = holder.map(this::whereaboutsOfOutput).orElse("");
+            throw RondoException.user(refusal.code(), refusal.getMessage() + whereabouts);
+        }
+    }
+
+    /** A user who finds the output gone must not take it for lost. */
+    private String whereaboutsOfOutput(Owner job) {
+        String added = sibling + HiddenNames.ADDING + job.submission() + HiddenNames.SET_ASIDE;
+        try {
+            Optional<String> aside = storage.stat(added).isPresent() ? Optional.of(added) : replacedBy(job);
+            return aside.map(uri -> " Meanwhile the earlier files are in " + PositionDirectory.readable(uri) + ".")
+                    .orElse("");
+        } catch (IOException e) {
+            return ""; // this user may not look there
         }
     }
 

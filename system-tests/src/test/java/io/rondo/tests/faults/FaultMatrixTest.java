@@ -359,7 +359,7 @@ class FaultMatrixTest {
             row("S8", "all ZooKeeper servers are killed", "the decision survives")
                     .shownBy("KilledProcessesTest#afterKillingAllProcessesDuringTheCommitOutputAndJobStateAgree"),
             row("S9", "ZooKeeper is restored from an old backup", "the nodes know more, and refuse")
-                    .shownBy("NodeRulesTest#anOlderCopyOfTheJournalCanBeReadButNotChanged"),
+                    .shownBy("NodeRulesTest#anOlderCopyOfTheJournalIsNeitherReadNorChanged"),
             row("S10", "ZooKeeper's disk is full", "as N6, until there is space")
                     .shownBy(
                             "FullStoreTest#deletingFilesFreesSpaceAndTheStoreAcceptsFilesAgain",
