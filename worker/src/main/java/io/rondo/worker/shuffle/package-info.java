@@ -1,5 +1,16 @@
 /**
  * Serves map outputs to the tasks of later stages, and fetches them. Start with {@link io.rondo.worker.shuffle.Fetcher}
  * and {@link io.rondo.worker.shuffle.MapOutputService}.
+ *
+ * <ul>
+ *   <li>The master notes each change of an output's location once, in a {@code LocationLog}. A task process follows
+ *       that log for all its reducers ({@code StageLocations}).
+ *   <li>A worker serves 192 streams at once, but at least four for each job, and begins no further segment of a stream
+ *       after ten seconds. The reducer asks again for the rest, which is no failure.
+ *   <li>A reducer resumes a broken stream. After three tries without progress it reports the outputs, and waits until
+ *       their maps have run again.
+ *   <li>A worker of 0.5.0 refuses the request for a partition, and is then asked for each segment. A master of 0.5.0
+ *       answers with a list of locations.
+ * </ul>
  */
 package io.rondo.worker.shuffle;
