@@ -2,6 +2,8 @@
  * Serves map outputs to the tasks of later stages, and fetches them. Start with {@link io.rondo.worker.shuffle.Fetcher}
  * and {@link io.rondo.worker.shuffle.MapOutputService}.
  *
+ * <h2>Rules of fetching</h2>
+ *
  * <ul>
  *   <li>The master notes each change of an output's location once, in a {@code LocationLog}. A task process follows
  *       that log for all its reducers ({@code StageLocations}).
