@@ -1,6 +1,5 @@
 package io.rondo.peers;
 
-import io.grpc.Context;
 
 import java.io.IOException;
 import java.util.ArrayList;
