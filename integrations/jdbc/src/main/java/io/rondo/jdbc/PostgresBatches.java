@@ -45,7 +45,10 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, Re
     /** Null if a bad row fails the job, and after the last row. */
     private RejectingSource.Rejects rejects;
 
-    private long rejected;
+    /** The places that the batch's good rows had among those fetched. Only set if the batch had bad rows. */
+    private final int[] places = new int[Column.BATCH_ROWS];
+
+    private int fetched;
     private long rowsBefore;
     private int count;
     private int current;
@@ -110,11 +113,11 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, Re
     /** Returns false at the end. */
     private boolean fill() throws Exception {
         while (pending == null && fetch()) {
-            int fetched = count;
+
             decode();
             if (pending != null && rejects != null) {
                 pending = null;
-                keepGoodRows(fetched);
+                keepGoodRows();
                 decode();
             }
             if (count > 0) {
@@ -124,14 +127,14 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, Re
         if (pending != null) {
             throw pending;
         } else if (rejects != null) {
-            rejects.end(rowsBefore + rejected);
+            rejects.end(rowsBefore);
             rejects = null;
         }
         return false;
     }
 
     private boolean fetch() throws Exception {
-        rowsBefore += count;
+        rowsBefore += fetched;
         count = 0;
         current = 0;
         Object[] raw = new Object[1];
@@ -139,6 +142,7 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, Re
             tuples[count] = (byte[]) raw[0];
             bytes += tuples[count].length;
         }
+        fetched = count;
         Arrays.fill(tuples, count, tuples.length, null);
         return count > 0;
     }
@@ -152,14 +156,15 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, Re
         }
     }
 
-    private void keepGoodRows(int fetched) {
+    private void keepGoodRows() {
         count = 0;
         for (int row = 0; row < fetched; row++) {
             try {
                 check(row);
+                places[count] = row;
                 tuples[count++] = tuples[row];
             } catch (BadValue e) {
-                rejected++;
+
                 rejects.add(textOf(row), e.column(), e.problem());
             }
         }
@@ -280,7 +285,7 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, Re
 
     @Override
     public long offset(int row) {
-        return rowsBefore + row;
+        return rowsBefore + (rejects != null && count < fetched ? places[row] : row);
     }
 
     @Override
