@@ -12,8 +12,11 @@ final class MorselSizer {
 
     private static final int MAX_RECORDS = 1 << 15;
 
-    /** In a shorter step, the JIT compiler makes better use of an idle core. */
-    private static final long WARM_UP_NANOS = 200_000_000;
+    /** The idle cores' time that a step leaves to the JIT compiler first. A shorter step would only lose by lending. */
+    private static final long WARM_UP_NANOS = 800_000_000;
+
+    /** About so many cores can compile at once. */
+    private static final int COMPILERS = 4;
 
     /** What the task's thread spends on a record that it gives to another thread, or gets from one. */
     private static final long NANOS_PER_RECORD = 30;
@@ -27,6 +30,7 @@ final class MorselSizer {
     private static final int CHEAP_STRIDE = 32;
 
     private final IdleCores cores;
+    private final long began;
     private long notBefore;
     private boolean isCheap;
     private long records = 1;
@@ -41,12 +45,18 @@ final class MorselSizer {
     /** @param setupNanos what each further thread may have to spend first, so the step runs alone for at least as long */
     MorselSizer(IdleCores cores, long setupNanos) {
         this.cores = cores;
-        this.lastLook = cores.nanoTime();
-        this.notBefore = lastLook + Math.max(WARM_UP_NANOS, setupNanos);
+        this.began = cores.nanoTime();
+        this.lastLook = began;
+        this.notBefore = began + Math.max(WARM_UP_NANOS / COMPILERS, setupNanos);
     }
 
     boolean shouldLend() {
-        return cores.count() > 0 && cores.nanoTime() - notBefore >= 0;
+        int idle = cores.count();
+        if (idle == 0) {
+            return false;
+        }
+        long now = cores.nanoTime();
+        return now - notBefore >= 0 && now - began >= WARM_UP_NANOS / idle;
     }
 
     /** False once records are known to be so cheap that a whole batch of them may run on the task's thread. */
