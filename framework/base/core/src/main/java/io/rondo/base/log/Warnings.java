@@ -27,8 +27,8 @@ public final class Warnings {
     /** A command prints each warning once. */
     public static void give(String message) {
         Watch watch = WATCH.get();
-        if (watch != null && watch.given.size() < MAX_KEPT) {
-            watch.given.add(message);
+        if (watch != null) {
+            watch.add(message);
         }
         if (keep(message)) {
             LoggerFactory.getLogger(ProcessLog.NOTICES).warn("{}", message);
@@ -94,6 +94,8 @@ public final class Warnings {
     public static final class Watch implements AutoCloseable {
         private final boolean fails;
         private final Watch outer;
+
+        /** Guarded by this watch. */
         private final Set<String> given = new LinkedHashSet<>();
 
         private Watch(boolean fails, Watch outer) {
@@ -101,14 +103,25 @@ public final class Warnings {
             this.outer = outer;
         }
 
+        /** Notes the warnings of the calling thread too, for as long as that thread lives. */
+        public void includeThisThread() {
+            WATCH.set(this);
+        }
+
+        private synchronized void add(String message) {
+            if (given.size() < MAX_KEPT) {
+                given.add(message);
+            }
+        }
+
         /** The different warnings so far, in their order. */
-        public List<String> given() {
+        public synchronized List<String> given() {
             return List.copyOf(given);
         }
 
         /** Throws USER {@code warning} if warnings are failures, and this thread has given any or others are named. */
         public void check(List<String> others) {
-            Set<String> all = new LinkedHashSet<>(given);
+            Set<String> all = new LinkedHashSet<>(given());
             all.addAll(others);
             if (fails && !all.isEmpty()) {
                 throw RondoException.user(

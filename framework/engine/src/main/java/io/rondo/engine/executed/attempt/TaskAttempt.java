@@ -18,6 +18,7 @@ import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.RecordLimits;
+import io.rondo.engine.planned.physical.Pipeline;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
@@ -110,7 +111,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
         try (MapOutputBuilder output = mapOutput;
                 Driver driver = new Driver(graph, stage, task.index(), this)) {
             host.running(driver);
-            idle = new IdleTime(attempt, graph.physical().obstacles(), driver::rowsOf);
+            idle = new IdleTime(attempt, obstacles(), driver::rowsOf);
             UserCode.call(this::check, driver::open);
             runRecords(driver);
             if (LOG.isDebugEnabled()) {
@@ -288,6 +289,18 @@ public final class TaskAttempt implements TaskHost, Closeable {
         return task.attempt() == 0;
     }
 
+    /** The steps that run on one thread in this attempt. */
+    private List<Pipeline.Obstacle> obstacles() {
+        List<Pipeline.Obstacle> obstacles = new ArrayList<>(graph.physical().obstacles());
+        for (PlanNode node : graph.physical().nodes()) {
+            if (!lendsSteps() && graph.physical().pipelineAt(node.id()).isPresent()) {
+                obstacles.add(new Pipeline.Obstacle(
+                        node.id(), graph.step(node).shown() + ", since its task was repeated", false));
+            }
+        }
+        return obstacles;
+    }
+
     @Override
     public JobPlan defineAgain() {
         return host.defineAgain();
@@ -296,6 +309,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
     /** A lent thread ends with the attempt, so nothing needs to be undone. */
     @Override
     public void prepareLentThread() {
+        warnings.includeThisThread();
         RecordLimits.use(job.settings());
         JobStorages.use(job.storages());
     }
