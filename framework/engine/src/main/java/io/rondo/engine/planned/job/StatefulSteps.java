@@ -10,6 +10,7 @@ import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.planned.usage.Effects;
 import io.rondo.engine.planned.usage.PlanEffects;
+import io.rondo.engine.planned.usage.RowMethods;
 import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.recorded.InputSplit;
@@ -126,6 +127,15 @@ public final class StatefulSteps {
         } else if (own.shared().isPresent() && sharedStateChanges) {
             return Optional.of(
                     "it uses " + own.shared().get() + (own.isCertain() ? "" : ", and Rondo cannot read all its code"));
+        }
+        if (!own.functions().isEmpty() || !own.mappersAndReducers().isEmpty()) {
+            for (int input = 0; input < step.inputs().size(); input++) {
+                Optional<String> state =
+                        RowMethods.sharedStateOf(plan.input(step, input).types());
+                if (state.isPresent()) {
+                    return state;
+                }
+            }
         }
         return readerOrWriterOf(step)
                 .map(Object::getClass)

@@ -54,8 +54,13 @@ public final class Effects {
 
     /** The effects of one call, such as that of a row's constructor. */
     static Effects ofCall(Class<?> caller, MethodInsnNode call) {
+        return ofCall(caller, call, List.of());
+    }
+
+    /** @param rows the classes of the objects that the call is given */
+    static Effects ofCall(Class<?> caller, MethodInsnNode call, List<Class<?>> rows) {
         Effects effects = new Effects();
-        ReachableCode code = new ReachableCode(effects, List.of());
+        ReachableCode code = new ReachableCode(effects, rows);
         try {
             code.call(caller, call);
             code.follow();

@@ -190,7 +190,9 @@ final class ReachableCode {
         ValueUses uses = null;
         for (AbstractInsnNode instruction : method.code().instructions) {
             int opcode = instruction.getOpcode();
-            if (instruction instanceof MethodInsnNode call) {
+            if (opcode == Opcodes.GETFIELD) {
+                readField(owner, (FieldInsnNode) instruction);
+            } else if (instruction instanceof MethodInsnNode call) {
                 call(owner, call);
             } else if (instruction instanceof InvokeDynamicInsnNode made) {
                 dynamic(owner, made);
@@ -208,6 +210,17 @@ final class ReachableCode {
             }
         }
         return takeCallees();
+    }
+
+    /** All threads share the constants of an enum, even those that come from a row or from {@code values()}. */
+    private void readField(Class<?> caller, FieldInsnNode access) {
+        Class<?> named = Members.load(caller, access.owner);
+        if (Enum.class.isAssignableFrom(named)) {
+            Field field = Members.field(named, access.name);
+            if (!Modifier.isFinal(field.getModifiers()) || !KnownClasses.isConstant(field.getType())) {
+                effects.shares("the field " + Members.nameOf(field) + " of an enum");
+            }
+        }
     }
 
     private static boolean initialises(Callee method, FieldInsnNode store) {

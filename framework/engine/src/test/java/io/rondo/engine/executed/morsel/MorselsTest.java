@@ -23,6 +23,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.DecimalFormat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -192,6 +193,33 @@ class MorselsTest {
         assertBorrows((plan, lines) -> lines.map(line -> bottomOfStack()));
         assertBorrows((plan, lines) -> lines.map(line -> new Line(0, bottomOfStack())));
         assertBorrows((plan, lines) -> lines.groupBy(line -> line).mapGroups(group -> bottomOfStack()));
+    }
+
+    record Price(int cents) {
+        private static final DecimalFormat FORMAT = new DecimalFormat("0.00");
+
+        @Override
+        public String toString() {
+            return FORMAT.format(cents / 100.0);
+        }
+    }
+
+    @SuppressWarnings("ImmutableEnumChecker") // the careless habit that is tested
+    enum Style {
+        PLAIN;
+
+        final DecimalFormat format = new DecimalFormat("0.00");
+    }
+
+    @Test
+    void stateInARowsMethodOrInAnEnumStaysOnOneThread() {
+        String prices = sameOnLentCores((plan, lines) -> lines.map(line -> new Price(Integer.parseInt(line)))
+                .groupBy(Price::cents)
+                .mapGroups(group -> group.iterator().next() + bottomOfStack()));
+        String styled = sameOnLentCores(
+                (plan, lines) -> lines.map(line -> Style.values()[0].format.format(line.length()) + bottomOfStack()));
+        assertEquals(LINES, prices.lines().count());
+        assertEquals(LINES, styled.lines().count());
     }
 
     static final class Total implements Mapper<Long, String, String, Long> {
