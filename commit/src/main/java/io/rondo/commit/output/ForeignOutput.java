@@ -85,7 +85,7 @@ public final class ForeignOutput implements DirectoryOutput {
             "(?m)^    \\{\"name\": (?!.*part-.*\\.(csv|json|avro|parquet)(\\.\\w+)?\", ).*\", \"length\"");
 
     /** Holds replaced files, which their own directories no longer protect. */
-    private static final String BIN = "/replaced";
+    static final String BIN = "/replaced";
 
     private static final String OWNER = "owner";
 
@@ -93,7 +93,8 @@ public final class ForeignOutput implements DirectoryOutput {
     private static final int MAX_OWNER_BYTES = 2 * JobSubmission.MAX_BYTES;
 
     private final OutputStorage storage;
-    private final String destination;
+    private final OutputTarget target;
+final String destination;
     private final Owner owner;
     private final boolean overwrite;
     private final Kept kept;
@@ -102,12 +103,12 @@ public final class ForeignOutput implements DirectoryOutput {
     private final String sibling;
     private final String reserved;
     private final String claim;
-    private final String hidden;
+    final String hidden;
     private final String old;
-    private final String adding;
+    final String adding;
     private final String replacing;
     private final Guard guard;
-    private final PreparedDirectory prepared;
+    final PreparedDirectory prepared;
     private final OutputProtection protection;
 
     /**
@@ -148,7 +149,7 @@ public final class ForeignOutput implements DirectoryOutput {
 
     public ForeignOutput(OutputStorage storage, OutputTarget target, Owner owner) {
         String uri = target.uri();
-        this.storage = storage;
+        this.storage = storage; this.target = target;
         this.destination = uri.endsWith("/") ? uri.substring(0, uri.length() - 1) : uri;
         this.owner = owner;
         this.overwrite = target.overwrite();
@@ -297,29 +298,16 @@ public final class ForeignOutput implements DirectoryOutput {
         guard.tryToReserve();
         Optional<Owner> holder = holder();
         if (!isOurs(holder)) {
-            RondoException refusal = reservedBy(holder, destination);
-            String whereabouts = holder.map(this::whereaboutsOfOutput).orElse("");
+            RondoException refusal = LostJobs.reservedBy(holder, destination);
+            String whereabouts = holder.map(job -> lost(job).whereabouts()).orElse("");
             throw RondoException.user(refusal.code(), refusal.getMessage() + whereabouts);
         }
     }
 
-    /** A user who finds the output gone must not take it for lost. */
-    private String whereaboutsOfOutput(Owner job) {
-        String added = sibling + HiddenNames.ADDING + job.submission() + HiddenNames.SET_ASIDE;
-        try {
-            Optional<String> aside = storage.stat(added).isPresent() ? Optional.of(added) : replacedBy(job);
-            return aside.map(uri -> " Meanwhile the earlier files are in " + PositionDirectory.readable(uri) + ".")
-                    .orElse("");
-        } catch (IOException e) {
-            return ""; // this user may not look there
-        }
-    }
+    
 
     /** Where a job that overwrites has set the earlier output aside, if it has. */
-    private Optional<String> replacedBy(Owner job) throws IOException {
-        for (String aside : List.of(
-                sibling + HiddenNames.REPLACING + job.submission() + HiddenNames.SET_ASIDE,
-                sibling + HiddenNames.OLD + job.submission())) {
+    Optional<String> replaced() throws IOException { for (String aside : List.of(replacing + HiddenNames.SET_ASIDE, old)) {
             if (storage.stat(aside).isPresent()) {
                 return Optional.of(aside);
             }
@@ -327,21 +315,7 @@ public final class ForeignOutput implements DirectoryOutput {
         return Optional.empty();
     }
 
-    static RondoException reservedBy(Optional<Owner> holder, String destination) {
-        return RondoException.user(
-                "output-reserved",
-                "The output " + destination + " is being written by "
-                        + holder.map(of -> "the job " + of.job() + " (submission " + of.submission() + ")")
-                                .orElse("another job")
-                        + ". " + advice(holder, destination));
-    }
-
-    private static String advice(Optional<Owner> holder, String destination) {
-        return holder.isEmpty() || holder.get().run().isEmpty()
-                ? LostJobs.advice(holder.orElse(new Owner(LostJobs.UNKNOWN, "?")), destination)
-                : "Wait for its end. It runs without a cluster; if it dies, the next such run or bin/rondo recover"
-                        + " cleans up after it, on HDFS or from another machine after two minutes.";
-    }
+    
 
     private boolean isOurs(Optional<Owner> holder) {
         return holder.isPresent() && holder.get().submission().equals(owner.submission());
@@ -433,11 +407,11 @@ public final class ForeignOutput implements DirectoryOutput {
     }
 
     /** Whether this job published the destination, according to its _SUCCESS. */
-    private boolean containsOurs() throws IOException {
+    boolean containsOurs() throws IOException {
         return containsOurs(destination);
     }
 
-    private boolean containsOurs(String directory) throws IOException {
+    boolean containsOurs(String directory) throws IOException {
         Optional<Entry> entry = storage.stat(directory + "/" + SuccessFile.NAME);
         return entry.isPresent()
                 && SuccessFile.isOf(owner.submission(), PreparedDirectory.readStart(storage, entry.get()));
@@ -485,7 +459,7 @@ public final class ForeignOutput implements DirectoryOutput {
     /** Leaves the destination free, and the prepared directory with the protection of the old one. */
     private void setOldAside() throws IOException {
         boolean sheltered = storage.stat(replacing).isPresent();
-        Optional<String> replaced = replacedBy(owner);
+        Optional<String> replaced = replaced();
         Optional<Entry> present = storage.stat(destination);
         if (storage.stat(ready()).isEmpty()) {
             throw new NoSuchFileException(ready()); // another call has just published what is present
@@ -528,7 +502,7 @@ public final class ForeignOutput implements DirectoryOutput {
         if (containsOurs()) {
             return;
         }
-        Optional<String> replaced = replacedBy(owner);
+        Optional<String> replaced = replaced();
         if (!kept.any() && replaced.isPresent()) {
             throw prepared.damaged(
                     "is gone, and is not at the destination. If it has been moved from there, put it back."
@@ -545,7 +519,7 @@ public final class ForeignOutput implements DirectoryOutput {
     }
 
     /** Looks where the file is moved from before where it is moved to, since a late call may be moving it. */
-    private Optional<Entry> preparedFile(String path) throws IOException {
+    Optional<Entry> preparedFile(String path) throws IOException {
         Optional<Entry> file = storage.stat(storage.resolve(ready(), path));
         if (file.isEmpty() && kept.any()) {
             file = storage.stat(storage.resolve(adding + HiddenNames.SET_ASIDE, path));
@@ -595,7 +569,7 @@ public final class ForeignOutput implements DirectoryOutput {
         return true;
     }
 
-    private void putBack(String opened) throws IOException {
+    void putBack(String opened) throws IOException {
         if (storage.stat(opened).isPresent()) {
             storage.deleteIfEmpty(destination); // as after mkdir -p in the script that repeats a dead run
         }
@@ -621,73 +595,19 @@ public final class ForeignOutput implements DirectoryOutput {
                 cause);
     }
 
-    /** An output that was published and then moved away looks like one that is only reserved. */
-    @Override
-    public Progress progress() throws IOException {
-        if (setAside().isPresent() || guard.exists(prepared.emptied()) || (!singleFile && containsOurs())) {
-            return Progress.COMMITTED;
-        }
-        if (!guard.exists(attempts()) || !containsOurs(ready())) {
-            return Progress.RESERVED;
-        }
-        if (singleFile && prepared.countFiles() == 1) {
-            return Progress.COMMITTED; // only _SUCCESS is left
-        }
-        try {
-            prepared.requireWhole(this::preparedFile);
-        } catch (RondoException damaged) {
-            return Progress.RESERVED;
-        }
-        return kept.any() && !guard.exists(adding) ? Progress.RESERVED : Progress.PREPARED;
-    }
+    
 
-    /** Where the earlier output lies while it is added to or replaced. Once cleaning has begun, {@code old} is only litter. */
-    private Optional<String> setAside() throws IOException {
-        if (guard.exists(adding + HiddenNames.SET_ASIDE)) {
-            return Optional.of(adding + HiddenNames.SET_ASIDE);
-        }
-        boolean cleaning = guard.exists(hidden) && !guard.exists(attempts()) && guard.exists(destination);
-        return kept.any() || cleaning ? Optional.empty() : replacedBy(owner);
-    }
+    private LostDirectory lost(Owner job) { return new LostDirectory(storage, target, job); }
 
-    /** Of two callers only one can rename the attempts. The other might else release the reservation of the next job. */
-    @Override
-    public boolean freeIfOnlyReserved() throws IOException {
-        if (guard.exists(ready()) || progress() != Progress.RESERVED) {
-            return false;
-        }
-        try {
-            storage.move(attempts(), hidden + "/lost");
-        } catch (IOException e) {
-            return false; // another caller was faster, or this user may not write here
-        }
-        clean();
-        return true;
-    }
+@Override public Progress progress() throws IOException { return lost(owner).progress(); }
 
-    /** Deletes no earlier file unless its successor is published. It need not know whether the job adds or overwrites. */
-    @Override
-    public void abandon() throws IOException {
-        Optional<String> aside = setAside();
-        if (aside.isPresent() && !containsOurs()) {
-            if (guard.exists(adding + BIN) && !storage.list(adding + BIN).isEmpty()) {
-                String saved = destination + "-replaced-" + owner.submission();
-                storage.move(adding + BIN, saved);
-                Warnings.notice(
-                        "The files that the job had replaced so far are in " + PositionDirectory.readable(saved) + ".");
-            }
-            putBack(aside.get());
-        }
-        if (guard.exists(adding)) {
-            guard.endSettingAside(adding, old);
-        }
-        clean();
-        if (owner.submission().equals(LostJobs.UNKNOWN) && holder().isEmpty()) {
-            storage.deleteTree(reserved);
-        }
-    }
+@Override public boolean freeIfOnlyReserved() throws IOException { return lost(owner).freeIfOnlyReserved(); }
 
-    /** Evidence: a directory can be removed only when it is empty, and the reservation goes last. */
+@Override public void abandon() throws IOException { lost(owner).abandon(); }
+
+void endAdding() throws IOException { guard.endSettingAside(adding, old); }
+
+/** Evidence: a directory can be removed only when it is empty, and the reservation goes last. */
     @Override
     public void clean() throws IOException {
         if (kept.any()) {

@@ -55,7 +55,7 @@ final class HiddenObjects {
     void reserve() throws IOException {
         Optional<String> holder = reservation.take(owner.text());
         if (!reservation.isOurs(holder)) {
-            throw ForeignOutput.reservedBy(holder.map(Owner::parse), destination);
+            throw LostJobs.reservedBy(holder.map(Owner::parse), destination);
         }
         FaultPoint.OUTPUT_RESERVED.reached();
     }
@@ -67,7 +67,7 @@ final class HiddenObjects {
     void requireNoRival(List<Entry> objects) throws IOException {
         Optional<Owner> rival = reservation.rival(objects).map(Owner::parse);
         if (rival.isPresent()) {
-            throw ForeignOutput.reservedBy(rival, destination);
+            throw LostJobs.reservedBy(rival, destination);
         }
     }
 
@@ -76,7 +76,7 @@ final class HiddenObjects {
         for (Entry object : objects) {
             if (isPlan(object) && !isOwn(object)) {
                 String submission = object.uri().substring(ofAll.length()).split("/", 2)[0];
-                throw ForeignOutput.reservedBy(Optional.of(new Owner(submission, "?")), destination);
+                throw LostJobs.reservedBy(Optional.of(new Owner(submission, "?")), destination);
             }
         }
     }

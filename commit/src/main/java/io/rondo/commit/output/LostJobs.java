@@ -73,4 +73,20 @@ public final class LostJobs {
     private static String word(String uri) {
         return ShellWords.path(PositionDirectory.readable(uri));
     }
+
+static RondoException reservedBy(Optional<Owner> holder, String destination) {
+        return RondoException.user(
+                "output-reserved",
+                "The output " + destination + " is being written by "
+                        + holder.map(of -> "the job " + of.job() + " (submission " + of.submission() + ")")
+                                .orElse("another job")
+                        + ". " + adviceOnAny(holder, destination));
+    }
+
+    private static String adviceOnAny(Optional<Owner> holder, String destination) {
+        return holder.isEmpty() || holder.get().run().isEmpty()
+                ? advice(holder.orElse(new Owner(UNKNOWN, "?")), destination)
+                : "Wait for its end. It runs without a cluster; if it dies, the next such run or bin/rondo recover"
+                        + " cleans up after it, on HDFS or from another machine after two minutes.";
+    }
 }
