@@ -1,5 +1,9 @@
 package io.rondo.cli;
 
+import java.util.regex.Matcher;
+import io.rondo.cli.copy.OptionValues;
+import java.util.regex.Pattern;
+
 import io.rondo.api.Args;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
@@ -44,15 +48,16 @@ import org.apache.commons.cli.Options;
 /** {@code bin/recover}: does what the next run would do first, and starts no job. */
 final class RecoverCommand extends Command {
     private static final String PROGRAM = "program";
+private static final Pattern TABLE_NAME = Pattern.compile("(?!jdbc:|iceberg:)(.+)\\.(`[^`]+`|[^.`]+)");
 
     RecoverCommand() {
         super(
                 "recover",
                 "PATH [ARGS]",
                 "Finishes a run that died without a cluster if it had committed, and otherwise undoes it. PATH is one"
-                        + " of its outputs, the JDBC URL of its database, or a directory with the hidden records of runs, such as ~/.rondo/runs."
+                        + " of its outputs, the JDBC URL of its database, iceberg:CATALOG NAMESPACE.TABLE, or a directory with the hidden records of runs, such as ~/.rondo/runs."
                         + " A living run is left alone. A job that its cluster has lost needs --commit or --abort,"
-                        + " with all of its directories and databases in place of PATH.");
+                        + " with all of its directories, databases and Iceberg tables in place of PATH.");
     }
 
     public static void main(String[] args) {
@@ -61,7 +66,7 @@ final class RecoverCommand extends Command {
 
     @Override
     protected Options options() {
-        return new Options()
+        return CopyOptions.ofCatalog()
                 .addOption(option(
                         PROGRAM,
                         "JAR",
@@ -95,14 +100,14 @@ final class RecoverCommand extends Command {
         } else if (!orders.isEmpty()) {
             return settle(line, orders.get(0));
         }
-        boolean database = words.get(0).startsWith(Location.JDBC);
-        if (!line.hasOption(PROGRAM) && (words.size() > 1 || (line.hasOption("libjars") && !database))) {
+        boolean database = Location.isAddress(words.get(0));
+        if (!line.hasOption(PROGRAM) && (words.size() > wordsOf(words.get(0)) || (line.hasOption("libjars") && !database))) {
             throw new UsageException(
                     "Name one path, after the options. Further arguments and --libjars need --program.", null);
         }
         if (database && line.hasOption(PROGRAM)) {
             throw new UsageException(
-                    "A JDBC URL takes no --program. To recover a run with other sinks too, repeat it.", null);
+                    "A database or catalog takes no --program. To recover a run with other sinks too, repeat it.", null);
         }
         String shown = Passwords.hiddenIn(words.get(0));
         String uri = database ? words.get(0) : outsideStore(words.get(0));
@@ -116,7 +121,7 @@ final class RecoverCommand extends Command {
                 ProgramPacker packer = new ProgramPacker(true)) {
             List<Path> jars = line.hasOption(PROGRAM) ? jars(line, fetched, packer) : List.of();
             List<Recovered> all = database
-                    ? inDatabase(sites, recovery, uri, fetched.of(line, "libjars"))
+                    ? inDatabase(sites, recovery, tablesAt(line, 0, fetched))
                     : recovery.at(
                             uri,
                             (run, own) -> jars.isEmpty()
@@ -161,10 +166,10 @@ final class RecoverCommand extends Command {
                 Closer closer = new Closer()) {
             List<String> paths = new ArrayList<>();
             List<Sinks> databases = new ArrayList<>();
-            for (String word : line.getArgList()) {
-                if (word.startsWith(Location.JDBC)) {
-                    databases.add(closer.add(
-                            Sinks.load(fetched.of(line, "libjars"), AnyTable.class.getName(), List.of(word))));
+            List<String> words = line.getArgList();
+for (int i = 0; i < words.size(); i += wordsOf(words.get(i))) {
+String word = words.get(i);
+if (Location.isAddress(word)) { databases.add(closer.add(tablesAt(line, i, fetched)));
                 } else if (word.startsWith("-")) {
                     throw new UsageException("Give the options before the outputs.", null);
                 } else {
@@ -190,28 +195,39 @@ final class RecoverCommand extends Command {
         }
     }
 
-    private static List<Recovered> inDatabase(RunSites sites, Recovery recovery, String url, List<Path> drivers)
-            throws IOException {
-        try (Sinks sinks = Sinks.load(drivers, AnyTable.class.getName(), List.of(url))) {
+    /** A catalog is followed by the name of a table. */
+private static int wordsOf(String output) { return output.startsWith(Location.ICEBERG) ? 2 : 1; }
+
+/** A sink into the database or the Iceberg table that begins at this argument. */
+private static Sinks tablesAt(CommandLine line, int index, FetchedFiles fetched) {
+List<String> words = line.getArgList();
+List<String> arguments = new ArrayList<>(List.of(words.get(index)));
+if (words.get(index).startsWith(Location.ICEBERG)) {
+Matcher name = TABLE_NAME.matcher(index + 1 < words.size() ? words.get(index + 1) : "");
+if (!name.matches()) { throw new UsageException("Name the table after its catalog, as in iceberg:https://host/catalog shop.orders.", null); }
+arguments.add(name.group(2).replace("`", ""));
+arguments.add("--schema=" + name.group(1));
+arguments.addAll(CopyOptions.words(line, CopyOptions.ofCatalog()));
+} else { arguments.add("any"); }
+return Sinks.load(fetched.of(line, "libjars"), AnyTable.class.getName(), arguments);
+}
+
+private static List<Recovered> inDatabase(RunSites sites, Recovery recovery, Sinks sinks) throws IOException {
+try (sinks) {
             List<Recovered> met = recovery.inTables(sinks, place -> true);
-            for (String job : new Settlement(sites, List.of(), List.of(sinks)).unendedJobs()) {
-                if (met.stream()
-                        .noneMatch(recovered -> job.endsWith(recovered.run().submission()))) {
-                    Warnings.notice(ControlCharacters.escaped("The job " + job
-                            + " has not ended in this database. If its cluster has lost it, give that id to"
-                            + " --commit or --abort, and name all of its directories and databases."));
-                }
-            }
+            new Settlement(sites, List.of(), List.of(sinks)).unendedJobs().forEach((job, notice) -> {
+if (met.stream().noneMatch(recovered -> job.endsWith(recovered.run().submission()))) { Warnings.notice(ControlCharacters.escaped(notice)); }
+});
             return met;
         }
     }
 
-    /** Stands in for all programs that write to a database, since one sink there can finish the others. It is never run. */
+    /** Stands in for all programs that write to a database or an Iceberg table, since one sink there can finish the others. It is never run. */
     public static final class AnyTable implements Program {
         @Override
         public void define(Plan plan, Args args) {
-            Tables tables = Location.of(args.get(0)).tables();
-            Table table = FileTable.placeholder("any");
+            Tables tables = new OptionValues(args.words()).tables(args.get(0), "").orElseThrow();
+            Table table = FileTable.placeholder(args.get(1));
             plan.read(tables.read(table)).write(tables.append(table));
         }
     }

@@ -1,5 +1,7 @@
 package io.rondo.commit.output;
 
+import java.util.stream.Stream;
+
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.ShellWords;
@@ -55,15 +57,17 @@ public final class LostJobs {
         if (holder.claim().isEmpty()) {
             return "If that job runs no more, free the output with " + giveUpCommand(holder.submission(), uri) + ".";
         }
-        ClusterClaim claim = holder.claim().get();
+        return advice(holder.submission(), holder.claim().get()); }
+
+/** Sentences on how to settle a job that has described itself. */
+public static String advice(String id, ClusterClaim claim) {
         return "If its cluster has lost that job or is gone, undo it with bin/rondo recover --abort "
-                + ShellWords.quoted(holder.submission()) + " "
-                + claim.directories().stream().map(LostJobs::word).collect(Collectors.joining(" "))
-                + " JDBC-URL".repeat((int) claim.databases()) + ", or finish it with --commit in place of --abort."
+                + ShellWords.quoted(id) + " "
+                + Stream.concat(claim.directories().stream().map(LostJobs::word), claim.tableArguments().stream()).collect(Collectors.joining(" ")) + ", or finish it with --commit in place of --abort."
                 + (claim.others().isEmpty()
                         ? ""
                         : " Commit only if its rows are in " + String.join(" and ", claim.others())
-                                + ", and abort only if they are not.");
+                                + ", and otherwise use --give-up.");
     }
 
     public static String giveUpCommand(String id, String uri) {

@@ -1,5 +1,9 @@
 package io.rondo.commit.run;
 
+import java.util.TreeMap;
+
+import static io.rondo.commit.run.LostJob.refusal;
+
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.commit.output.ClusterClaim;
@@ -34,16 +38,16 @@ public final class Settlement {
     public enum Order {
         /** Publishes all targets. It is refused if the job cannot have committed. */
         COMMIT,
-        /** Publishes none. It is refused if a target shows that the job has committed. */
+        /** Publishes none. It is refused if the job may have published anything. */
         ABORT,
         /** Keeps what is published and drops the rest, whatever the job had decided. It also takes a run with a record. */
         GIVE_UP
     }
 
-    /** @param databases each stands for the programs that write to one database */
+    /** @param databases each stands for the programs that write to one database or Iceberg table */
     public Settlement(RunSites sites, List<String> paths, List<Sinks> databases) {
         this.sites = sites;
-        this.paths = paths.stream().map(Settlement::withoutSlash).toList();
+        this.paths = paths.stream().map(Settlement::withoutSlash).distinct().toList();
         this.databases = databases;
     }
 
@@ -51,16 +55,14 @@ public final class Settlement {
         return uri.replaceFirst("/$", "");
     }
 
-    /** The unique names of the jobs that have not ended in the databases, alive or not. */
-    public Set<String> unendedJobs() throws IOException {
-        Set<String> jobs = new TreeSet<>();
-        for (Sinks database : databases) {
-            for (RunLedger ledger : database.ledgers(sites, false).all()) {
-                jobs.addAll(ledger.pendingCommits().keySet());
-            }
-        }
-        return jobs;
-    }
+    /** A notice on each job that has not ended in the databases, alive or not, by its unique name. */
+public Map<String, String> unendedJobs() throws IOException {
+Map<String, String> jobs = new TreeMap<>();
+for (LostTables tables : LostTables.in(sites, databases)) {
+jobs.put(tables.job(), "The job " + tables.job() + " has not ended in " + tables.found().place() + ". "
++ tables.claim().map(claim -> LostJobs.advice(idOf(tables.job()), claim)).orElse("If it runs no more, give that id to --give-up."));
+}
+return jobs; }
 
     /**
      * Returns false if the targets have nothing of the job.
@@ -77,30 +79,15 @@ public final class Settlement {
             boolean hadRecord = giveUpRecords(id);
             return giveUp(id, paths) || hadRecord;
         }
-        Map<String, PendingCommit> targets = inDatabases(id);
-        for (String uri : paths) {
-            Optional<Owner> holder = holder(uri, id);
-            if (holder.isPresent()) {
-                targets.put(
-                        Recovery.readable(uri),
-                        sites.output(wholeClaim(holder.get(), uri).target(uri), holder.get()));
-            }
-        }
-        Map<Progress, List<String>> found = new EnumMap<>(Progress.class);
-        for (Map.Entry<String, PendingCommit> target : targets.entrySet()) {
-            found.computeIfAbsent(target.getValue().progress(), any -> new ArrayList<>())
-                    .add(target.getKey());
-        }
-        requirePossible(order, found);
-        for (PendingCommit target : targets.values()) {
-            if (order == Order.COMMIT) {
-                target.publish();
-            }
-        }
-        for (PendingCommit target : targets.values()) {
-            target.abandon();
-        }
-        return !targets.isEmpty();
+        LostJob job = new LostJob(id, inDatabases(id));
+for (String uri : paths) {
+Optional<Owner> holder = holder(uri, id);
+if (holder.isPresent()) { job.add(sites, uri, holder.get()); }
+}
+if (job.holdsNothing()) { return false; }
+job.requireAllNamed(uri -> paths.stream().map(Recovery::readable).anyMatch(Recovery.readable(withoutSlash(uri))::equals), databases.size());
+if (order == Order.COMMIT) { job.commit(); } else { job.abort(); }
+return true;
     }
 
     /** A run with a record may be alive, and has its decision there. */
@@ -137,51 +124,7 @@ public final class Settlement {
                 .filter(holder -> idOf(holder.submission()).equals(id));
     }
 
-    /** Throws unless all of the job's targets are named, since any of them may show its decision. */
-    private ClusterClaim wholeClaim(Owner holder, String uri) {
-        ClusterClaim claim = holder.claim()
-                .filter(any -> LostJobs.isSubmission(holder.submission()))
-                .orElseThrow(() -> refusal("The reservation of " + Recovery.readable(uri)
-                        + " does not describe its job. Run " + Recovery.commandAt(uri) + ", or use --give-up."));
-        boolean all = claim.directories().size() == 1
-                || paths.stream()
-                        .map(Recovery::readable)
-                        .toList()
-                        .containsAll(claim.directories().stream()
-                                .map(Settlement::withoutSlash)
-                                .map(Recovery::readable)
-                                .toList());
-        if (!all || databases.size() < claim.databases()) {
-            throw refusal("The job " + holder.job() + " has further outputs, and all must be named. "
-                    + LostJobs.advice(holder, uri));
-        }
-        return claim;
-    }
-
-    private void requirePossible(Order order, Map<Progress, List<String>> found) {
-        boolean committed = found.containsKey(Progress.COMMITTED);
-        if (order == Order.ABORT && committed) {
-            throw refusal("The job has committed, since it has begun to publish "
-                    + found.get(Progress.COMMITTED).get(0) + ". Finish it with --commit.");
-        }
-        if (order == Order.COMMIT && committed && found.containsKey(Progress.RESERVED)) {
-            throw refusal(
-                    "The job has committed, but nothing is ready to be published in "
-                            + found.get(Progress.RESERVED).get(0)
-                            + ". Check whether that has the job's rows, free it alone with --give-up, and repeat this command.");
-        }
-        if (order == Order.COMMIT
-                && !committed
-                && !found.isEmpty()
-                && found.getOrDefault(Progress.PREPARED, List.of()).size() < paths.size() + databases.size()) {
-            throw refusal("Not all of these outputs are prepared, and none is published. Undo the job with --abort."
-                    + " If you have moved a published output away, put it back instead.");
-        }
-    }
-
-    private static RondoException refusal(String why) {
-        return RondoException.user(ErrorCode.OUTPUT_RESERVED, why + " Nothing was changed.");
-    }
+    
 
     /** Gives up the run whose place has this id, among the paths and in the databases. Returns whether there is one. */
     private boolean giveUpRecords(String id) throws IOException {
@@ -230,9 +173,7 @@ public final class Settlement {
     }
 
     private boolean giveUp(String id, List<String> directories) throws IOException {
-        Map<String, PendingCommit> tables = inDatabases(id);
-        for (PendingCommit table : tables.values()) {
-            table.abandon();
+        List<LostTables> tables = inDatabases(id); for (LostTables table : tables) { table.abandon(false);
         }
         boolean found = !tables.isEmpty() || id.equals(LostJobs.UNKNOWN);
         for (String uri : directories) {
@@ -250,61 +191,6 @@ public final class Settlement {
         return found;
     }
 
-    private Map<String, PendingCommit> inDatabases(String id) throws IOException {
-        Map<String, PendingCommit> found = new LinkedHashMap<>();
-        for (Sinks database : databases) {
-            for (RunLedger ledger : database.ledgers(sites, false).all()) {
-                String name = ledger instanceof ServerLedger server ? server.address() : "a table";
-                for (String job : ledger.pendingCommits().keySet()) {
-                    if (idOf(job).equals(id)) {
-                        found.put(name, new InDatabase(database, ledger, job));
-                    }
-                }
-            }
-        }
-        return found;
-    }
-
-    /** Reads the job's state anew for each step, and takes it with the class loader that has the driver. */
-    private record InDatabase(Sinks program, RunLedger ledger, String job) implements PendingCommit {
-        private interface Step {
-            void take(PendingCommit commit) throws IOException;
-        }
-
-        private PendingCommit read() throws IOException {
-            return Optional.ofNullable(ledger.pendingCommits().get(job))
-                    .orElseThrow(() -> new IOException("somebody else has just ended it"));
-        }
-
-        @Override
-        public Progress progress() throws IOException {
-            return read().progress();
-        }
-
-        @Override
-        public void publish() throws IOException {
-            take(PendingCommit::publish);
-        }
-
-        /** The claim goes first, since nothing leads to it once the job has ended. */
-        @Override
-        public void abandon() throws IOException {
-            ledger.settleClaim(job, progress() == Progress.COMMITTED);
-            take(PendingCommit::abandon);
-        }
-
-        private void take(Step step) throws IOException {
-            Optional<IOException> failure = program.call(() -> {
-                try {
-                    step.take(read());
-                    return Optional.empty();
-                } catch (IOException e) {
-                    return Optional.of(e);
-                }
-            });
-            if (failure.isPresent()) {
-                throw failure.get();
-            }
-        }
-    }
+    private List<LostTables> inDatabases(String id) throws IOException {
+return LostTables.in(sites, databases).stream().filter(tables -> idOf(tables.job()).equals(id)).toList(); }
 }

@@ -1,5 +1,7 @@
 package io.rondo.jdbc;
 
+import io.rondo.engine.planned.io.PendingTables;
+
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.planned.io.PendingCommit;
 import io.rondo.engine.planned.io.RunLedger;
@@ -102,7 +104,7 @@ final class DatabaseLedger implements ServerLedger {
     }
 
     @Override
-    public Map<String, PendingCommit> pendingCommits() throws IOException {
+    public Map<String, PendingTables> pendingCommits() throws IOException {
         return call(server -> MarkedCommit.all(database, server));
     }
 

@@ -1,5 +1,8 @@
 package io.rondo.jdbc;
 
+import io.rondo.engine.planned.io.PendingTables;
+import java.util.stream.Stream;
+
 import io.rondo.engine.planned.io.PendingCommit;
 import io.rondo.engine.planned.io.PendingCommit.Progress;
 import io.rondo.formats.row.RowType;
@@ -26,28 +29,32 @@ import java.util.regex.Pattern;
  * @param call later than all calls so far
  */
 record MarkedCommit(
-        Database database, String id, String job, List<StagingTable> tables, Progress progress, String vote, long call)
-        implements PendingCommit {
+        Database database, String id, String job, List<StagingTable> tables, Progress progress, String vote, long call, String claim) implements PendingTables {
+private static final String CLAIM_LINE = "claim ";
     private static final Pattern TABLE_LINE = Pattern.compile("table (rondo_[0-9a-f]{32}) (\\S+)( skips)?");
 
     /** Above the calls of a master, which have the ordinal of their step in their upper half. */
     private static final long FIRST_CALL = 4L << Integer.SIZE;
 
-    /** The lines that name these tables among a marker's receipts. */
-    static List<String> lines(List<StagingTable> tables) {
-        return tables.stream()
+    /** The lines that name these tables and the claim among a marker's receipts. */
+    static List<String> lines(List<StagingTable> tables, String claim) { Stream<String> named = tables.stream()
                 .map(table -> "table " + table.name() + " " + URLEncoder.encode(table.table(), StandardCharsets.UTF_8)
-                        + (table.mode().allowsSkippedRows() ? " skips" : ""))
-                .toList();
-    }
+                        + (table.mode().allowsSkippedRows() ? " skips" : ""));
+return Stream.concat(named, Stream.of(CLAIM_LINE + claim)).toList(); }
+
+static String claimIn(List<String> lines) {
+return lines.stream().filter(line -> line.startsWith(CLAIM_LINE)).map(line -> line.substring(CLAIM_LINE.length())).findFirst().orElse("");
+}
+
+@Override public String place() { return database.url().toString(); }
 
     /** As {@link DatabaseLedger#pendingCommits}. */
-    static Map<String, PendingCommit> all(Database database, Server server) throws SQLException {
+    static Map<String, PendingTables> all(Database database, Server server) throws SQLException {
         List<List<String>> markers = new ArrayList<>(TableMarker.unended(server));
         if (server instanceof PostgresServer postgres) {
             markers.addAll(CommentMarker.unended(postgres));
         }
-        Map<String, PendingCommit> all = new TreeMap<>();
+        Map<String, PendingTables> all = new TreeMap<>();
         for (List<String> row : markers) {
             if (row.get(0).matches("rondo_[0-9a-f]{32}")) { // it becomes part of statements
                 try (Server ofJob = Server.on(server.session, database.url(), row.get(1), "")) {
@@ -78,7 +85,7 @@ record MarkedCommit(
                         .toList(),
                 marker.is(Marker.PUBLISHED) || marker.is(Marker.REPEAT) ? Progress.COMMITTED : progress,
                 TableCommitter.voteOf(stored, checked, latest),
-                Math.max(FIRST_CALL, latest + 1));
+                Math.max(FIRST_CALL, latest + 1), claimIn(stored));
     }
 
     private static StagingTable standIn(String staging, String target, boolean skips) {

@@ -1,5 +1,7 @@
 package io.rondo.jdbc;
 
+import io.rondo.engine.planned.io.ClaimingCommitter;
+
 import io.rondo.api.IllegalPlan;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.ReplacingCommitter;
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
  * copying the rows again would overrule the operator. A job must reach a database by one URL and user, because every
  * step must group the tables alike, even while the database is down.
  */
-final class TableCommitter implements ReplacingCommitter {
+final class TableCommitter implements ReplacingCommitter, ClaimingCommitter {
     /**
      * What {@code prepare} returns. That of a prepared transaction which only appends is the bare number of its call.
      *
@@ -97,12 +99,12 @@ final class TableCommitter implements ReplacingCommitter {
      * catalog, with one for each component.
      */
     @Override
-    public void reserve() throws Exception {
+    public void reserve(String claim) throws Exception {
         once((server, marker) -> {
             server.takeOver(marker, call);
             server.transaction(() -> {
                 marker.hold(call);
-                marker.setReceipts(MarkedCommit.lines(tables));
+                marker.setReceipts(MarkedCommit.lines(tables, claim));
                 for (StagingTable table : tables) {
                     table.create(server);
                 }
@@ -124,7 +126,7 @@ final class TableCommitter implements ReplacingCommitter {
         retrying((server, marker) -> {
             server.takeOver(marker, call);
             List<String> stored = new ArrayList<>(written);
-            stored.addAll(MarkedCommit.lines(tables));
+            stored.addAll(MarkedCommit.lines(tables, MarkedCommit.claimIn(marker.receipts())));
             if (began.isPresent()) {
                 stored.add(Replacements.line(server, began.get()));
             }

@@ -1,5 +1,7 @@
 package io.rondo.tests.jdbc;
 
+import io.rondo.commit.output.ClusterClaim;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -53,7 +55,7 @@ class LostLoadsTest {
         String job = "j1-1-" + UUID.randomUUID();
         JobPlan plan = Plans.define(new RunIdsTest.Load(), List.of("events@" + url, "copies@" + url), Map.of());
         Participant tables = Participant.of(plan, job).get(0).withRunId(job);
-        tables.reserve(1);
+        tables.reserve(1, ClusterClaim.ofSinks(plan, List.of(), 0).line());
         Map<Integer, String> written = Map.of(0, write(url, "events", job), 1, write(url, "copies", job));
         String vote = steps > 1 ? tables.prepare(2, List.of(written)) : "";
         if (steps > 2) {

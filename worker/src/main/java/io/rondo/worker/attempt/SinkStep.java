@@ -1,5 +1,9 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.commit.output.ClusterClaim;
+import io.rondo.engine.recorded.graph.JobPlan;
+import java.util.function.Supplier;
+
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.commit.output.ChosenManifests;
 import io.rondo.engine.planned.io.Participant;
@@ -18,20 +22,22 @@ final class SinkStep {
      */
     static Report run(RunOutput step, JobCode code, AttemptEnvironment environment) {
         String job = code.submission().uniqueName(step.attempt().job());
-        String receipt = Participant.of(code.plan(code.loader()), job).stream()
+        JobPlan plan = code.plan(code.loader());
+Supplier<ClusterClaim> claim = () -> ClusterClaim.ofSinks(plan, code.submission().outputs(), step.output());
+String receipt = Participant.of(plan, job).stream()
                 .filter(sinks -> sinks.outputs().get(0) == step.output())
                 .findFirst()
-                .map(sinks -> call(sinks, step, environment))
+                .map(sinks -> call(sinks, step, claim, environment))
                 .orElse("");
         return new Report.OutputDone(step.attempt(), receipt);
     }
 
-    private static String call(Participant sinks, RunOutput step, AttemptEnvironment environment) {
+    private static String call(Participant sinks, RunOutput step, Supplier<ClusterClaim> claim, AttemptEnvironment environment) {
         String receipt = "";
         switch (step.action()) {
             case RESERVE -> {
                 FaultPoint.SINK_RESERVING.reached();
-                sinks.reserve(step.call());
+                sinks.reserve(step.call(), claim.get().line());
                 FaultPoint.SINK_RESERVED.reached();
             }
             case PREPARE -> {

@@ -60,11 +60,11 @@ record JobFiles(StorageIo storage, String directory) {
         }
     }
 
-    /** Creates an empty file, unless it exists. */
-    void ensure(String name) throws IOException {
+    /** Creates a file, unless it exists. */
+    void ensure(String name, String text) throws IOException {
         try {
             if (!has(name)) {
-                write(name, "");
+                write(name, text);
             }
         } catch (IOException | RuntimeException e) {
             if (!has(name)) { // else another call has made it meanwhile

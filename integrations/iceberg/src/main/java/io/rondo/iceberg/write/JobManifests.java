@@ -62,7 +62,7 @@ final class JobManifests {
     /** Writes and removes a file of each kind, so that a storage that refuses them does so before the decision. */
     void probe() throws IOException {
         for (String name : probes()) {
-            metadata.ensure(name);
+            metadata.ensure(name, "");
         }
         metadata.delete(probes());
     }

@@ -1,5 +1,7 @@
 package io.rondo.iceberg.write;
 
+import io.rondo.engine.planned.io.ClaimingCommitter;
+
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.time.Backoff;
 import io.rondo.engine.planned.io.ConnectorRefusal;
@@ -53,7 +55,7 @@ import org.apache.iceberg.exceptions.NotAuthorizedException;
  * <p>No step deletes a file that an earlier snapshot names. Each file that is written, the library's too, is looked up
  * with its length before anything names it.
  */
-public final class TableCommitter implements ReplacingCommitter {
+public final class TableCommitter implements ReplacingCommitter, ClaimingCommitter {
     /** The key of the job's id in its snapshot's summary, and the start of its properties. */
     static final String JOB = "rondo.job";
 
@@ -124,7 +126,7 @@ public final class TableCommitter implements ReplacingCommitter {
 
     /** Evidence: the table is loaded, also one that was just created, and the reservation's files are found in it. */
     @Override
-    public void reserve() throws Exception {
+    public void reserve(String claim) throws Exception {
         if (sinks.stream().anyMatch(sink -> sink.mode() != first.mode())) {
             throw new IllegalPlan("The job writes the table in two modes, and can change it only once. Choose one.");
         } else if (sinks.stream().anyMatch(sink -> !sink.branch().equals(first.branch()))) {
@@ -143,7 +145,7 @@ public final class TableCommitter implements ReplacingCommitter {
                 removeProperties(AddedColumns.PROPERTY::equals);
                 table = load();
             }
-            reserve(table);
+            reserve(table, claim);
             return "";
         });
     }
@@ -160,7 +162,7 @@ public final class TableCommitter implements ReplacingCommitter {
         return load();
     }
 
-    private void reserve(Table table) throws Exception {
+    private void reserve(Table table, String claim) throws Exception {
         sinks.forEach(sink -> sink.fit(table));
         if (first.mode() == Mode.UPSERT
                 && sinks.stream().map(sink -> sink.key(table)).distinct().count() > 1) {
@@ -170,7 +172,7 @@ public final class TableCommitter implements ReplacingCommitter {
         List<String> own = new ArrayList<>();
         for (TableTarget sink : sinks) {
             own.add(sink.reservation());
-            files.ensure(sink.reservation());
+            files.ensure(sink.reservation(), LostCommit.reservationText(table, claim));
         }
         if (files.names().stream().anyMatch(name -> name.startsWith(TableTarget.RESERVATION) && !own.contains(name))) {
             throw new IllegalPlan("Another output of the job names the same table in another way, or a table with the"
@@ -262,7 +264,7 @@ public final class TableCommitter implements ReplacingCommitter {
         untilNotOvertaken(() -> {
             Table now = load();
             requireSame(now, prepared.table);
-            now.updateProperties().set(property(call), "prepared").commit();
+            now.updateProperties().set(property(call), LostCommit.PREPARED + prepared.receipt()).commit();
         });
         if (!files.has(first.reservation())) { // this call is late
             removeProperties(property(call)::equals);
@@ -385,7 +387,7 @@ public final class TableCommitter implements ReplacingCommitter {
         }
     }
 
-    private boolean isPublished(Table table) {
+    boolean isPublished(Table table) {
         return table.properties().containsKey(publishedProperty())
                 || ownSnapshot(table).isPresent();
     }
@@ -409,23 +411,37 @@ public final class TableCommitter implements ReplacingCommitter {
         step(first, () -> {
             Optional<Table> table = first.find(catalog); // without it, the place of the files is not known
             if (table.isPresent()) {
-                if (published.isEmpty() && addedTo(table.get()).isPresent()) {
-                    untilNotOvertaken(() -> {
-                        Table now = load();
-                        addedTo(now).ifPresent(added -> added.takeBack(now));
-                    });
-                }
+                if (published.isEmpty()) { takeBackColumns(table.get()); }
                 clean(table.get(), prepared);
             }
             return "";
         });
     }
 
-    private Optional<AddedColumns> addedTo(Table table) {
+    /** Cleans up after a lost job. There is no receipt to tell which files are published, so the snapshots are asked. */
+void abandon() throws Exception {
+step(first, () -> {
+Table table = load();
+if (!isPublished(table)) { takeBackColumns(table); }
+JobFiles files = release(table);
+files.deleteAndCheck(Orphans.among(files.names(), job, load()));
+files.removeIfEmpty();
+return "";
+});
+}
+
+private void takeBackColumns(Table table) throws Exception {
+if (addedTo(table).isPresent()) {
+untilNotOvertaken(() -> { Table now = load(); addedTo(now).ifPresent(added -> added.takeBack(now)); });
+}
+}
+
+private Optional<AddedColumns> addedTo(Table table) {
         return AddedColumns.of(table).filter(added -> added.job().equals(job));
     }
 
-    private void clean(Table table, Optional<Prepared> published) throws Exception {
+    /** Removes the reservation and the properties, after which no call can publish. */
+private JobFiles release(Table table) throws Exception {
         JobFiles files = JobFiles.data(table, job);
         files.delete(files.names().stream()
                 .filter(name -> name.startsWith(TableTarget.RESERVATION))
@@ -439,7 +455,11 @@ public final class TableCommitter implements ReplacingCommitter {
         }
         removeProperties(key -> key.startsWith(JOB + "." + job + ".")
                 || (key.equals(AddedColumns.PROPERTY) && addedTo(table).isPresent()));
-        files.abortUploads(location -> true);
+        files.abortUploads(location -> true); return files; }
+
+private void clean(Table table, Optional<Prepared> published) throws Exception {
+JobFiles files = release(table);
+JobManifests manifests = new JobManifests(table, job);
         Set<String> unwanted = new HashSet<>(files.names());
         if (published.isEmpty()) {
             files.deleteAndCheck(unwanted);

@@ -1,5 +1,8 @@
 package io.rondo.iceberg.write;
 
+import java.util.Map;
+import io.rondo.engine.planned.io.PendingTables;
+
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage;
@@ -16,10 +19,10 @@ import org.apache.iceberg.util.LocationUtil;
  * A ledger with a file for each entry. Properties of the table could not hold a decision, since a REST catalog sets them
  * without a condition. The directory is hidden, which makes Spark's removal of orphan files pass over it.
  */
-record TableLedger(JobFiles files) implements RunLedger {
+record TableLedger(TableTarget target, JobFiles files) implements RunLedger {
     /** A table that takes the place of a dropped one gets another ledger. */
-    static RunLedger of(Table table) {
-        return new TableLedger(new JobFiles(
+    static RunLedger of(TableTarget target, Table table) {
+        return new TableLedger(target, new JobFiles(
                 StorageIo.of(table),
                 LocationUtil.stripTrailingSlash(table.location()) + "/_rondo-" + JobFiles.stamp(table)));
     }
@@ -72,4 +75,6 @@ record TableLedger(JobFiles files) implements RunLedger {
                 ? Optional.of(new Site(storage, StorageIo.uri(files.location("table"))))
                 : Optional.empty();
     }
+
+@Override public Map<String, PendingTables> pendingCommits() throws IOException { return LostCommit.all(target); }
 }

@@ -189,7 +189,7 @@ public record TableTarget(
                 return (create && creator.isPresent()
                                 ? Optional.of(creator.get().findOrCreate(catalog))
                                 : find(catalog))
-                        .map(TableLedger::of);
+                        .map(table -> TableLedger.of(this, table));
             } catch (RuntimeException e) {
                 throw catalog.worded(e);
             }

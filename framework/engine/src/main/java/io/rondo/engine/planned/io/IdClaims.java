@@ -144,6 +144,6 @@ final class IdClaims {
                 ErrorCode.OUTPUT_RESERVED,
                 "Another run with the id " + id + " is writing to " + table.target()
                         + ". Wait for its end. If it ran without a cluster and has died, repeat it without a cluster, as the same"
-                        + " user and with the same URLs. If a cluster has lost it, run bin/rondo recover with the URL of its database.");
+                        + " user and with the same URLs. If a cluster has lost it, run bin/rondo recover with its database or Iceberg table.");
     }
 }

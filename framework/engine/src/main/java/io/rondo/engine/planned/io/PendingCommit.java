@@ -6,7 +6,9 @@ import java.io.IOException;
 public interface PendingCommit {
     /** How far the job has come in the target. */
     enum Progress {
-        /** Nothing is there that could be published. */
+        /** The job has written no row there. Preparing such a target leaves no trace. */
+EMPTY,
+/** Nothing is there that could be published. */
         RESERVED,
         /** All is ready for publication, so the job may have committed. */
         PREPARED,

@@ -45,8 +45,8 @@ public interface RunLedger {
     /** Empty if the target has no files that Rondo could write beside. */
     Optional<Site> site();
 
-    /** The jobs that have not ended here, alive or not, by {@link io.rondo.api.io.Attempt#job}. Only databases know them. */
-    default Map<String, PendingCommit> pendingCommits() throws IOException {
+    /** The jobs that have not ended here, alive or not, by {@link io.rondo.api.io.Attempt#job}. */
+    default Map<String, PendingTables> pendingCommits() throws IOException {
         return Map.of();
     }
 
