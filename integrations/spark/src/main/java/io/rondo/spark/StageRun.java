@@ -1,5 +1,7 @@
 package io.rondo.spark;
 
+import java.util.ArrayList;
+
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
@@ -44,7 +46,8 @@ final class StageRun {
     /** The stages that no other has asked for so far. */
     private final Map<Integer, StageRdd> unread = new LinkedHashMap<>();
 
-    private int resultsTaken;
+    private final ShuffleBalance balance = new ShuffleBalance();
+private int resultsTaken;
 
     StageRun(
             SparkDriver driver, PlannedJob planned, JobSubmission submission, JobWatch watch, ChosenAttempts attempts) {
@@ -92,9 +95,12 @@ final class StageRun {
                         "Spark has not reported all tasks of " + StageKind.nameOf(spec.number()));
             }
         }
+for (Stage stage : planned.graph().stages()) { balance.requireComplete(specs.get(stage.index()).number(), partitions(stage)); }
     }
 
-    private StageRdd rdd(Stage stage, StageSpec spec) {
+    private static List<Integer> partitions(Stage stage) { return new ArrayList<>(stage.sends().stream().map(Shuffle::partitions).toList()); }
+
+private StageRdd rdd(Stage stage, StageSpec spec) {
         Map<Integer, StageRdd.Exchange> inputs = new HashMap<>(exchanges);
         inputs.keySet()
                 .removeIf(
@@ -107,7 +113,7 @@ final class StageRun {
         driver.spark().setCallSite(StageKind.nameOf(spec.number()) + ": " + stage.steps()); // for Spark's pages
         return new StageRdd(
                 driver.spark().sc(),
-                new StageWork(watch.job(), spec.number(), description, driver.hadoop(), choices, results),
+                new StageWork(watch.job(), spec.number(), description, driver.hadoop(), choices, partitions(stage), results),
                 IntStream.range(0, stage.tasks())
                         .mapToObj(task -> hosts(stage, task))
                         .toList(),
@@ -149,7 +155,7 @@ final class StageRun {
         if (all.size() > resultsTaken) {
             for (byte[] encoded : all.subList(resultsTaken, all.size())) {
                 TaskResult result = TaskResult.WIRE.decode(encoded);
-                if (attempts.add(result)) {
+                if (attempts.add(result)) { balance.add(result.report().attempt().stage(), result.segments());
                     System.out.print(result.shown());
                 }
             }

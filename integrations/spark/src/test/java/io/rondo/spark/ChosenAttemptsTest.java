@@ -1,5 +1,8 @@
 package io.rondo.spark;
 
+import java.util.List;
+import io.rondo.spark.task.SegmentCounts;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,8 +21,7 @@ class ChosenAttemptsTest {
         return new TaskResult(
                 new Report.MapDone(
                         new AttemptId("job", StageKind.MAP.stage(), 0, attempt), digest, Map.of("my.records", 5L)),
-                null,
-                "");
+                null, "", new SegmentCounts(List.of(), List.of()));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.rondo.spark.shared;
 
+import java.util.List;
+
 import java.io.Serializable;
 import java.util.Map;
 import org.apache.spark.broadcast.Broadcast;
@@ -11,6 +13,7 @@ import org.apache.spark.util.SerializableConfiguration;
  *
  * @param description of the job, encoded
  * @param choices of the planning stages that this one awaits
+ * @param partitions of each shuffle that the stage sends
  * @param results takes the encoded result of each attempt that succeeds
  */
 public record StageWork(
@@ -18,6 +21,6 @@ public record StageWork(
         int stage,
         Broadcast<byte[]> description,
         Broadcast<SerializableConfiguration> hadoop,
-        Map<Integer, byte[]> choices,
+        Map<Integer, byte[]> choices, List<Integer> partitions,
         CollectionAccumulator<byte[]> results)
         implements Serializable {}

@@ -24,9 +24,10 @@ final class BlockReader implements ShuffleReader {
     private final StageRunner.Inputs inputs;
     private final Map<Integer, byte[]> choices;
     private final FetchedSegments store;
+private final Consumer<SegmentCounts.Received> counts;
 
     /** @param directory the attempt's own */
-    BlockReader(StageRunner.Inputs inputs, Map<Integer, byte[]> choices, Path directory, WorkerMemory.Share memory) {
+    BlockReader(StageRunner.Inputs inputs, Map<Integer, byte[]> choices, Path directory, WorkerMemory.Share memory, Consumer<SegmentCounts.Received> counts) { this.counts = counts;
         this.inputs = inputs;
         this.choices = choices;
         this.store = new FetchedSegments(directory, memory::acquire);
@@ -46,7 +47,8 @@ final class BlockReader implements ShuffleReader {
             progress.accept(segments.size());
         }
 
-        return List.copyOf(segments.values());
+        counts.accept(new SegmentCounts.Received(wanted.stage(), wanted.segment(), segments.size()));
+return List.copyOf(segments.values());
     }
 
     @Override

@@ -1,5 +1,9 @@
 package io.rondo.spark.task;
 
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.List;
+import java.util.Queue;
+
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.storage.Storages;
@@ -33,7 +37,8 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
     private final Storages storages;
     private final Path scratch;
     private final WorkerMemory memory;
-    private MapOutput mapOutput;
+    private final Queue<SegmentCounts.Received> received = new ConcurrentLinkedQueue<>();
+private MapOutput mapOutput;
     private TaskManifest manifest;
     private volatile Report.Failed hung;
 
@@ -66,7 +71,8 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
                     () -> attempts.run(
                             assignment, () -> code, attempt, code.submission().taskTimeout(), () -> ""));
             Thread.interrupted(); // Spark still needs the thread to report the end
-            return new TaskResult(hung == null ? end : hung, manifest, shown.toString());
+            List<Integer> sent = mapOutput == null ? List.of() : SegmentCounts.sentIn(mapOutput, work.partitions());
+return new TaskResult(hung == null ? end : hung, manifest, shown.toString(), new SegmentCounts(sent, List.copyOf(received)));
         }
     }
 
@@ -111,7 +117,7 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
 
     @Override
     public ShuffleReader openShuffles(Path directory, WorkerMemory.Share share, JobLocations locations) {
-        return new BlockReader(inputs, work.choices(), directory, share);
+        return new BlockReader(inputs, work.choices(), directory, share, received::add);
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.Map;
  * @param manifest null unless the stage writes to outputs
  * @param shown the table of {@code Dataset.show}; empty for other stages
  */
-public record TaskResult(Report report, TaskManifest manifest, String shown) {
+public record TaskResult(Report report, TaskManifest manifest, String shown, SegmentCounts segments) {
     public static final Wire<TaskResult> WIRE = Wire.of(TaskResult.class);
 
     public Map<String, Long> counters() {
