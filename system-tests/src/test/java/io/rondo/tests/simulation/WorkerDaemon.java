@@ -1,5 +1,7 @@
 package io.rondo.tests.simulation;
 
+import io.rondo.worker.shuffle.StageLocations;
+
 import static io.rondo.tests.simulation.SimulatedFailures.watched;
 
 import io.rondo.base.error.ErrorKind;
@@ -155,7 +157,7 @@ final class WorkerDaemon extends SimulatedDaemon {
         } else if (world.faulty() && simulation.onceIn(25)) {
             fail(attempt, ErrorKind.RETRYABLE, "io-failed", "passing " + attempt);
         } else {
-            fetch(attempt, inputs(stage(attempt.job(), attempt.stage())), new BitSet());
+            fetch(attempt, inputs(stage(attempt.job(), attempt.stage())));
         }
     }
 
@@ -204,8 +206,8 @@ final class WorkerDaemon extends SimulatedDaemon {
         report(new Report.Failed(attempt, kind, code, message, "", ""));
     }
 
-    /** Fetches one input after the other. {@code fetched} has the tasks of the first input. */
-    private void fetch(AttemptId attempt, List<Integer> inputs, BitSet fetched) {
+    /** Fetches one input after the other. */
+private void fetch(AttemptId attempt, List<Integer> inputs) {
         if (!running.contains(attempt)) {
             return;
         }
@@ -214,23 +216,32 @@ final class WorkerDaemon extends SimulatedDaemon {
             return;
         }
         StageSpec input = stage(attempt.job(), inputs.get(0));
-        Runnable again = () -> fetch(attempt, inputs, fetched);
-        Runnable next = () -> fetch(attempt, inputs.subList(1, inputs.size()), new BitSet());
-        JobCommand locate = new JobCommand.LocateMaps(attempt.job(), fetched.toByteArray(), input.number());
+        BitSet missing = new BitSet();
+missing.set(0, input.tasks());
+locate(attempt, new StageLocations(attempt.job(), input.number(), input.tasks()), missing, () -> fetch(attempt, inputs.subList(1, inputs.size())));
+}
+
+/** Follows the master's log with the product's reader. Every third start asks for lists instead, as a worker of 0.5.0 does. */
+private void locate(AttemptId attempt, StageLocations known, BitSet missing, Runnable next) {
+if (!running.contains(attempt)) { return; }
+Runnable again = () -> locate(attempt, known, missing, next);
+WorkerProtocol.LocateMaps request = known.request(-1);
+JobCommand locate = new JobCommand.LocateMaps(request.job(), request.located(), request.stage(), starts() % 3 == 0 ? null : request.cursor());
         calls.call(TIMEOUT_MILLIS, master -> master.ask(locate)).whenComplete(watched((answer, failure) -> {
             if (!(answer instanceof MapLocations located) || located.jobOver()) {
                 after(FETCH_AGAIN_MILLIS, again);
             } else if (located.skipped() || located.choice() != null) {
                 next.run();
             } else {
-                fetch(attempt, located.maps(), 0, fetched)
-                        .thenAccept(done ->
-                                after(FETCH_AGAIN_MILLIS, fetched.cardinality() == input.tasks() ? next : again));
+                known.apply(located);
+fetch(attempt, known.find(missing, 0), 0, missing).thenAccept(done -> {
+known.find(missing, 0).forEach(known::doubt);
+after(FETCH_AGAIN_MILLIS, missing.isEmpty() ? next : again); });
             }
         }));
     }
 
-    private CompletableFuture<Void> fetch(AttemptId attempt, List<MapLocation> maps, int from, BitSet fetched) {
+    private CompletableFuture<Void> fetch(AttemptId attempt, List<MapLocation> maps, int from, BitSet missing) {
         if (from == maps.size()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -240,7 +251,7 @@ final class WorkerDaemon extends SimulatedDaemon {
                 .call(this, source, FETCH_MILLIS, () -> source.serve(map))
                 .handle((served, failure) -> {
                     if (failure == null) {
-                        fetched.set(map.attempt().task());
+                        missing.clear(map.attempt().task());
                     } else {
                         world.invariants.fetchFailed(map.attempt());
                         report(new Report.FetchFailed(
@@ -250,7 +261,7 @@ final class WorkerDaemon extends SimulatedDaemon {
                                 false,
                                 map.worker()));
                     }
-                    return fetch(attempt, maps, from + 1, fetched);
+                    return fetch(attempt, maps, from + 1, missing);
                 })
                 .thenCompose(rest -> rest);
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.CancellationException;
  * Where the map outputs of one stage are, for all reducers in this process. One of them at a time asks the master for what
  * is new, and the others wait for that answer. Thread-safe.
  */
-final class StageLocations {
+public final class StageLocations {
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final String job;
@@ -32,7 +32,7 @@ final class StageLocations {
     private boolean asking;
     private boolean skipped;
 
-    StageLocations(String job, int stage, int tasks) {
+    public StageLocations(String job, int stage, int tasks) {
         this.job = job;
         this.stage = stage;
         this.maps = new MapLocation[tasks];
@@ -70,7 +70,8 @@ final class StageLocations {
         }
     }
 
-    private synchronized WorkerProtocol.LocateMaps request(long known) {
+    /** @param known the version after which the master answers; -1 for an answer at once */
+public synchronized WorkerProtocol.LocateMaps request(long known) {
         return new WorkerProtocol.LocateMaps(
                 job, known, followsLog() ? new byte[0] : located.toByteArray(), stage, cursor);
     }
@@ -80,8 +81,8 @@ final class StageLocations {
         return cursor.log() != LocationLog.Cursor.START.log();
     }
 
-    /** Returns whether the master has more to tell. */
-    private synchronized boolean apply(MapLocations reply) {
+    /** Takes the answer to the latest {@link #request}. Returns whether the master has more to tell. */
+public synchronized boolean apply(MapLocations reply) {
         if (reply.jobOver()) {
             throw new CancellationException("the job is over");
         }
@@ -123,7 +124,7 @@ final class StageLocations {
     }
 
     /** Has a master without a log name a map's location again, since it could not be read there. */
-    synchronized void doubt(MapLocation location) {
+    public synchronized void doubt(MapLocation location) {
         if (!followsLog()) {
             located.clear(location.attempt().task());
         }
@@ -135,7 +136,7 @@ final class StageLocations {
     }
 
     /** The known locations of some maps, in their order; none unless there are at least so many. */
-    synchronized List<MapLocation> find(BitSet wanted, int least) {
+    public synchronized List<MapLocation> find(BitSet wanted, int least) {
         BitSet found = (BitSet) wanted.clone();
         found.and(located);
         return found.cardinality() < least
