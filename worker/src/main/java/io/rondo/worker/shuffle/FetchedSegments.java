@@ -1,5 +1,8 @@
 package io.rondo.worker.shuffle;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import io.rondo.engine.executed.segment.SegmentSource;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -30,6 +33,9 @@ public final class FetchedSegments implements Closeable {
     private long fileLength;
     private boolean closed;
 
+/** Rooms in the file whose transfers have failed. The next try of a segment needs the same length. */
+private final List<Room> unused = new ArrayList<>();
+
     /** @param memory takes so many bytes, or returns false */
     public FetchedSegments(Path directory, LongPredicate memory) {
         this.directory = directory;
@@ -56,12 +62,16 @@ public final class FetchedSegments implements Closeable {
             return new InMemory(new byte[(int) length]);
         }
         synchronized (this) {
-            fileLength += length;
+            for (int i = 0; i < unused.size(); i++) { if (unused.get(i).length() == length) { return unused.remove(i); } }
+fileLength += length;
             return new InFile(fileLength - length, length);
         }
     }
 
-    private record InMemory(byte[] content) implements Room {
+    /** Takes back a room that could not be filled, so that retries do not make the file grow. */
+synchronized void release(Room room) { if (room.spilled()) { unused.add(room); } }
+
+private record InMemory(byte[] content) implements Room {
         @Override
         public void put(long position, byte[] bytes, int offset, int count) {
             System.arraycopy(bytes, offset, content, (int) position, count);

@@ -21,7 +21,8 @@ record SegmentReceiver(FetchedSegments store, FetchMemory memory) {
             SegmentCheck.copy(copy, OutputStream.nullOutputStream());
             return room;
         } catch (IOException | RuntimeException e) {
-            memory.release(room.spilled() ? 0 : length);
+            store.release(room);
+memory.release(room.spilled() ? 0 : length);
             if (e instanceof CorruptSegment) {
                 answer.skipNBytes(length - copy.position);
             }
