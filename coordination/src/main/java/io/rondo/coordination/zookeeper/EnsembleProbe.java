@@ -7,6 +7,7 @@ import io.rondo.base.security.Bundle;
 import io.rondo.base.security.Certificates;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ record EnsembleProbe(String text, boolean allRefuse) {
         int refusals = 0;
         for (InetSocketAddress given : new ConnectStringParser(connectString).getServerAddresses()) {
             Address server = new Address(given.getHostString(), given.getPort());
-            try (Socket socket = new Socket()) {
+            try (Socket socket = new Socket(Proxy.NO_PROXY)) {
                 socket.connect(new InetSocketAddress(server.host(), server.port()), CONNECT_MILLIS);
             } catch (UnknownHostException e) {
                 findings.add("The name " + server.host() + " is not known.");

@@ -24,6 +24,7 @@ import io.rondo.dfs.client.CheckProtocol.Result;
 import io.rondo.dfs.client.CheckProtocol.Target;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
@@ -123,7 +124,7 @@ public final class AddressProbe {
         }
         String ip = resolved.getAddress().getHostAddress();
         String place = "port " + address.port() + " of " + ip;
-        try (Socket socket = new Socket()) {
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(resolved, CONNECT_MILLIS);
             return Optional.empty();
         } catch (SocketTimeoutException e) {

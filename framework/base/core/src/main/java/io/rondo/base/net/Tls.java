@@ -17,6 +17,7 @@ import io.rondo.base.security.Certificates;
 import io.rondo.base.security.WorkerPool;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilderException;
@@ -106,7 +107,7 @@ public final class Tls {
      * Whether a server answers a handshake with a certificate. For explaining why a connection without TLS has failed.
      */
     public static boolean isSpokenAt(Address server) {
-        try (Socket plain = new Socket()) {
+        try (Socket plain = new Socket(Proxy.NO_PROXY)) {
             plain.connect(new InetSocketAddress(server.host(), server.port()), PROBE_MILLIS);
             plain.setSoTimeout(PROBE_MILLIS);
             ((SSLSocket) ((SSLSocketFactory) SSLSocketFactory.getDefault())
@@ -123,7 +124,7 @@ public final class Tls {
      * unreachable or both sides accept each other.
      */
     public static Optional<RondoException> refusalAt(Address server, Certificates.Version own) {
-        try (Socket plain = new Socket()) {
+        try (Socket plain = new Socket(Proxy.NO_PROXY)) {
             plain.connect(new InetSocketAddress(server.host(), server.port()), PROBE_MILLIS);
             plain.setSoTimeout(PROBE_MILLIS);
             SSLContext context = SSLContext.getInstance(PROTOCOL);

@@ -32,6 +32,7 @@ import io.rondo.base.security.Secrets;
 import io.rondo.base.time.Clock;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.base.wire.WireException;
+import java.net.ProxySelector;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -271,7 +272,8 @@ public final class GrpcNetwork implements RpcNetwork {
         tls.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
         return builder.eventLoopGroup(loops.get())
                 .channelType(NioSocketChannel.class)
-                .flowControlWindow(FLOW_WINDOW)
+                .proxyDetector(new DirectFirst(ProxySelector::getDefault))
+.flowControlWindow(FLOW_WINDOW)
                 .disableRetry() // callers decide about retries
                 .maxInboundMessageSize(Marshalling.MAX_BYTES)
                 .keepAliveTime(CLIENT_KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
