@@ -61,17 +61,20 @@ final class DirectoryMerge {
             removeIfFile(SuccessFile.NAME);
             removeIfFile(SUCCESS_CHECKSUM);
         }
-        for (Map.Entry<String, Entry> entry : written.entrySet()) {
+        List<String> shared = new ArrayList<>();
+for (Map.Entry<String, Entry> entry : written.entrySet()) {
             String path = entry.getKey();
             Optional<Entry> there = storage.stat(uri(destination, path));
             if (there.isEmpty() || !there.get().directory() && removed.contains(path)) {
                 added.add(path);
             } else if (there.get().directory() && entry.getValue().directory()) {
-                compare(path);
+                shared.add(storage.name(entry.getValue()));
+compare(path);
             } else {
                 throw unusable(uri(destination, path), "is in the way of the job's files. Move it away");
             }
         }
+CaseClashes.requireNone(storage, uri(destination, directory), shared);
     }
 
     private void removeIfFile(String path) throws IOException {

@@ -71,7 +71,9 @@ final class PreparedDirectory {
             gather(file);
             parts.add(new SuccessFile.Part(file.name(), file.length(), file.crc()));
         }
-        syncSubdirectories(files.keySet());
+        Set<String> directories = directoriesOf(files.keySet());
+requireApart(directories);
+syncSubdirectories(directories);
         String success = uri + "/" + SuccessFile.NAME;
         storage.deleteTree(success); // may be incomplete after a crash
         long length;
@@ -102,15 +104,30 @@ final class PreparedDirectory {
         FaultPoint.OUTPUT_GATHERED.reached();
     }
 
-    /** Makes the moves into subdirectories durable, also those of an earlier run of this step. */
-    private void syncSubdirectories(Set<String> files) throws IOException {
+    private static Set<String> directoriesOf(Set<String> files) {
         Set<String> directories = new TreeSet<>();
         for (String file : files) {
             for (int slash = file.indexOf('/'); slash >= 0; slash = file.indexOf('/', slash + 1)) {
                 directories.add(file.substring(0, slash));
             }
         }
-        if (directories.isEmpty()) {
+        return directories; }
+
+/** Asks the disk about those paths that differ only in case. */
+private void requireApart(Set<String> directories) throws IOException {
+Map<String, String> seen = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+for (String path : directories) {
+String other = seen.putIfAbsent(path, path);
+int name = path.lastIndexOf('/') + 1;
+if (other != null && other.startsWith(path.substring(0, name))) {
+CaseClashes.requireNone(storage, name == 0 ? uri : storage.resolve(uri, path.substring(0, name - 1)), List.of(other.substring(name), path.substring(name)));
+}
+}
+}
+
+/** Makes the moves into subdirectories durable, also those of an earlier run of this step. */
+private void syncSubdirectories(Set<String> directories) throws IOException {
+if (directories.isEmpty()) {
             return;
         }
         try (DiskWaits syncs = new DiskWaits()) {

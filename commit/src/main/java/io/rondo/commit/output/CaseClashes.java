@@ -1,0 +1,44 @@
+package io.rondo.commit.output;
+
+import java.util.Collection;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.io.IOException;
+import java.util.Optional;
+import io.rondo.engine.data.storage.OutputStorage;
+import io.rondo.base.error.RondoException;
+import java.util.Set;
+
+import java.text.Normalizer;
+
+/** Keeps partitions such as Paris and PARIS from sharing a directory on a disk that ignores case, as a Mac's does by default. */
+final class CaseClashes {
+private CaseClashes() {}
+
+/**
+ * Throws a USER error if a directory has one of these names in another case. It is listed only if it ignores case.
+ *
+ * @param names each leads to a subdirectory
+ */
+static void requireNone(OutputStorage storage, String directory, Collection<String> names) throws IOException {
+Optional<String> probe = names.stream().filter(name -> !inOtherCase(name).equals(name)).min(Comparator.comparingInt(String::length)).map(CaseClashes::inOtherCase);
+if (probe.isEmpty() || storage.stat(storage.resolve(directory, probe.get())).isEmpty()) { return; }
+Set<String> present = storage.list(directory).stream().map(entry -> composed(storage.name(entry))).collect(Collectors.toSet());
+for (String name : names) {
+Optional<String> other = present.contains(composed(name)) ? Optional.empty() : present.stream().filter(composed(name)::equalsIgnoreCase).findAny();
+if (other.isPresent()) {
+throw RondoException.user("output-unusable", "The partitions " + other.get() + " and " + name + " would share a directory in " + directory
++ ", since that disk ignores case. Spell their values alike, or write to a case-sensitive volume.");
+}
+}
+}
+
+private static String inOtherCase(String name) {
+StringBuilder other = new StringBuilder();
+name.codePoints().map(letter -> Character.isUpperCase(letter) ? Character.toLowerCase(letter) : Character.toUpperCase(letter)).forEach(other::appendCodePoint);
+return other.toString();
+}
+
+/** HFS+ lists a letter and its accent apart. */
+private static String composed(String name) { return Normalizer.normalize(name, Normalizer.Form.NFC); }
+}
