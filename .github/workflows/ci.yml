@@ -32,3 +32,25 @@ jobs:
           init-shell: none
           generate-run-shell: false
       - run: .ci/run
+
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 45
+    continue-on-error: true # until Rondo is known to run there
+    env:
+      LANG: en_US.UTF-8
+    steps:
+      - uses: actions/checkout@v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - name: Run a job with the system's bash and tools
+        run: |
+          export PATH="$JAVA_HOME/bin:/usr/bin:/bin:/usr/sbin"
+          printf 'city,amount\nRome,1\n' >"$RUNNER_TEMP/sales.csv"
+          bin/rondo copy "$RUNNER_TEMP/sales.csv" "$RUNNER_TEMP/sales.parquet"
+          bin/rondo show "$RUNNER_TEMP/sales.parquet" | grep Rome
+      - run: ./mvnw --batch-mode --fail-at-end verify
