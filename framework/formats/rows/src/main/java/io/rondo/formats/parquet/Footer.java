@@ -79,6 +79,9 @@ final class Footer {
     SchemaNode schema;
     String createdBy;
 
+/** Whether it has the metadata of GeoParquet. */
+boolean geo;
+
     /** How many leaves, from the first on, have their order named. */
     int orderedLeaves;
 
@@ -195,7 +198,7 @@ final class Footer {
         String key = "";
         for (int id = in.field(0); id != END; id = in.field(id)) {
             if (id == 1) {
-                key = in.string();
+                key = in.string(); geo |= key.equals("geo");
             } else if (id == 2 && key.equals(ArrowDurations.KEY)) {
                 ArrowDurations.mark(in.binary(), leaves);
             } else {

@@ -1,5 +1,8 @@
 package io.rondo.formats.parquet;
 
+import java.util.function.Consumer;
+import io.rondo.formats.file.Note;
+
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.parquet.SchemaNode.Meaning;
 import io.rondo.formats.shape.Shape;
@@ -21,8 +24,15 @@ public final class ParquetShape {
     private ParquetShape() {}
 
     public static Shape.Struct of(InputFile file) throws IOException {
-        return struct(Footer.of(file, false).schema);
-    }
+        return of(file, note -> {}); }
+
+/** @param notes is told what the Java types do not carry */
+public static Shape.Struct of(InputFile file, Consumer<Note> notes) throws IOException {
+Footer footer = Footer.of(file, false);
+if (footer.geo || footer.leaves.stream().anyMatch(leaf -> leaf.spatial)) {
+notes.accept(Note.notice("geometries are read as plain values. A copy keeps those, but not their type, their coordinate system and the metadata of GeoParquet"));
+}
+return struct(footer.schema); }
 
     private static Shape.Struct struct(SchemaNode group) {
         return new Shape.Struct(group.children.stream()

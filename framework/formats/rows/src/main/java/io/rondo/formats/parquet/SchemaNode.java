@@ -58,6 +58,10 @@ final class SchemaNode implements Cloneable {
     /** Whether its bytes are declared to be text. */
     boolean text;
 
+/** Whether its logical type is a geometry or a geography. */
+boolean spatial;
+
+
     /** The ticks of a time or timestamp in a second. */
     long perSecond;
 
@@ -157,6 +161,7 @@ final class SchemaNode implements Cloneable {
                     };
             if (logical == null) {
                 text |= id == 1 || id == 4 || id == 12; // a string, an enum or JSON
+spatial |= id == 17 || id == 18;
                 in.skip();
             } else {
                 meaning = logical;

@@ -60,6 +60,9 @@ final class StoredColumns extends Sample {
     private final FileFormat format;
     private Shape.Struct columns;
 
+/** Each clause, and its sentence on the first file that has it. */
+private final Map<Note, Note> remarks = new LinkedHashMap<>();
+
     StoredColumns(FileFormat format, int rowsToShow) {
         super(rowsToShow);
         this.format = format;
@@ -69,7 +72,7 @@ final class StoredColumns extends Sample {
     void add(InputFile file, FileSlice slice) throws Exception {
         Shape.Struct own =
                 switch (format) {
-                    case PARQUET -> ParquetShape.of(file);
+                    case PARQUET -> ParquetShape.of(file, clause -> remarks.putIfAbsent(clause, clause.in(slice.uri())));
                     case ORC -> OrcInput.library().shape(file);
                     default -> AvroShape.of(file, slice);
                 };
@@ -141,7 +144,8 @@ final class StoredColumns extends Sample {
 
     @Override
     Shape.Struct columns(boolean allFiles, Consumer<Note> notes) {
-        if (!allFiles) {
+        remarks.values().forEach(notes);
+if (!allFiles) {
             notes.accept(Note.notice("The columns are those of the first " + Preview.MAX_FILES + " files."));
         }
         return columns;
