@@ -173,7 +173,7 @@ public final class BucketFileOutput implements DirectoryOutput {
                 return Progress.COMMITTED;
             }
         }
-        return Progress.RESERVED;
+        return hidden.receipts().isEmpty() ? Progress.RESERVED : Progress.UNCLEAR;
     }
 
     /**

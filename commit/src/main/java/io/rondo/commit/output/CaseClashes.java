@@ -35,8 +35,16 @@ throw RondoException.user("output-unusable", "The partitions " + other.get() + "
 
 private static String inOtherCase(String name) {
 StringBuilder other = new StringBuilder();
-name.codePoints().map(letter -> Character.isUpperCase(letter) ? Character.toLowerCase(letter) : Character.toUpperCase(letter)).forEach(other::appendCodePoint);
+name.codePoints().map(CaseClashes::inOtherCase).forEach(other::appendCodePoint);
 return other.toString();
+}
+
+/** A letter without a partner of its own, such as the dotless i, stays as it is. */
+private static int inOtherCase(int letter) {
+int upper = Character.toUpperCase(letter);
+int lower = Character.toLowerCase(letter);
+boolean paired = Character.toLowerCase(upper) == lower && Character.toUpperCase(lower) == upper;
+return paired ? upper + lower - letter : letter;
 }
 
 /** HFS+ lists a letter and its accent apart. */

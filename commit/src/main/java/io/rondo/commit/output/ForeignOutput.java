@@ -39,6 +39,7 @@ import java.util.regex.Pattern;
  * .NAME.rondo-claim-ID/     renamed to reserved, and back before it is deleted, so that reserved always names its job
  * .NAME.rondo-ID/attempts/  the attempts' private files
  * .NAME.rondo-ID/ready/     the chosen files and _SUCCESS; renamed to NAME
+ * .NAME.rondo-ID/prepared/  on a cluster: shows that there was a ready, which may since have been published
  * .NAME.rondo-replacing-ID/ for a job that overwrites NAME: holds the replaced output as out/ until the end
  * .NAME.rondo-old-ID/       replacing or adding while it is deleted; or the replaced output, if replacing cannot take it
  * .NAME.rondo-adding-ID/    for a job that adds to NAME: holds it as out/ while files are moved in, and replaced files
@@ -360,6 +361,7 @@ final String destination;
         }
         protection.makeDirectory(hidden, ready());
         prepared.fill(chosen, counters);
+if (holder().flatMap(Owner::claim).isPresent()) { storage.makeDirectories(prepared.mark()); }
         if (kept.any()) {
             storage.makeDirectories(adding + BIN);
             storage.makePrivate(adding + BIN);
@@ -506,8 +508,7 @@ final String destination;
         if (!kept.any() && replaced.isPresent()) {
             throw prepared.damaged(
                     "is gone, and is not at the destination. If it has been moved from there, put it back."
-                            + " The earlier output is in " + PositionDirectory.readable(replaced.get()) + "; "
-                            + LostJobs.giveUpCommand(owner.submission(), destination) + " restores that");
+                            + " The earlier output is in " + PositionDirectory.readable(replaced.get()) + ". To go on without the new one, move the earlier one to a place of your own");
         }
         boolean ofAnotherJob = (overwrite || kept.any())
                 && storage.stat(destination + "/" + SuccessFile.NAME).isPresent();

@@ -34,12 +34,12 @@ this.adding = output.adding;
 this.prepared = output.prepared;
 }
 
-/** An output that was published and then moved away looks like one that is only reserved. */
+/** An output that was published and then moved away is unclear, and so is one whose cleaning has begun. */
     Progress progress() throws IOException {
         if (setAside().isPresent() || exists(prepared.emptied()) || (!target.singleFile() && output.containsOurs())) {
             return Progress.COMMITTED;
         }
-        if (!exists(prepared.attempts()) || !output.containsOurs(prepared.uri())) {
+        if (!exists(prepared.attempts()) || (exists(prepared.mark()) && !exists(prepared.uri()))) { return Progress.UNCLEAR; } else if (!output.containsOurs(prepared.uri())) {
             return Progress.RESERVED;
         }
         if (target.singleFile() && prepared.countFiles() == 1) {

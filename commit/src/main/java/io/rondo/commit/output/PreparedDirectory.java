@@ -57,7 +57,10 @@ final class PreparedDirectory {
         return hidden + "/attempts";
     }
 
-    /** The directory's URI once its single file is in place. */
+    /** Outlasts the rename of this directory, as evidence in case the job is lost. */
+String mark() { return hidden + "/prepared"; }
+
+/** The directory's URI once its single file is in place. */
     String emptied() {
         return hidden + "/published";
     }

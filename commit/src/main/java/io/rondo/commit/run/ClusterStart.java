@@ -1,5 +1,7 @@
 package io.rondo.commit.run;
 
+import java.util.concurrent.Executor;
+
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
@@ -32,11 +34,12 @@ public final class ClusterStart implements PlanningListener {
     private final JobRequest request;
     private final RunStart start;
 
-    public ClusterStart(RunSites sites, LostJobs lost, JobRequest request) {
+    /** @param lastStep as in {@link RunStart} */
+public ClusterStart(RunSites sites, LostJobs lost, JobRequest request, Executor lastStep) {
         this.sites = sites;
         this.lost = lost;
         this.request = request;
-        this.start = new RunStart(sites, Runnable::run);
+        this.start = new RunStart(sites, lastStep);
     }
 
     @Override

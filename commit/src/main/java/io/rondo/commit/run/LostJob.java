@@ -1,5 +1,8 @@
 package io.rondo.commit.run;
 
+import io.rondo.base.text.ControlCharacters;
+import io.rondo.base.log.Warnings;
+
 import java.util.ArrayList;
 import io.rondo.commit.output.ClusterClaim;
 import java.util.EnumMap;
@@ -80,13 +83,22 @@ private List<String> unseenTables() { return claim().tablesExcept(seenTables); }
 void abort() throws IOException {
 if (found.containsKey(Progress.COMMITTED)) {
 throw refusal("The job has committed, since it has begun to publish " + found.get(Progress.COMMITTED) + ". Finish it with --commit.");
-} else if (found.containsKey(Progress.PREPARED)) {
+}
+requireClear();
+if (found.containsKey(Progress.PREPARED)) {
 requireTablesSeen();
 if (!claim().others().isEmpty()) {
 throw refusal("The job may have committed in " + String.join(" and ", claim().others()) + ", which this command cannot see. If the job's rows are there, use --commit, and otherwise --give-up.");
 }
 }
 clean(false);
+unseenTables().forEach(table -> Warnings.notice(ControlCharacters.escaped("Nothing of the job was found in " + table + ", so that is unchanged.")));
+}
+
+private void requireClear() {
+if (found.containsKey(Progress.UNCLEAR)) {
+throw refusal("The job's files for " + found.get(Progress.UNCLEAR) + " are gone, and may have been published. If that output was moved away, put it back. Otherwise check whether it has the job's rows, and free all outputs with --give-up.");
+}
 }
 
 private void requireTablesSeen() {
@@ -97,14 +109,15 @@ throw refusal("The job may have committed in " + unseenTables().get(0) + ", whos
 
 void commit() throws IOException {
 if (!found.containsKey(Progress.COMMITTED)) {
+requireClear();
 if (!found.keySet().equals(Set.of(Progress.PREPARED)) || !seenDirectories.containsAll(claim().directories())) {
-throw refusal("Not all of these outputs are prepared, and none is published. Undo the job with --abort. If you have moved a published output away, put it back instead.");
+throw refusal("Not all of these outputs are prepared, and none is published. Undo the job with --abort.");
 }
 requireTablesSeen();
 }
 for (LostTables table : tables) { if (canPublish(table.found().progress())) { table.publish(); } }
 for (PendingCommit directory : directories.keySet()) { if (canPublish(directories.get(directory))) { directory.publish(); } }
-Optional<String> doubtful = Optional.ofNullable(found.get(Progress.RESERVED)).or(() -> unseenTables().stream().findFirst());
+Optional<String> doubtful = Optional.ofNullable(found.getOrDefault(Progress.RESERVED, found.get(Progress.UNCLEAR))).or(() -> unseenTables().stream().findFirst());
 if (doubtful.isPresent()) {
 throw RondoException.user(ErrorCode.OUTPUT_RESERVED, "The job has committed, and what it had prepared is published now. But nothing to publish was found in " + doubtful.get()
 + ". Check that it is named as the job had it, and whether it has the job's rows. Then free all outputs with --give-up.");

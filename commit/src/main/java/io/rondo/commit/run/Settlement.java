@@ -1,5 +1,10 @@
 package io.rondo.commit.run;
 
+import java.util.stream.Collectors;
+import io.rondo.base.text.ControlCharacters;
+import io.rondo.engine.data.storage.HiddenNames;
+import io.rondo.base.log.Warnings;
+
 import java.util.TreeMap;
 
 import static io.rondo.commit.run.LostJob.refusal;
@@ -160,6 +165,10 @@ return true;
             Optional<RunRecord> run = log.recordIfReadable();
             if (run.isPresent() && place.isAt(run.get().place())) {
                 log.beginRecovery();
+if (!run.get().sinks().isEmpty()) {
+Warnings.notice(ControlCharacters.escaped("The run also wrote " + run.get().sinks().values().stream().map(sink -> sink.name()).collect(Collectors.joining(" and "))
++ ". A database or Iceberg table that you have not named may keep its locks and hidden rows. Free it with " + LostJobs.giveUpCommand(run.get().submission(), "JDBC-URL") + ", or with its catalog and name."));
+}
                 giveUp(
                         run.get().submission(),
                         run.get().outputs().stream()
@@ -175,13 +184,14 @@ return true;
     private boolean giveUp(String id, List<String> directories) throws IOException {
         List<LostTables> tables = inDatabases(id); for (LostTables table : tables) { table.abandon(false);
         }
-        boolean found = !tables.isEmpty() || id.equals(LostJobs.UNKNOWN);
+        boolean found = !tables.isEmpty();
         for (String uri : directories) {
             if (RunPlace.isUri(uri) || (id.equals(LostJobs.UNKNOWN) && sites.isInBucket(uri))) {
                 continue;
             }
             Optional<Owner> holder = holder(uri, id);
-            if (holder.isPresent() && !holder.get().submission().equals(id)) {
+            found |= id.equals(LostJobs.UNKNOWN) && hasNamelessReservation(uri);
+if (holder.isPresent() && !holder.get().submission().equals(id)) {
                 HadoopRuns.clean(holder.get().submission(), uri, sites); // only those reserve under their unique names
             } else {
                 sites.output(uri, new Owner(id, "?")).abandon();
@@ -191,6 +201,10 @@ return true;
         return found;
     }
 
-    private List<LostTables> inDatabases(String id) throws IOException {
+    private boolean hasNamelessReservation(String uri) throws IOException {
+return sites.output(uri).holder().isEmpty() && sites.storage(uri).stat(HiddenNames.beside(uri) + HiddenNames.RESERVED).isPresent();
+}
+
+private List<LostTables> inDatabases(String id) throws IOException {
 return LostTables.in(sites, databases).stream().filter(tables -> idOf(tables.job()).equals(id)).toList(); }
 }

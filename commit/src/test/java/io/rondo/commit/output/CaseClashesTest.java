@@ -1,5 +1,6 @@
 package io.rondo.commit.output;
 
+import org.junit.jupiter.api.condition.OS;
 import java.util.ArrayList;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.params.provider.EnumSource;

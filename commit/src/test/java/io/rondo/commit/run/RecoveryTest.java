@@ -439,16 +439,17 @@ class RecoveryTest {
         assertTrue(refusal("output-reserved", () -> world.process().run(ALL, false))
                 .contains("is not there"));
 
-        new ForeignOutput(
+        String earlier = new UUID(1, 2).toString();
+new ForeignOutput(
                         new MemoryFiles(world.files, Set.of(), Set.of(), () -> {}),
                         new OutputTarget("", "mem:/z/old", false),
-                        new ForeignOutput.Owner("earlier-release", "j1-1"))
+                        new ForeignOutput.Owner(earlier, "j1-1"))
                 .reserve();
         List<String> before = world.hidden();
         refusal("output-reserved", () -> world.process().run("mem:/z/old", false));
         assertTrue(refusal("output-reserved", () -> world.process().recover("mem:/z/old"))
-                .contains("--give-up earlier-release mem:/z/old"));
-        assertEquals(before, world.hidden());
+                .contains("--give-up " + earlier + " mem:/z/old")); assertEquals(before, world.hidden());
+world.process().giveUp(earlier, "mem:/z/old"); world.process().run("mem:/z/old", false);
     }
 
     @Test

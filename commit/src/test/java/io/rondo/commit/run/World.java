@@ -329,7 +329,7 @@ final class World implements Clock {
                         .plan(
                                 request,
                                 output -> {},
-                                new ClusterStart(sites, new LostJobs(() -> "ours", holder -> false), request));
+                                new ClusterStart(sites, new LostJobs(() -> "ours", holder -> false), request, lastStep));
             } finally {
                 CURRENT.remove();
             }

@@ -1,5 +1,10 @@
 package io.rondo.tests.jdbc;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import io.rondo.engine.data.storage.JobStorages;
+import io.rondo.engine.data.disk.LocalStorage;
+
 import io.rondo.api.Args;
 import java.util.ArrayList;
 import io.rondo.api.io.Attempt;
@@ -43,6 +48,11 @@ class LostOutputsTest {
 private final String job = "j1-1-" + UUID.randomUUID();
 private final List<String> votes = new ArrayList<>();
 private List<Participant> sinks;
+private JobStorages.Use storages;
+
+@BeforeEach void useDisk() { storages = JobStorages.use(uri -> new LocalStorage()); }
+
+@AfterEach void endUse() { storages.close(); }
 
 static final class Load implements Program {
 @Override public void define(Plan plan, Args args) {

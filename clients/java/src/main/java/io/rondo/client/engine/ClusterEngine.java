@@ -1,5 +1,7 @@
 package io.rondo.client.engine;
 
+import java.util.concurrent.Executor;
+
 import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -39,6 +41,7 @@ public final class ClusterEngine implements Engine {
     private final Settings settings;
     private final Runnable closing;
     private volatile boolean hasSubmitted;
+private volatile Executor lastStep = Runnable::run;
 
     /** @param closing releases what the engine owns; it may be called twice */
     public ClusterEngine(
@@ -110,13 +113,15 @@ public final class ClusterEngine implements Engine {
         return storages.of(uri);
     }
 
-    @Override
+    @Override public void removeRecordsBy(Executor lastStep) { this.lastStep = lastStep; }
+
+@Override
     public PreparedJob prepare(JobRequest request) {
         JobRequest sized = onWorkers(request);
         LostJobs lost = new LostJobs(
                 store::clusterId, holder -> jobs.status(holder.job()).state().isFinal());
         JobSubmission submission = new JobPreparation(store, storages::of, paths)
-                .prepare(sized, new ClusterStart(new RunSites(storages::of, settings, Clock.SYSTEM), lost, sized));
+                .prepare(sized, new ClusterStart(new RunSites(storages::of, settings, Clock.SYSTEM), lost, sized, lastStep));
         return new PreparedJob(submission.outputs(), () -> submit(submission));
     }
 

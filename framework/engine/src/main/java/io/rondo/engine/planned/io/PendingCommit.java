@@ -12,7 +12,9 @@ EMPTY,
         RESERVED,
         /** All is ready for publication, so the job may have committed. */
         PREPARED,
-        /** Publication has begun, so the job has committed. */
+        /** What the job wrote is gone, and the target does not show whether it was published. */
+UNCLEAR,
+/** Publication has begun, so the job has committed. */
         COMMITTED
     }
 

@@ -1,5 +1,6 @@
 package io.rondo.base.rpc.grpc;
 
+import java.net.URI;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
