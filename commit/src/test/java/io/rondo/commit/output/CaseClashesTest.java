@@ -34,7 +34,7 @@ class CaseClashesTest {
 private static OutputStorage ignoringCase() {
 return (OutputStorage) Proxy.newProxyInstance(OutputStorage.class.getClassLoader(), new Class<?>[] {OutputStorage.class}, (self, method, arguments) -> {
 for (int i = 0; arguments != null && i < arguments.length; i++) {
-if (arguments[i] instanceof String uri && uri.contains("=") && uri.startsWith("file:")) { arguments[i] = asStored(LocalStorage.path(uri)).toUri().toString(); }
+if (arguments[i] instanceof String uri && uri.contains("/year") && uri.startsWith("file:")) { arguments[i] = asStored(LocalStorage.path(uri)).toUri().toString(); }
 }
 try { return method.invoke(new LocalStorage(), arguments); } catch (InvocationTargetException e) { throw e.getCause(); }
 });

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a shuffle costs besides its data must not grow with the product of maps and reducers. */
+/** Requests and the master's work must not grow with the product of maps and reducers. A reducer may spend 16 bytes on each map. */
 @Timeout(120)
 class ShuffleScaleTest {
     private static final int WORKERS = 20;

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * <p>While maps still run, it waits until half of the outputs that it lacks are there, and fetches these. Most bytes thus
  * move before the last map ends, and yet each worker is asked only a few times.
  *
- * <p>If a fetch keeps failing, the fetcher reports it to the master and waits for the map's next location; the reducer
+ * <p>If a segment is damaged or a fetch keeps failing, the fetcher reports it to the master and waits for the map's next location; the reducer
  * does not fail. Segments that are read in place are verified only during the merge, see {@link #reportDamagedOutputs}.
  */
 public final class Fetcher implements ShuffleReader {

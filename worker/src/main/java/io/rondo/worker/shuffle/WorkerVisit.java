@@ -44,7 +44,7 @@ final class WorkerVisit {
     /** @param certain whether the output is damaged or missing on the worker's disk */
     record Missed(MapLocation map, String reason, boolean certain) {}
 
-    /** A map that is in neither list at the end has an empty segment. */
+    /** A map that is neither here nor in {@link #missed} at the end has an empty segment. */
     final List<Fetched> fetched = new ArrayList<>();
 
     final List<Missed> missed = new ArrayList<>();

@@ -257,7 +257,9 @@ final class ReportHandler {
                         job.submission().settings(), failed.attempt().kind() == StageKind.MAP)
                 .ofTask(failed.kind(), failed.code(), task.failures(), same);
         // The limits of records and lookups follow the heap, so only a refusal in the full heap is final.
-        return verdict == Verdict.FAIL_JOB && task.failures() == 0 && mayHaveSmallHeap(job) ? Verdict.RETRY : verdict;
+// User code and connectors may give it any code, except that of a warning.
+boolean mayPass = task.failures() == 0 && !failed.code().equals(ErrorCode.WARNING.text());
+        return verdict == Verdict.FAIL_JOB && mayPass && mayHaveSmallHeap(job) ? Verdict.RETRY : verdict;
     }
 
     /** A worker may report to a new leader before it has registered there. */

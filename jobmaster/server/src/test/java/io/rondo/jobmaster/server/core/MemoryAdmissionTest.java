@@ -1,5 +1,7 @@
 package io.rondo.jobmaster.server.core;
 
+import java.util.ArrayList;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -208,4 +210,17 @@ class MemoryAdmissionTest {
         driver.report("w", driver.end(passing.get(0)));
         assertEquals(List.of(large), jobs(driver.poll("w")));
     }
+
+@Test
+void aHeapThatGrowsAfterAFailureStopsNoOtherRunningJob() {
+driver.memory.put("w", new TaskMemory(6 * GIB, 4 * GIB, 2 * GIB, GIB, GIB));
+submit("ann", 2, 0, "0");
+List<AttemptId> running = new ArrayList<>();
+driver.work("w", 16, true, List.of(), List.of()).start().forEach(task -> running.add(task.attempt()));
+String wide = submit("bob", 99, 0, "0");
+driver.work("w", 16, false, List.copyOf(running), List.of()).start().forEach(task -> running.add(task.attempt()));
+driver.report("w", new WorkerProtocol.Report.Failed(running.remove(0), ErrorKind.RETRYABLE, "io-failed", "Oops.", "", ""));
+
+assertEquals(List.of(wide), driver.work("w", 16, false, running, List.of()).start().stream().map(task -> task.attempt().job()).toList());
+}
 }
