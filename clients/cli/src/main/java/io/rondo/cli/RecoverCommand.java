@@ -1,9 +1,5 @@
 package io.rondo.cli;
 
-import java.util.regex.Matcher;
-import io.rondo.cli.copy.OptionValues;
-import java.util.regex.Pattern;
-
 import io.rondo.api.Args;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
@@ -15,6 +11,7 @@ import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.time.Clock;
+import io.rondo.cli.copy.OptionValues;
 import io.rondo.cli.source.ProgramPacker;
 import io.rondo.command.Command;
 import io.rondo.command.ExitCode;
@@ -41,6 +38,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.cli.CommandLine;
 import org.apache.commons.cli.Options;
@@ -48,7 +47,7 @@ import org.apache.commons.cli.Options;
 /** {@code bin/recover}: does what the next run would do first, and starts no job. */
 final class RecoverCommand extends Command {
     private static final String PROGRAM = "program";
-private static final Pattern TABLE_NAME = Pattern.compile("(?!jdbc:|iceberg:)(.+)\\.(`[^`]+`|[^.`]+)");
+    private static final Pattern TABLE_NAME = Pattern.compile("(?!jdbc:|iceberg:)(.+)\\.(`[^`]+`|[^.`]+)");
 
     RecoverCommand() {
         super(
@@ -101,13 +100,15 @@ private static final Pattern TABLE_NAME = Pattern.compile("(?!jdbc:|iceberg:)(.+
             return settle(line, orders.get(0));
         }
         boolean database = Location.isAddress(words.get(0));
-        if (!line.hasOption(PROGRAM) && (words.size() > wordsOf(words.get(0)) || (line.hasOption("libjars") && !database))) {
+        if (!line.hasOption(PROGRAM)
+                && (words.size() > wordsOf(words.get(0)) || (line.hasOption("libjars") && !database))) {
             throw new UsageException(
                     "Name one path, after the options. Further arguments and --libjars need --program.", null);
         }
         if (database && line.hasOption(PROGRAM)) {
             throw new UsageException(
-                    "A database or catalog takes no --program. To recover a run with other sinks too, repeat it.", null);
+                    "A database or catalog takes no --program. To recover a run with other sinks too, repeat it.",
+                    null);
         }
         String shown = Passwords.hiddenIn(words.get(0));
         String uri = database ? words.get(0) : outsideStore(words.get(0));
@@ -167,9 +168,10 @@ private static final Pattern TABLE_NAME = Pattern.compile("(?!jdbc:|iceberg:)(.+
             List<String> paths = new ArrayList<>();
             List<Sinks> databases = new ArrayList<>();
             List<String> words = line.getArgList();
-for (int i = 0; i < words.size(); i += wordsOf(words.get(i))) {
-String word = words.get(i);
-if (Location.isAddress(word)) { databases.add(closer.add(tablesAt(line, i, fetched)));
+            for (int i = 0; i < words.size(); i += wordsOf(words.get(i))) {
+                String word = words.get(i);
+                if (Location.isAddress(word)) {
+                    databases.add(closer.add(tablesAt(line, i, fetched)));
                 } else if (word.startsWith("-")) {
                     throw new UsageException("Give the options before the outputs.", null);
                 } else {
@@ -196,28 +198,38 @@ if (Location.isAddress(word)) { databases.add(closer.add(tablesAt(line, i, fetch
     }
 
     /** A catalog is followed by the name of a table. */
-private static int wordsOf(String output) { return output.startsWith(Location.ICEBERG) ? 2 : 1; }
+    private static int wordsOf(String output) {
+        return output.startsWith(Location.ICEBERG) ? 2 : 1;
+    }
 
-/** A sink into the database or the Iceberg table that begins at this argument. */
-private static Sinks tablesAt(CommandLine line, int index, FetchedFiles fetched) {
-List<String> words = line.getArgList();
-List<String> arguments = new ArrayList<>(List.of(words.get(index)));
-if (words.get(index).startsWith(Location.ICEBERG)) {
-Matcher name = TABLE_NAME.matcher(index + 1 < words.size() ? words.get(index + 1) : "");
-if (!name.matches()) { throw new UsageException("Name the table after its catalog, as in iceberg:https://host/catalog shop.orders.", null); }
-arguments.add(name.group(2).replace("`", ""));
-arguments.add("--schema=" + name.group(1));
-arguments.addAll(CopyOptions.words(line, CopyOptions.ofCatalog()));
-} else { arguments.add("any"); }
-return Sinks.load(fetched.of(line, "libjars"), AnyTable.class.getName(), arguments);
-}
+    /** A sink into the database or the Iceberg table that begins at this argument. */
+    private static Sinks tablesAt(CommandLine line, int index, FetchedFiles fetched) {
+        List<String> words = line.getArgList();
+        List<String> arguments = new ArrayList<>(List.of(words.get(index)));
+        if (words.get(index).startsWith(Location.ICEBERG)) {
+            Matcher name = TABLE_NAME.matcher(index + 1 < words.size() ? words.get(index + 1) : "");
+            if (!name.matches()) {
+                throw new UsageException(
+                        "Name the table after its catalog, as in iceberg:https://host/catalog shop.orders.", null);
+            }
+            arguments.add(name.group(2).replace("`", ""));
+            arguments.add("--schema=" + name.group(1));
+            arguments.addAll(CopyOptions.words(line, CopyOptions.ofCatalog()));
+        } else {
+            arguments.add("any");
+        }
+        return Sinks.load(fetched.of(line, "libjars"), AnyTable.class.getName(), arguments);
+    }
 
-private static List<Recovered> inDatabase(RunSites sites, Recovery recovery, Sinks sinks) throws IOException {
-try (sinks) {
+    private static List<Recovered> inDatabase(RunSites sites, Recovery recovery, Sinks sinks) throws IOException {
+        try (sinks) {
             List<Recovered> met = recovery.inTables(sinks, place -> true);
             new Settlement(sites, List.of(), List.of(sinks)).unendedJobs().forEach((job, notice) -> {
-if (met.stream().noneMatch(recovered -> job.endsWith(recovered.run().submission()))) { Warnings.notice(ControlCharacters.escaped(notice)); }
-});
+                if (met.stream()
+                        .noneMatch(recovered -> job.endsWith(recovered.run().submission()))) {
+                    Warnings.notice(ControlCharacters.escaped(notice));
+                }
+            });
             return met;
         }
     }
@@ -226,7 +238,8 @@ if (met.stream().noneMatch(recovered -> job.endsWith(recovered.run().submission(
     public static final class AnyTable implements Program {
         @Override
         public void define(Plan plan, Args args) {
-            Tables tables = new OptionValues(args.words()).tables(args.get(0), "").orElseThrow();
+            Tables tables =
+                    new OptionValues(args.words()).tables(args.get(0), "").orElseThrow();
             Table table = FileTable.placeholder(args.get(1));
             plan.read(tables.read(table)).write(tables.append(table));
         }

@@ -420,15 +420,18 @@ class ShowCommandTest {
         assertTrue(shown.contains("record Row(long id, String town, long n)"), shown);
     }
 
-@Test
-void aFirstRowOfManyLinesGivesItsColumns() throws IOException {
-Path speeches = file("speeches.csv", "1,\"" + "Fellow citizens, hear me.\n".repeat(8_000) + "\",2.5\n2,short,3.5\n");
-String text = show(ExitCode.SUCCEEDED, "-D", "rondo.csv=multiline", speeches);
-assertTrue(text.contains("no header") && text.contains("double column3"), text);
-}
+    @Test
+    void aFirstRowOfManyLinesGivesItsColumns() throws IOException {
+        Path speeches =
+                file("speeches.csv", "1,\"" + "Fellow citizens, hear me.\n".repeat(8_000) + "\",2.5\n2,short,3.5\n");
+        String text = show(ExitCode.SUCCEEDED, "-D", "rondo.csv=multiline", speeches);
+        assertTrue(text.contains("no header") && text.contains("double column3"), text);
+    }
 
-@Test
-void theMetadataOfGeoParquetIsNamed() throws Exception {
-assertShows(Path.of(ShowCommandTest.class.getResource("/point.parquet").toURI()), "geometries are read as plain values");
-}
+    @Test
+    void theMetadataOfGeoParquetIsNamed() throws Exception {
+        assertShows(
+                Path.of(ShowCommandTest.class.getResource("/point.parquet").toURI()),
+                "geometries are read as plain values");
+    }
 }

@@ -279,12 +279,16 @@ public final class BucketOutput implements DirectoryOutput {
             return Progress.COMMITTED;
         }
         List<String> receipts = hidden.receipts();
-if (receipts.isEmpty()) { return Progress.RESERVED; }
-Content plan = bucket.get(hidden.plan(receipts.get(0))).orElseThrow(() -> hidden.planRemoved(receipts.get(0)));
-for (PrivateFile file : Wire.of(Plan.class).decode(plan.bytes()).files()) {
-if (bucket.partsOf(HiddenObjects.upload(file)).isEmpty()) { return Progress.UNCLEAR; // a lifecycle rule may have ended the upload
-} }
-return Progress.PREPARED;
+        if (receipts.isEmpty()) {
+            return Progress.RESERVED;
+        }
+        Content plan = bucket.get(hidden.plan(receipts.get(0))).orElseThrow(() -> hidden.planRemoved(receipts.get(0)));
+        for (PrivateFile file : Wire.of(Plan.class).decode(plan.bytes()).files()) {
+            if (bucket.partsOf(HiddenObjects.upload(file)).isEmpty()) {
+                return Progress.UNCLEAR; // a lifecycle rule may have ended the upload
+            }
+        }
+        return Progress.PREPARED;
     }
 
     private void complete(PrivateFile file) throws IOException {

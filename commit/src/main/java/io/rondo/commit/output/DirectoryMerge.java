@@ -62,19 +62,19 @@ final class DirectoryMerge {
             removeIfFile(SUCCESS_CHECKSUM);
         }
         List<String> shared = new ArrayList<>();
-for (Map.Entry<String, Entry> entry : written.entrySet()) {
+        for (Map.Entry<String, Entry> entry : written.entrySet()) {
             String path = entry.getKey();
             Optional<Entry> there = storage.stat(uri(destination, path));
             if (there.isEmpty() || !there.get().directory() && removed.contains(path)) {
                 added.add(path);
             } else if (there.get().directory() && entry.getValue().directory()) {
                 shared.add(storage.name(entry.getValue()));
-compare(path);
+                compare(path);
             } else {
                 throw unusable(uri(destination, path), "is in the way of the job's files. Move it away");
             }
         }
-CaseClashes.requireNone(storage, uri(destination, directory), shared);
+        CaseClashes.requireNone(storage, uri(destination, directory), shared);
     }
 
     private void removeIfFile(String path) throws IOException {

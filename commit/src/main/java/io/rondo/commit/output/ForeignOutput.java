@@ -4,7 +4,6 @@ import io.rondo.api.io.OutputFile;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
-import io.rondo.base.log.Warnings;
 import io.rondo.dfs.model.Kept;
 import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.engine.data.storage.OutputGuard;
@@ -95,7 +94,7 @@ public final class ForeignOutput implements DirectoryOutput {
 
     private final OutputStorage storage;
     private final OutputTarget target;
-final String destination;
+    final String destination;
     private final Owner owner;
     private final boolean overwrite;
     private final Kept kept;
@@ -150,7 +149,8 @@ final String destination;
 
     public ForeignOutput(OutputStorage storage, OutputTarget target, Owner owner) {
         String uri = target.uri();
-        this.storage = storage; this.target = target;
+        this.storage = storage;
+        this.target = target;
         this.destination = uri.endsWith("/") ? uri.substring(0, uri.length() - 1) : uri;
         this.owner = owner;
         this.overwrite = target.overwrite();
@@ -305,18 +305,15 @@ final String destination;
         }
     }
 
-    
-
     /** Where a job that overwrites has set the earlier output aside, if it has. */
-    Optional<String> replaced() throws IOException { for (String aside : List.of(replacing + HiddenNames.SET_ASIDE, old)) {
+    Optional<String> replaced() throws IOException {
+        for (String aside : List.of(replacing + HiddenNames.SET_ASIDE, old)) {
             if (storage.stat(aside).isPresent()) {
                 return Optional.of(aside);
             }
         }
         return Optional.empty();
     }
-
-    
 
     private boolean isOurs(Optional<Owner> holder) {
         return holder.isPresent() && holder.get().submission().equals(owner.submission());
@@ -361,7 +358,9 @@ final String destination;
         }
         protection.makeDirectory(hidden, ready());
         prepared.fill(chosen, counters);
-if (holder().flatMap(Owner::claim).isPresent()) { storage.makeDirectories(prepared.mark()); }
+        if (holder().flatMap(Owner::claim).isPresent()) {
+            storage.makeDirectories(prepared.mark());
+        }
         if (kept.any()) {
             storage.makeDirectories(adding + BIN);
             storage.makePrivate(adding + BIN);
@@ -508,7 +507,8 @@ if (holder().flatMap(Owner::claim).isPresent()) { storage.makeDirectories(prepar
         if (!kept.any() && replaced.isPresent()) {
             throw prepared.damaged(
                     "is gone, and is not at the destination. If it has been moved from there, put it back."
-                            + " The earlier output is in " + PositionDirectory.readable(replaced.get()) + ". To go on without the new one, move the earlier one to a place of your own");
+                            + " The earlier output is in " + PositionDirectory.readable(replaced.get())
+                            + ". To go on without the new one, move the earlier one to a place of your own");
         }
         boolean ofAnotherJob = (overwrite || kept.any())
                 && storage.stat(destination + "/" + SuccessFile.NAME).isPresent();
@@ -596,19 +596,30 @@ if (holder().flatMap(Owner::claim).isPresent()) { storage.makeDirectories(prepar
                 cause);
     }
 
-    
+    private LostDirectory lost(Owner job) {
+        return new LostDirectory(storage, target, job);
+    }
 
-    private LostDirectory lost(Owner job) { return new LostDirectory(storage, target, job); }
+    @Override
+    public Progress progress() throws IOException {
+        return lost(owner).progress();
+    }
 
-@Override public Progress progress() throws IOException { return lost(owner).progress(); }
+    @Override
+    public boolean freeIfOnlyReserved() throws IOException {
+        return lost(owner).freeIfOnlyReserved();
+    }
 
-@Override public boolean freeIfOnlyReserved() throws IOException { return lost(owner).freeIfOnlyReserved(); }
+    @Override
+    public void abandon() throws IOException {
+        lost(owner).abandon();
+    }
 
-@Override public void abandon() throws IOException { lost(owner).abandon(); }
+    void endAdding() throws IOException {
+        guard.endSettingAside(adding, old);
+    }
 
-void endAdding() throws IOException { guard.endSettingAside(adding, old); }
-
-/** Evidence: a directory can be removed only when it is empty, and the reservation goes last. */
+    /** Evidence: a directory can be removed only when it is empty, and the reservation goes last. */
     @Override
     public void clean() throws IOException {
         if (kept.any()) {

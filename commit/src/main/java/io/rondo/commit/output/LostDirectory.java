@@ -1,45 +1,46 @@
 package io.rondo.commit.output;
 
-import io.rondo.engine.data.storage.HiddenNames;
-import java.io.IOException;
-import java.util.Optional;
-import io.rondo.engine.data.storage.OutputStorage;
-import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
-import io.rondo.engine.planned.job.PositionDirectory;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
-
 import io.rondo.commit.output.ForeignOutput.Owner;
+import io.rondo.engine.data.storage.HiddenNames;
+import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.planned.io.PendingCommit.Progress;
+import io.rondo.engine.planned.job.PositionDirectory;
+import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import java.io.IOException;
+import java.util.Optional;
 
 /** Reads from the hidden directories of a {@link ForeignOutput} how far a lost job has come, and frees the output. */
 final class LostDirectory {
-private final ForeignOutput output;
-private final OutputStorage storage;
-private final OutputTarget target;
-private final Owner owner;
-private final String destination;
-private final String hidden;
-private final String adding;
-private final PreparedDirectory prepared;
+    private final ForeignOutput output;
+    private final OutputStorage storage;
+    private final OutputTarget target;
+    private final Owner owner;
+    private final String destination;
+    private final String hidden;
+    private final String adding;
+    private final PreparedDirectory prepared;
 
-LostDirectory(OutputStorage storage, OutputTarget target, Owner owner) {
-this.output = new ForeignOutput(storage, target, owner);
-this.storage = storage;
-this.target = target;
-this.owner = owner;
-this.destination = output.destination;
-this.hidden = output.hidden;
-this.adding = output.adding;
-this.prepared = output.prepared;
-}
+    LostDirectory(OutputStorage storage, OutputTarget target, Owner owner) {
+        this.output = new ForeignOutput(storage, target, owner);
+        this.storage = storage;
+        this.target = target;
+        this.owner = owner;
+        this.destination = output.destination;
+        this.hidden = output.hidden;
+        this.adding = output.adding;
+        this.prepared = output.prepared;
+    }
 
-/** An output that was published and then moved away is unclear, and so is one whose cleaning has begun. */
+    /** An output that was published and then moved away is unclear, and so is one whose cleaning has begun. */
     Progress progress() throws IOException {
         if (setAside().isPresent() || exists(prepared.emptied()) || (!target.singleFile() && output.containsOurs())) {
             return Progress.COMMITTED;
         }
-        if (!exists(prepared.attempts()) || (exists(prepared.mark()) && !exists(prepared.uri()))) { return Progress.UNCLEAR; } else if (!output.containsOurs(prepared.uri())) {
+        if (!exists(prepared.attempts()) || (exists(prepared.mark()) && !exists(prepared.uri()))) {
+            return Progress.UNCLEAR;
+        } else if (!output.containsOurs(prepared.uri())) {
             return Progress.RESERVED;
         }
         if (target.singleFile() && prepared.countFiles() == 1) {
@@ -80,7 +81,8 @@ this.prepared = output.prepared;
     void abandon() throws IOException {
         Optional<String> aside = setAside();
         if (aside.isPresent() && !output.containsOurs()) {
-            if (exists(adding + ForeignOutput.BIN) && !storage.list(adding + ForeignOutput.BIN).isEmpty()) {
+            if (exists(adding + ForeignOutput.BIN)
+                    && !storage.list(adding + ForeignOutput.BIN).isEmpty()) {
                 String saved = destination + "-replaced-" + owner.submission();
                 storage.move(adding + ForeignOutput.BIN, saved);
                 Warnings.notice(
@@ -88,7 +90,8 @@ this.prepared = output.prepared;
             }
             output.putBack(aside.get());
         }
-        if (exists(adding)) { output.endAdding();
+        if (exists(adding)) {
+            output.endAdding();
         }
         output.clean();
         if (owner.submission().equals(LostJobs.UNKNOWN) && output.holder().isEmpty()) {
@@ -96,7 +99,7 @@ this.prepared = output.prepared;
         }
     }
 
-/** A user who finds the output gone must not take it for lost. */
+    /** A user who finds the output gone must not take it for lost. */
     String whereabouts() {
         String added = adding + HiddenNames.SET_ASIDE;
         try {
@@ -108,5 +111,7 @@ this.prepared = output.prepared;
         }
     }
 
-private boolean exists(String uri) throws IOException { return storage.stat(uri).isPresent(); }
+    private boolean exists(String uri) throws IOException {
+        return storage.stat(uri).isPresent();
+    }
 }

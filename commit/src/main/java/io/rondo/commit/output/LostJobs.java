@@ -1,7 +1,5 @@
 package io.rondo.commit.output;
 
-import java.util.stream.Stream;
-
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.text.ShellWords;
@@ -13,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Frees the outputs that a cluster's lost jobs had only reserved, and words the advice on all others. A job is lost if its
@@ -57,13 +56,16 @@ public final class LostJobs {
         if (holder.claim().isEmpty()) {
             return "If that job runs no more, free the output with " + giveUpCommand(holder.submission(), uri) + ".";
         }
-        return advice(holder.submission(), holder.claim().get()); }
+        return advice(holder.submission(), holder.claim().get());
+    }
 
-/** Sentences on how to settle a job that has described itself. */
-public static String advice(String id, ClusterClaim claim) {
+    /** Sentences on how to settle a job that has described itself. */
+    public static String advice(String id, ClusterClaim claim) {
         return "If its cluster has lost that job or is gone, undo it with bin/rondo recover --abort "
                 + ShellWords.quoted(id) + " "
-                + Stream.concat(claim.directories().stream().map(LostJobs::word), claim.tableArguments().stream()).collect(Collectors.joining(" ")) + ", or finish it with --commit in place of --abort."
+                + Stream.concat(claim.directories().stream().map(LostJobs::word), claim.tableArguments().stream())
+                        .collect(Collectors.joining(" "))
+                + ", or finish it with --commit in place of --abort."
                 + (claim.others().isEmpty()
                         ? ""
                         : " Commit only if its rows are in " + String.join(" and ", claim.others())
@@ -78,7 +80,7 @@ public static String advice(String id, ClusterClaim claim) {
         return ShellWords.path(PositionDirectory.readable(uri));
     }
 
-static RondoException reservedBy(Optional<Owner> holder, String destination) {
+    static RondoException reservedBy(Optional<Owner> holder, String destination) {
         return RondoException.user(
                 "output-reserved",
                 "The output " + destination + " is being written by "

@@ -58,9 +58,11 @@ final class PreparedDirectory {
     }
 
     /** Outlasts the rename of this directory, as evidence in case the job is lost. */
-String mark() { return hidden + "/prepared"; }
+    String mark() {
+        return hidden + "/prepared";
+    }
 
-/** The directory's URI once its single file is in place. */
+    /** The directory's URI once its single file is in place. */
     String emptied() {
         return hidden + "/published";
     }
@@ -75,8 +77,8 @@ String mark() { return hidden + "/prepared"; }
             parts.add(new SuccessFile.Part(file.name(), file.length(), file.crc()));
         }
         Set<String> directories = directoriesOf(files.keySet());
-requireApart(directories);
-syncSubdirectories(directories);
+        requireApart(directories);
+        syncSubdirectories(directories);
         String success = uri + "/" + SuccessFile.NAME;
         storage.deleteTree(success); // may be incomplete after a crash
         long length;
@@ -114,23 +116,27 @@ syncSubdirectories(directories);
                 directories.add(file.substring(0, slash));
             }
         }
-        return directories; }
+        return directories;
+    }
 
-/** Asks the disk about those paths that differ only in case. */
-private void requireApart(Set<String> directories) throws IOException {
-Map<String, String> seen = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-for (String path : directories) {
-String other = seen.putIfAbsent(path, path);
-int name = path.lastIndexOf('/') + 1;
-if (other != null && other.startsWith(path.substring(0, name))) {
-CaseClashes.requireNone(storage, name == 0 ? uri : storage.resolve(uri, path.substring(0, name - 1)), List.of(other.substring(name), path.substring(name)));
-}
-}
-}
+    /** Asks the disk about those paths that differ only in case. */
+    private void requireApart(Set<String> directories) throws IOException {
+        Map<String, String> seen = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (String path : directories) {
+            String other = seen.putIfAbsent(path, path);
+            int name = path.lastIndexOf('/') + 1;
+            if (other != null && other.startsWith(path.substring(0, name))) {
+                CaseClashes.requireNone(
+                        storage,
+                        name == 0 ? uri : storage.resolve(uri, path.substring(0, name - 1)),
+                        List.of(other.substring(name), path.substring(name)));
+            }
+        }
+    }
 
-/** Makes the moves into subdirectories durable, also those of an earlier run of this step. */
-private void syncSubdirectories(Set<String> directories) throws IOException {
-if (directories.isEmpty()) {
+    /** Makes the moves into subdirectories durable, also those of an earlier run of this step. */
+    private void syncSubdirectories(Set<String> directories) throws IOException {
+        if (directories.isEmpty()) {
             return;
         }
         try (DiskWaits syncs = new DiskWaits()) {

@@ -1,7 +1,5 @@
 package io.rondo.commit.run;
 
-import java.util.concurrent.Executor;
-
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
@@ -19,6 +17,7 @@ import io.rondo.jobmaster.client.submit.JobPreparation;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +34,7 @@ public final class ClusterStart implements PlanningListener {
     private final RunStart start;
 
     /** @param lastStep as in {@link RunStart} */
-public ClusterStart(RunSites sites, LostJobs lost, JobRequest request, Executor lastStep) {
+    public ClusterStart(RunSites sites, LostJobs lost, JobRequest request, Executor lastStep) {
         this.sites = sites;
         this.lost = lost;
         this.request = request;

@@ -1,33 +1,20 @@
 package io.rondo.commit.run;
 
-import java.util.stream.Collectors;
-import io.rondo.base.text.ControlCharacters;
-import io.rondo.engine.data.storage.HiddenNames;
-import io.rondo.base.log.Warnings;
-
-import java.util.TreeMap;
-
 import static io.rondo.commit.run.LostJob.refusal;
 
-import io.rondo.base.error.ErrorCode;
-import io.rondo.base.error.RondoException;
-import io.rondo.commit.output.ClusterClaim;
+import io.rondo.base.log.Warnings;
+import io.rondo.base.text.ControlCharacters;
 import io.rondo.commit.output.ForeignOutput.Owner;
 import io.rondo.commit.output.LostJobs;
-import io.rondo.engine.planned.io.PendingCommit;
-import io.rondo.engine.planned.io.PendingCommit.Progress;
-import io.rondo.engine.planned.io.RunLedger;
-import io.rondo.engine.planned.io.ServerLedger;
+import io.rondo.engine.data.storage.HiddenNames;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Ends a job whose decision is lost, as a person orders. Only the named targets are touched, so no reservation leads
@@ -61,13 +48,19 @@ public final class Settlement {
     }
 
     /** A notice on each job that has not ended in the databases, alive or not, by its unique name. */
-public Map<String, String> unendedJobs() throws IOException {
-Map<String, String> jobs = new TreeMap<>();
-for (LostTables tables : LostTables.in(sites, databases)) {
-jobs.put(tables.job(), "The job " + tables.job() + " has not ended in " + tables.found().place() + ". "
-+ tables.claim().map(claim -> LostJobs.advice(idOf(tables.job()), claim)).orElse("If it runs no more, give that id to --give-up."));
-}
-return jobs; }
+    public Map<String, String> unendedJobs() throws IOException {
+        Map<String, String> jobs = new TreeMap<>();
+        for (LostTables tables : LostTables.in(sites, databases)) {
+            jobs.put(
+                    tables.job(),
+                    "The job " + tables.job() + " has not ended in "
+                            + tables.found().place() + ". "
+                            + tables.claim()
+                                    .map(claim -> LostJobs.advice(idOf(tables.job()), claim))
+                                    .orElse("If it runs no more, give that id to --give-up."));
+        }
+        return jobs;
+    }
 
     /**
      * Returns false if the targets have nothing of the job.
@@ -85,14 +78,24 @@ return jobs; }
             return giveUp(id, paths) || hadRecord;
         }
         LostJob job = new LostJob(id, inDatabases(id));
-for (String uri : paths) {
-Optional<Owner> holder = holder(uri, id);
-if (holder.isPresent()) { job.add(sites, uri, holder.get()); }
-}
-if (job.holdsNothing()) { return false; }
-job.requireAllNamed(uri -> paths.stream().map(Recovery::readable).anyMatch(Recovery.readable(withoutSlash(uri))::equals), databases.size());
-if (order == Order.COMMIT) { job.commit(); } else { job.abort(); }
-return true;
+        for (String uri : paths) {
+            Optional<Owner> holder = holder(uri, id);
+            if (holder.isPresent()) {
+                job.add(sites, uri, holder.get());
+            }
+        }
+        if (job.holdsNothing()) {
+            return false;
+        }
+        job.requireAllNamed(
+                uri -> paths.stream().map(Recovery::readable).anyMatch(Recovery.readable(withoutSlash(uri))::equals),
+                databases.size());
+        if (order == Order.COMMIT) {
+            job.commit();
+        } else {
+            job.abort();
+        }
+        return true;
     }
 
     /** A run with a record may be alive, and has its decision there. */
@@ -129,8 +132,6 @@ return true;
                 .filter(holder -> idOf(holder.submission()).equals(id));
     }
 
-    
-
     /** Gives up the run whose place has this id, among the paths and in the databases. Returns whether there is one. */
     private boolean giveUpRecords(String id) throws IOException {
         List<RunPlace> places = new ArrayList<>();
@@ -165,10 +166,15 @@ return true;
             Optional<RunRecord> run = log.recordIfReadable();
             if (run.isPresent() && place.isAt(run.get().place())) {
                 log.beginRecovery();
-if (!run.get().sinks().isEmpty()) {
-Warnings.notice(ControlCharacters.escaped("The run also wrote " + run.get().sinks().values().stream().map(sink -> sink.name()).collect(Collectors.joining(" and "))
-+ ". A database or Iceberg table that you have not named may keep its locks and hidden rows. Free it with " + LostJobs.giveUpCommand(run.get().submission(), "JDBC-URL") + ", or with its catalog and name."));
-}
+                if (!run.get().sinks().isEmpty()) {
+                    Warnings.notice(ControlCharacters.escaped("The run also wrote "
+                            + run.get().sinks().values().stream()
+                                    .map(sink -> sink.name())
+                                    .collect(Collectors.joining(" and "))
+                            + ". A database or Iceberg table that you have not named may keep its locks and hidden rows. Free it with "
+                            + LostJobs.giveUpCommand(run.get().submission(), "JDBC-URL")
+                            + ", or with its catalog and name."));
+                }
                 giveUp(
                         run.get().submission(),
                         run.get().outputs().stream()
@@ -182,7 +188,9 @@ Warnings.notice(ControlCharacters.escaped("The run also wrote " + run.get().sink
     }
 
     private boolean giveUp(String id, List<String> directories) throws IOException {
-        List<LostTables> tables = inDatabases(id); for (LostTables table : tables) { table.abandon(false);
+        List<LostTables> tables = inDatabases(id);
+        for (LostTables table : tables) {
+            table.abandon(false);
         }
         boolean found = !tables.isEmpty();
         for (String uri : directories) {
@@ -191,7 +199,7 @@ Warnings.notice(ControlCharacters.escaped("The run also wrote " + run.get().sink
             }
             Optional<Owner> holder = holder(uri, id);
             found |= id.equals(LostJobs.UNKNOWN) && hasNamelessReservation(uri);
-if (holder.isPresent() && !holder.get().submission().equals(id)) {
+            if (holder.isPresent() && !holder.get().submission().equals(id)) {
                 HadoopRuns.clean(holder.get().submission(), uri, sites); // only those reserve under their unique names
             } else {
                 sites.output(uri, new Owner(id, "?")).abandon();
@@ -202,9 +210,15 @@ if (holder.isPresent() && !holder.get().submission().equals(id)) {
     }
 
     private boolean hasNamelessReservation(String uri) throws IOException {
-return sites.output(uri).holder().isEmpty() && sites.storage(uri).stat(HiddenNames.beside(uri) + HiddenNames.RESERVED).isPresent();
-}
+        return sites.output(uri).holder().isEmpty()
+                && sites.storage(uri)
+                        .stat(HiddenNames.beside(uri) + HiddenNames.RESERVED)
+                        .isPresent();
+    }
 
-private List<LostTables> inDatabases(String id) throws IOException {
-return LostTables.in(sites, databases).stream().filter(tables -> idOf(tables.job()).equals(id)).toList(); }
+    private List<LostTables> inDatabases(String id) throws IOException {
+        return LostTables.in(sites, databases).stream()
+                .filter(tables -> idOf(tables.job()).equals(id))
+                .toList();
+    }
 }

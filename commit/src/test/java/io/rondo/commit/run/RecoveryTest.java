@@ -440,7 +440,7 @@ class RecoveryTest {
                 .contains("is not there"));
 
         String earlier = new UUID(1, 2).toString();
-new ForeignOutput(
+        new ForeignOutput(
                         new MemoryFiles(world.files, Set.of(), Set.of(), () -> {}),
                         new OutputTarget("", "mem:/z/old", false),
                         new ForeignOutput.Owner(earlier, "j1-1"))
@@ -448,8 +448,10 @@ new ForeignOutput(
         List<String> before = world.hidden();
         refusal("output-reserved", () -> world.process().run("mem:/z/old", false));
         assertTrue(refusal("output-reserved", () -> world.process().recover("mem:/z/old"))
-                .contains("--give-up " + earlier + " mem:/z/old")); assertEquals(before, world.hidden());
-world.process().giveUp(earlier, "mem:/z/old"); world.process().run("mem:/z/old", false);
+                .contains("--give-up " + earlier + " mem:/z/old"));
+        assertEquals(before, world.hidden());
+        world.process().giveUp(earlier, "mem:/z/old");
+        world.process().run("mem:/z/old", false);
     }
 
     @Test

@@ -134,30 +134,32 @@ class SettlementTest {
         assertEquals(List.of(), world.hidden());
     }
 
-@Test
-void aPublishedOutputThatWasMovedAwayIsNeitherFreedNorUndone() throws IOException {
-loseAfter(0, Kept.NONE);
-for (String uri : BOTH) {
-files.deleteTree(uri);
-ForeignOutput output = new ForeignOutput(files, new OutputTarget("", uri, false), new Owner(ID, "j1-1"));
-output.prepare(List.of(new PrivateFile("part-m-00001", output.attempts() + "/file", 0, 0)), Map.of());
-}
-sites().output("mem:/x/a", new Owner(ID, "j1-1")).publish();
-files.move("mem:/x/a", "mem:/x/taken");
-assertFalse(frees("mem:/x/a", "ours", true));
-assertFalse(accepts(Order.ABORT, BOTH));
+    @Test
+    void aPublishedOutputThatWasMovedAwayIsNeitherFreedNorUndone() throws IOException {
+        loseAfter(0, Kept.NONE);
+        for (String uri : BOTH) {
+            files.deleteTree(uri);
+            ForeignOutput output = new ForeignOutput(files, new OutputTarget("", uri, false), new Owner(ID, "j1-1"));
+            output.prepare(List.of(new PrivateFile("part-m-00001", output.attempts() + "/file", 0, 0)), Map.of());
+        }
+        sites().output("mem:/x/a", new Owner(ID, "j1-1")).publish();
+        files.move("mem:/x/a", "mem:/x/taken");
+        assertFalse(frees("mem:/x/a", "ours", true));
+        assertFalse(accepts(Order.ABORT, BOTH));
 
-files.move("mem:/x/taken", "mem:/x/a");
-assertTrue(accepts(Order.COMMIT, BOTH));
-assertTrue(world.files.containsKey("mem:/y/b/part-m-00001"));
-}
+        files.move("mem:/x/taken", "mem:/x/a");
+        assertTrue(accepts(Order.COMMIT, BOTH));
+        assertTrue(world.files.containsKey("mem:/y/b/part-m-00001"));
+    }
 
-@Test
-void aJobThatHasLeftOnlyItsReservationsIsNotCalledUndone() throws IOException {
-loseAfter(0, Kept.NONE);
-for (String uri : BOTH) { files.deleteTree(sites().output(uri).hiddenPrefix() + ID); }
-assertFalse(accepts(Order.ABORT, BOTH));
-assertTrue(accepts(Order.GIVE_UP, BOTH));
-assertEquals(List.of(), world.hidden());
-}
+    @Test
+    void aJobThatHasLeftOnlyItsReservationsIsNotCalledUndone() throws IOException {
+        loseAfter(0, Kept.NONE);
+        for (String uri : BOTH) {
+            files.deleteTree(sites().output(uri).hiddenPrefix() + ID);
+        }
+        assertFalse(accepts(Order.ABORT, BOTH));
+        assertTrue(accepts(Order.GIVE_UP, BOTH));
+        assertEquals(List.of(), world.hidden());
+    }
 }

@@ -329,7 +329,8 @@ final class World implements Clock {
                         .plan(
                                 request,
                                 output -> {},
-                                new ClusterStart(sites, new LostJobs(() -> "ours", holder -> false), request, lastStep));
+                                new ClusterStart(
+                                        sites, new LostJobs(() -> "ours", holder -> false), request, lastStep));
             } finally {
                 CURRENT.remove();
             }

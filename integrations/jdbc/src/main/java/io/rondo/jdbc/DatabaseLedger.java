@@ -1,9 +1,7 @@
 package io.rondo.jdbc;
 
-import io.rondo.engine.planned.io.PendingTables;
-
 import io.rondo.engine.data.disk.LocalStorage;
-import io.rondo.engine.planned.io.PendingCommit;
+import io.rondo.engine.planned.io.PendingTables;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.engine.planned.io.ServerLedger;
 import java.io.IOException;

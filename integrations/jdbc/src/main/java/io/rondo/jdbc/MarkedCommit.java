@@ -1,10 +1,7 @@
 package io.rondo.jdbc;
 
-import io.rondo.engine.planned.io.PendingTables;
-import java.util.stream.Stream;
-
-import io.rondo.engine.planned.io.PendingCommit;
 import io.rondo.engine.planned.io.PendingCommit.Progress;
+import io.rondo.engine.planned.io.PendingTables;
 import io.rondo.formats.row.RowType;
 import java.io.IOException;
 import java.net.URLDecoder;
@@ -19,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A job's commit as its {@link Marker} shows it. The marker names the job's tables from the reservation on, so neither the
@@ -29,24 +27,41 @@ import java.util.regex.Pattern;
  * @param call later than all calls so far
  */
 record MarkedCommit(
-        Database database, String id, String job, List<StagingTable> tables, Progress progress, String vote, long call, String claim) implements PendingTables {
-private static final String CLAIM_LINE = "claim ";
+        Database database,
+        String id,
+        String job,
+        List<StagingTable> tables,
+        Progress progress,
+        String vote,
+        long call,
+        String claim)
+        implements PendingTables {
+    private static final String CLAIM_LINE = "claim ";
     private static final Pattern TABLE_LINE = Pattern.compile("table (rondo_[0-9a-f]{32}) (\\S+)( skips)?");
 
     /** Above the calls of a master, which have the ordinal of their step in their upper half. */
     private static final long FIRST_CALL = 4L << Integer.SIZE;
 
     /** The lines that name these tables and the claim among a marker's receipts. */
-    static List<String> lines(List<StagingTable> tables, String claim) { Stream<String> named = tables.stream()
+    static List<String> lines(List<StagingTable> tables, String claim) {
+        Stream<String> named = tables.stream()
                 .map(table -> "table " + table.name() + " " + URLEncoder.encode(table.table(), StandardCharsets.UTF_8)
                         + (table.mode().allowsSkippedRows() ? " skips" : ""));
-return Stream.concat(named, Stream.of(CLAIM_LINE + claim)).toList(); }
+        return Stream.concat(named, Stream.of(CLAIM_LINE + claim)).toList();
+    }
 
-static String claimIn(List<String> lines) {
-return lines.stream().filter(line -> line.startsWith(CLAIM_LINE)).map(line -> line.substring(CLAIM_LINE.length())).findFirst().orElse("");
-}
+    static String claimIn(List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.startsWith(CLAIM_LINE))
+                .map(line -> line.substring(CLAIM_LINE.length()))
+                .findFirst()
+                .orElse("");
+    }
 
-@Override public String place() { return database.url().toString(); }
+    @Override
+    public String place() {
+        return database.url().toString();
+    }
 
     /** As {@link DatabaseLedger#pendingCommits}. */
     static Map<String, PendingTables> all(Database database, Server server) throws SQLException {
@@ -85,7 +100,8 @@ return lines.stream().filter(line -> line.startsWith(CLAIM_LINE)).map(line -> li
                         .toList(),
                 marker.is(Marker.PUBLISHED) || marker.is(Marker.REPEAT) ? Progress.COMMITTED : progress,
                 TableCommitter.voteOf(stored, checked, latest),
-                Math.max(FIRST_CALL, latest + 1), claimIn(stored));
+                Math.max(FIRST_CALL, latest + 1),
+                claimIn(stored));
     }
 
     private static StagingTable standIn(String staging, String target, boolean skips) {

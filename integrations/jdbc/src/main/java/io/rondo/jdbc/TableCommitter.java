@@ -1,8 +1,7 @@
 package io.rondo.jdbc;
 
-import io.rondo.engine.planned.io.ClaimingCommitter;
-
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.planned.io.ClaimingCommitter;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.ReplacingCommitter;
 import java.nio.charset.StandardCharsets;

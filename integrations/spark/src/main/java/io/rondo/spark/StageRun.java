@@ -1,7 +1,5 @@
 package io.rondo.spark;
 
-import java.util.ArrayList;
-
 import io.rondo.engine.planned.job.JobPlanner.PlannedJob;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
@@ -14,6 +12,7 @@ import io.rondo.spark.shared.StageRdd;
 import io.rondo.spark.shared.StageWork;
 import io.rondo.spark.task.JobDescription;
 import io.rondo.spark.task.TaskResult;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +46,7 @@ final class StageRun {
     private final Map<Integer, StageRdd> unread = new LinkedHashMap<>();
 
     private final ShuffleBalance balance = new ShuffleBalance();
-private int resultsTaken;
+    private int resultsTaken;
 
     StageRun(
             SparkDriver driver, PlannedJob planned, JobSubmission submission, JobWatch watch, ChosenAttempts attempts) {
@@ -95,12 +94,16 @@ private int resultsTaken;
                         "Spark has not reported all tasks of " + StageKind.nameOf(spec.number()));
             }
         }
-for (Stage stage : planned.graph().stages()) { balance.requireComplete(specs.get(stage.index()).number(), partitions(stage)); }
+        for (Stage stage : planned.graph().stages()) {
+            balance.requireComplete(specs.get(stage.index()).number(), partitions(stage));
+        }
     }
 
-    private static List<Integer> partitions(Stage stage) { return new ArrayList<>(stage.sends().stream().map(Shuffle::partitions).toList()); }
+    private static List<Integer> partitions(Stage stage) {
+        return new ArrayList<>(stage.sends().stream().map(Shuffle::partitions).toList());
+    }
 
-private StageRdd rdd(Stage stage, StageSpec spec) {
+    private StageRdd rdd(Stage stage, StageSpec spec) {
         Map<Integer, StageRdd.Exchange> inputs = new HashMap<>(exchanges);
         inputs.keySet()
                 .removeIf(
@@ -113,7 +116,8 @@ private StageRdd rdd(Stage stage, StageSpec spec) {
         driver.spark().setCallSite(StageKind.nameOf(spec.number()) + ": " + stage.steps()); // for Spark's pages
         return new StageRdd(
                 driver.spark().sc(),
-                new StageWork(watch.job(), spec.number(), description, driver.hadoop(), choices, partitions(stage), results),
+                new StageWork(
+                        watch.job(), spec.number(), description, driver.hadoop(), choices, partitions(stage), results),
                 IntStream.range(0, stage.tasks())
                         .mapToObj(task -> hosts(stage, task))
                         .toList(),
@@ -155,7 +159,8 @@ private StageRdd rdd(Stage stage, StageSpec spec) {
         if (all.size() > resultsTaken) {
             for (byte[] encoded : all.subList(resultsTaken, all.size())) {
                 TaskResult result = TaskResult.WIRE.decode(encoded);
-                if (attempts.add(result)) { balance.add(result.report().attempt().stage(), result.segments());
+                if (attempts.add(result)) {
+                    balance.add(result.report().attempt().stage(), result.segments());
                     System.out.print(result.shown());
                 }
             }

@@ -1,8 +1,5 @@
 package io.rondo.spark;
 
-import java.util.List;
-import io.rondo.spark.task.SegmentCounts;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,7 +9,9 @@ import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.spark.task.SegmentCounts;
 import io.rondo.spark.task.TaskResult;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +20,9 @@ class ChosenAttemptsTest {
         return new TaskResult(
                 new Report.MapDone(
                         new AttemptId("job", StageKind.MAP.stage(), 0, attempt), digest, Map.of("my.records", 5L)),
-                null, "", new SegmentCounts(List.of(), List.of()));
+                null,
+                "",
+                new SegmentCounts(List.of(), List.of()));
     }
 
     @Test

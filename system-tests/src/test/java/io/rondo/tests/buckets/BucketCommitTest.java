@@ -784,9 +784,16 @@ class BucketCommitTest {
         assertTrue(new Commit("old").take(0, 1).on(S3).freeIfOnlyReserved());
         DirectoryOutput lost = new Commit("new").take(0, 2).on(S3);
         assertFalse(lost.freeIfOnlyReserved());
+        assertEquals(PendingCommit.Progress.PREPARED, lost.progress());
         lost.publish();
         assertEquals(PendingCommit.Progress.COMMITTED, lost.progress());
         lost.abandon();
         assertOnly(of("new"), "settled");
+
+        Commit expired = new Commit("expired").take(0, 2);
+        S3.abort(new BucketStorage.Upload(
+                expired.files.get(0).uri(), expired.files.get(0).upload()));
+        assertEquals(PendingCommit.Progress.UNCLEAR, expired.on(S3).progress());
+        expired.on(S3).abandon();
     }
 }

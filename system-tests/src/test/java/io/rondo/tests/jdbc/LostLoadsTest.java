@@ -1,11 +1,10 @@
 package io.rondo.tests.jdbc;
 
-import io.rondo.commit.output.ClusterClaim;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.rondo.api.io.Attempt;
+import io.rondo.commit.output.ClusterClaim;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;

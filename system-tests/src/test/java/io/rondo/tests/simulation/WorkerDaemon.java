@@ -1,7 +1,5 @@
 package io.rondo.tests.simulation;
 
-import io.rondo.worker.shuffle.StageLocations;
-
 import static io.rondo.tests.simulation.SimulatedFailures.watched;
 
 import io.rondo.base.error.ErrorKind;
@@ -20,6 +18,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.MapLocations;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.jobmaster.server.core.JobCommand;
+import io.rondo.worker.shuffle.StageLocations;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
@@ -207,7 +206,7 @@ final class WorkerDaemon extends SimulatedDaemon {
     }
 
     /** Fetches one input after the other. */
-private void fetch(AttemptId attempt, List<Integer> inputs) {
+    private void fetch(AttemptId attempt, List<Integer> inputs) {
         if (!running.contains(attempt)) {
             return;
         }
@@ -217,16 +216,23 @@ private void fetch(AttemptId attempt, List<Integer> inputs) {
         }
         StageSpec input = stage(attempt.job(), inputs.get(0));
         BitSet missing = new BitSet();
-missing.set(0, input.tasks());
-locate(attempt, new StageLocations(attempt.job(), input.number(), input.tasks()), missing, () -> fetch(attempt, inputs.subList(1, inputs.size())));
-}
+        missing.set(0, input.tasks());
+        locate(
+                attempt,
+                new StageLocations(attempt.job(), input.number(), input.tasks()),
+                missing,
+                () -> fetch(attempt, inputs.subList(1, inputs.size())));
+    }
 
-/** Follows the master's log with the product's reader. Every third start asks for lists instead, as a worker of 0.5.0 does. */
-private void locate(AttemptId attempt, StageLocations known, BitSet missing, Runnable next) {
-if (!running.contains(attempt)) { return; }
-Runnable again = () -> locate(attempt, known, missing, next);
-WorkerProtocol.LocateMaps request = known.request(-1);
-JobCommand locate = new JobCommand.LocateMaps(request.job(), request.located(), request.stage(), starts() % 3 == 0 ? null : request.cursor());
+    /** Follows the master's log with the product's reader. Every third start asks for lists instead, as a worker of 0.5.0 does. */
+    private void locate(AttemptId attempt, StageLocations known, BitSet missing, Runnable next) {
+        if (!running.contains(attempt)) {
+            return;
+        }
+        Runnable again = () -> locate(attempt, known, missing, next);
+        WorkerProtocol.LocateMaps request = known.request(-1);
+        JobCommand locate = new JobCommand.LocateMaps(
+                request.job(), request.located(), request.stage(), starts() % 3 == 0 ? null : request.cursor());
         calls.call(TIMEOUT_MILLIS, master -> master.ask(locate)).whenComplete(watched((answer, failure) -> {
             if (!(answer instanceof MapLocations located) || located.jobOver()) {
                 after(FETCH_AGAIN_MILLIS, again);
@@ -234,9 +240,10 @@ JobCommand locate = new JobCommand.LocateMaps(request.job(), request.located(), 
                 next.run();
             } else {
                 known.apply(located);
-fetch(attempt, known.find(missing, 0), 0, missing).thenAccept(done -> {
-known.find(missing, 0).forEach(known::doubt);
-after(FETCH_AGAIN_MILLIS, missing.isEmpty() ? next : again); });
+                fetch(attempt, known.find(missing, 0), 0, missing).thenAccept(done -> {
+                    known.find(missing, 0).forEach(known::doubt);
+                    after(FETCH_AGAIN_MILLIS, missing.isEmpty() ? next : again);
+                });
             }
         }));
     }

@@ -1,17 +1,16 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.commit.output.ClusterClaim;
-import io.rondo.engine.recorded.graph.JobPlan;
-import java.util.function.Supplier;
-
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.commit.output.ChosenManifests;
+import io.rondo.commit.output.ClusterClaim;
 import io.rondo.engine.planned.io.Participant;
+import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment.RunOutput;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Runs one step of a sink's commit where the job's tasks run, since the committer is the job's own code. */
 final class SinkStep {
@@ -23,8 +22,9 @@ final class SinkStep {
     static Report run(RunOutput step, JobCode code, AttemptEnvironment environment) {
         String job = code.submission().uniqueName(step.attempt().job());
         JobPlan plan = code.plan(code.loader());
-Supplier<ClusterClaim> claim = () -> ClusterClaim.ofSinks(plan, code.submission().outputs(), step.output());
-String receipt = Participant.of(plan, job).stream()
+        Supplier<ClusterClaim> claim =
+                () -> ClusterClaim.ofSinks(plan, code.submission().outputs(), step.output());
+        String receipt = Participant.of(plan, job).stream()
                 .filter(sinks -> sinks.outputs().get(0) == step.output())
                 .findFirst()
                 .map(sinks -> call(sinks, step, claim, environment))
@@ -32,7 +32,8 @@ String receipt = Participant.of(plan, job).stream()
         return new Report.OutputDone(step.attempt(), receipt);
     }
 
-    private static String call(Participant sinks, RunOutput step, Supplier<ClusterClaim> claim, AttemptEnvironment environment) {
+    private static String call(
+            Participant sinks, RunOutput step, Supplier<ClusterClaim> claim, AttemptEnvironment environment) {
         String receipt = "";
         switch (step.action()) {
             case RESERVE -> {

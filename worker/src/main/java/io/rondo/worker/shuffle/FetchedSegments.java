@@ -1,8 +1,5 @@
 package io.rondo.worker.shuffle;
 
-import java.util.ArrayList;
-import java.util.List;
-
 import io.rondo.engine.executed.segment.SegmentSource;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -11,6 +8,8 @@ import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.LongPredicate;
 
@@ -33,8 +32,8 @@ public final class FetchedSegments implements Closeable {
     private long fileLength;
     private boolean closed;
 
-/** Rooms in the file whose transfers have failed. The next try of a segment needs the same length. */
-private final List<Room> unused = new ArrayList<>();
+    /** Rooms in the file whose transfers have failed. The next try of a segment needs the same length. */
+    private final List<Room> unused = new ArrayList<>();
 
     /** @param memory takes so many bytes, or returns false */
     public FetchedSegments(Path directory, LongPredicate memory) {
@@ -62,16 +61,24 @@ private final List<Room> unused = new ArrayList<>();
             return new InMemory(new byte[(int) length]);
         }
         synchronized (this) {
-            for (int i = 0; i < unused.size(); i++) { if (unused.get(i).length() == length) { return unused.remove(i); } }
-fileLength += length;
+            for (int i = 0; i < unused.size(); i++) {
+                if (unused.get(i).length() == length) {
+                    return unused.remove(i);
+                }
+            }
+            fileLength += length;
             return new InFile(fileLength - length, length);
         }
     }
 
     /** Takes back a room that could not be filled, so that retries do not make the file grow. */
-synchronized void release(Room room) { if (room.spilled()) { unused.add(room); } }
+    synchronized void release(Room room) {
+        if (room.spilled()) {
+            unused.add(room);
+        }
+    }
 
-private record InMemory(byte[] content) implements Room {
+    private record InMemory(byte[] content) implements Room {
         @Override
         public void put(long position, byte[] bytes, int offset, int count) {
             System.arraycopy(bytes, offset, content, (int) position, count);

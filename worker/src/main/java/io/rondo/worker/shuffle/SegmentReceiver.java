@@ -22,7 +22,7 @@ record SegmentReceiver(FetchedSegments store, FetchMemory memory) {
             return room;
         } catch (IOException | RuntimeException e) {
             store.release(room);
-memory.release(room.spilled() ? 0 : length);
+            memory.release(room.spilled() ? 0 : length);
             if (e instanceof CorruptSegment) {
                 answer.skipNBytes(length - copy.position);
             }

@@ -71,7 +71,7 @@ public final class StageLocations {
     }
 
     /** @param known the version after which the master answers; -1 for an answer at once */
-public synchronized WorkerProtocol.LocateMaps request(long known) {
+    public synchronized WorkerProtocol.LocateMaps request(long known) {
         return new WorkerProtocol.LocateMaps(
                 job, known, followsLog() ? new byte[0] : located.toByteArray(), stage, cursor);
     }
@@ -82,7 +82,7 @@ public synchronized WorkerProtocol.LocateMaps request(long known) {
     }
 
     /** Takes the answer to the latest {@link #request}. Returns whether the master has more to tell. */
-public synchronized boolean apply(MapLocations reply) {
+    public synchronized boolean apply(MapLocations reply) {
         if (reply.jobOver()) {
             throw new CancellationException("the job is over");
         }

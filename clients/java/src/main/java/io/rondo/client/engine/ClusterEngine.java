@@ -1,7 +1,5 @@
 package io.rondo.client.engine;
 
-import java.util.concurrent.Executor;
-
 import io.rondo.base.config.RunningMiniclusters;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
@@ -29,6 +27,7 @@ import io.rondo.jobmaster.client.submit.JobPreparation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /** Rondo's own engine: masters and a store, in other processes or in this one. */
 public final class ClusterEngine implements Engine {
@@ -41,7 +40,7 @@ public final class ClusterEngine implements Engine {
     private final Settings settings;
     private final Runnable closing;
     private volatile boolean hasSubmitted;
-private volatile Executor lastStep = Runnable::run;
+    private volatile Executor lastStep = Runnable::run;
 
     /** @param closing releases what the engine owns; it may be called twice */
     public ClusterEngine(
@@ -113,15 +112,20 @@ private volatile Executor lastStep = Runnable::run;
         return storages.of(uri);
     }
 
-    @Override public void removeRecordsBy(Executor lastStep) { this.lastStep = lastStep; }
+    @Override
+    public void removeRecordsBy(Executor lastStep) {
+        this.lastStep = lastStep;
+    }
 
-@Override
+    @Override
     public PreparedJob prepare(JobRequest request) {
         JobRequest sized = onWorkers(request);
         LostJobs lost = new LostJobs(
                 store::clusterId, holder -> jobs.status(holder.job()).state().isFinal());
         JobSubmission submission = new JobPreparation(store, storages::of, paths)
-                .prepare(sized, new ClusterStart(new RunSites(storages::of, settings, Clock.SYSTEM), lost, sized, lastStep));
+                .prepare(
+                        sized,
+                        new ClusterStart(new RunSites(storages::of, settings, Clock.SYSTEM), lost, sized, lastStep));
         return new PreparedJob(submission.outputs(), () -> submit(submission));
     }
 

@@ -84,15 +84,17 @@ final class Orphans {
     }
 
     /** The hidden files and the orphans among the files of a job that can no longer commit. */
-static Set<String> among(List<String> names, String job, Table table) throws IOException {
-try (ManifestThreads threads = new ManifestThreads()) {
-Set<String> named = named(table, threads);
-return names.stream().filter(name -> name.startsWith("_") || name.contains(JobFiles.stamp(table)))
-.filter(name -> !named.contains(job + "/" + name)).collect(Collectors.toSet());
-}
-}
+    static Set<String> among(List<String> names, String job, Table table) throws IOException {
+        try (ManifestThreads threads = new ManifestThreads()) {
+            Set<String> named = named(table, threads);
+            return names.stream()
+                    .filter(name -> name.startsWith("_") || name.contains(JobFiles.stamp(table)))
+                    .filter(name -> !named.contains(job + "/" + name))
+                    .collect(Collectors.toSet());
+        }
+    }
 
-private static boolean mayStillCommit(Table table, String job) {
+    private static boolean mayStillCommit(Table table, String job) {
         Matcher compaction = COMPACTION.matcher(job);
         return compaction.matches()
                 ? System.currentTimeMillis() - Long.parseLong(compaction.group(1)) < LONGEST_COMPACTION.toMillis()

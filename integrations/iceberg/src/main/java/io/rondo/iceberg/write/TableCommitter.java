@@ -1,9 +1,8 @@
 package io.rondo.iceberg.write;
 
-import io.rondo.engine.planned.io.ClaimingCommitter;
-
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.time.Backoff;
+import io.rondo.engine.planned.io.ClaimingCommitter;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.engine.planned.io.ReplacingCommitter;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -264,7 +263,9 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
         untilNotOvertaken(() -> {
             Table now = load();
             requireSame(now, prepared.table);
-            now.updateProperties().set(property(call), LostCommit.PREPARED + prepared.receipt()).commit();
+            now.updateProperties()
+                    .set(property(call), LostCommit.PREPARED + prepared.receipt())
+                    .commit();
         });
         if (!files.has(first.reservation())) { // this call is late
             removeProperties(property(call)::equals);
@@ -411,7 +412,9 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
         step(first, () -> {
             Optional<Table> table = first.find(catalog); // without it, the place of the files is not known
             if (table.isPresent()) {
-                if (published.isEmpty()) { takeBackColumns(table.get()); }
+                if (published.isEmpty()) {
+                    takeBackColumns(table.get());
+                }
                 clean(table.get(), prepared);
             }
             return "";
@@ -419,29 +422,34 @@ public final class TableCommitter implements ReplacingCommitter, ClaimingCommitt
     }
 
     /** Cleans up after a lost job. There is no receipt to tell which files are published, so the snapshots are asked. */
-void abandon() throws Exception {
-step(first, () -> {
-Table table = load();
-if (!isPublished(table)) { takeBackColumns(table); }
-JobFiles files = release(table);
-files.deleteAndCheck(Orphans.among(files.names(), job, load()));
-files.removeIfEmpty();
-return "";
-});
-}
+    void abandon() throws Exception {
+        step(first, () -> {
+            Table table = load();
+            if (!isPublished(table)) {
+                takeBackColumns(table);
+            }
+            JobFiles files = release(table);
+            files.deleteAndCheck(Orphans.among(files.names(), job, load()));
+            files.removeIfEmpty();
+            return "";
+        });
+    }
 
-private void takeBackColumns(Table table) throws Exception {
-if (addedTo(table).isPresent()) {
-untilNotOvertaken(() -> { Table now = load(); addedTo(now).ifPresent(added -> added.takeBack(now)); });
-}
-}
+    private void takeBackColumns(Table table) throws Exception {
+        if (addedTo(table).isPresent()) {
+            untilNotOvertaken(() -> {
+                Table now = load();
+                addedTo(now).ifPresent(added -> added.takeBack(now));
+            });
+        }
+    }
 
-private Optional<AddedColumns> addedTo(Table table) {
+    private Optional<AddedColumns> addedTo(Table table) {
         return AddedColumns.of(table).filter(added -> added.job().equals(job));
     }
 
     /** Removes the reservation and the properties, after which no call can publish. */
-private JobFiles release(Table table) throws Exception {
+    private JobFiles release(Table table) throws Exception {
         JobFiles files = JobFiles.data(table, job);
         files.delete(files.names().stream()
                 .filter(name -> name.startsWith(TableTarget.RESERVATION))
@@ -455,11 +463,13 @@ private JobFiles release(Table table) throws Exception {
         }
         removeProperties(key -> key.startsWith(JOB + "." + job + ".")
                 || (key.equals(AddedColumns.PROPERTY) && addedTo(table).isPresent()));
-        files.abortUploads(location -> true); return files; }
+        files.abortUploads(location -> true);
+        return files;
+    }
 
-private void clean(Table table, Optional<Prepared> published) throws Exception {
-JobFiles files = release(table);
-JobManifests manifests = new JobManifests(table, job);
+    private void clean(Table table, Optional<Prepared> published) throws Exception {
+        JobFiles files = release(table);
+        JobManifests manifests = new JobManifests(table, job);
         Set<String> unwanted = new HashSet<>(files.names());
         if (published.isEmpty()) {
             files.deleteAndCheck(unwanted);

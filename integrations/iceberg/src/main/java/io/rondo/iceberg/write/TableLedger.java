@@ -1,16 +1,15 @@
 package io.rondo.iceberg.write;
 
-import java.util.Map;
-import io.rondo.engine.planned.io.PendingTables;
-
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.PendingTables;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.iceberg.catalog.StorageIo;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.util.LocationUtil;
@@ -22,9 +21,11 @@ import org.apache.iceberg.util.LocationUtil;
 record TableLedger(TableTarget target, JobFiles files) implements RunLedger {
     /** A table that takes the place of a dropped one gets another ledger. */
     static RunLedger of(TableTarget target, Table table) {
-        return new TableLedger(target, new JobFiles(
-                StorageIo.of(table),
-                LocationUtil.stripTrailingSlash(table.location()) + "/_rondo-" + JobFiles.stamp(table)));
+        return new TableLedger(
+                target,
+                new JobFiles(
+                        StorageIo.of(table),
+                        LocationUtil.stripTrailingSlash(table.location()) + "/_rondo-" + JobFiles.stamp(table)));
     }
 
     @Override
@@ -76,5 +77,8 @@ record TableLedger(TableTarget target, JobFiles files) implements RunLedger {
                 : Optional.empty();
     }
 
-@Override public Map<String, PendingTables> pendingCommits() throws IOException { return LostCommit.all(target); }
+    @Override
+    public Map<String, PendingTables> pendingCommits() throws IOException {
+        return LostCommit.all(target);
+    }
 }

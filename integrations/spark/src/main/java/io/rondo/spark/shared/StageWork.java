@@ -1,8 +1,7 @@
 package io.rondo.spark.shared;
 
-import java.util.List;
-
 import java.io.Serializable;
+import java.util.List;
 import java.util.Map;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.util.CollectionAccumulator;
@@ -21,6 +20,7 @@ public record StageWork(
         int stage,
         Broadcast<byte[]> description,
         Broadcast<SerializableConfiguration> hadoop,
-        Map<Integer, byte[]> choices, List<Integer> partitions,
+        Map<Integer, byte[]> choices,
+        List<Integer> partitions,
         CollectionAccumulator<byte[]> results)
         implements Serializable {}

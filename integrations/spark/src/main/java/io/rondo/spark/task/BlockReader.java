@@ -24,10 +24,16 @@ final class BlockReader implements ShuffleReader {
     private final StageRunner.Inputs inputs;
     private final Map<Integer, byte[]> choices;
     private final FetchedSegments store;
-private final Consumer<SegmentCounts.Received> counts;
+    private final Consumer<SegmentCounts.Received> counts;
 
     /** @param directory the attempt's own */
-    BlockReader(StageRunner.Inputs inputs, Map<Integer, byte[]> choices, Path directory, WorkerMemory.Share memory, Consumer<SegmentCounts.Received> counts) { this.counts = counts;
+    BlockReader(
+            StageRunner.Inputs inputs,
+            Map<Integer, byte[]> choices,
+            Path directory,
+            WorkerMemory.Share memory,
+            Consumer<SegmentCounts.Received> counts) {
+        this.counts = counts;
         this.inputs = inputs;
         this.choices = choices;
         this.store = new FetchedSegments(directory, memory::acquire);
@@ -48,7 +54,7 @@ private final Consumer<SegmentCounts.Received> counts;
         }
 
         counts.accept(new SegmentCounts.Received(wanted.stage(), wanted.segment(), segments.size()));
-return List.copyOf(segments.values());
+        return List.copyOf(segments.values());
     }
 
     @Override

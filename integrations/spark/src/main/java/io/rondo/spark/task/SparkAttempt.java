@@ -1,9 +1,5 @@
 package io.rondo.spark.task;
 
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.List;
-import java.util.Queue;
-
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.storage.Storages;
@@ -25,7 +21,10 @@ import io.rondo.worker.shuffle.JobLocations;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import io.rondo.worker.shuffle.ShuffleReader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.spark.TaskContext;
 
 /** Runs one attempt as a worker does, and keeps its map output and manifest for Spark to carry. */
@@ -38,7 +37,7 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
     private final Path scratch;
     private final WorkerMemory memory;
     private final Queue<SegmentCounts.Received> received = new ConcurrentLinkedQueue<>();
-private MapOutput mapOutput;
+    private MapOutput mapOutput;
     private TaskManifest manifest;
     private volatile Report.Failed hung;
 
@@ -72,7 +71,11 @@ private MapOutput mapOutput;
                             assignment, () -> code, attempt, code.submission().taskTimeout(), () -> ""));
             Thread.interrupted(); // Spark still needs the thread to report the end
             List<Integer> sent = mapOutput == null ? List.of() : SegmentCounts.sentIn(mapOutput, work.partitions());
-return new TaskResult(hung == null ? end : hung, manifest, shown.toString(), new SegmentCounts(sent, List.copyOf(received)));
+            return new TaskResult(
+                    hung == null ? end : hung,
+                    manifest,
+                    shown.toString(),
+                    new SegmentCounts(sent, List.copyOf(received)));
         }
     }
 

@@ -113,8 +113,10 @@ public final class PagedBytes implements Revocable, Closeable {
                 for (byte[] page : pages) {
                     stream.write(page);
                 }
-            } catch (IOException e) { Files.deleteIfExists(pageFile); // the next try makes another file
- throw e; }
+            } catch (IOException e) {
+                Files.deleteIfExists(pageFile); // the next try makes another file
+                throw e;
+            }
             dropPages();
         } catch (IOException e) {
             LoggerFactory.getLogger(PagedBytes.class)

@@ -177,11 +177,19 @@ public final class Participant {
         }
     }
 
-    public void reserve(long call) { reserve(call, ""); }
+    public void reserve(long call) {
+        reserve(call, "");
+    }
 
-/** @param claim as in {@link ClaimingCommitter#reserve(String)} */
-public void reserve(long call, String claim) {
-run(call, committer -> { if (committer instanceof ClaimingCommitter claiming) { claiming.reserve(claim); } else { committer.reserve(); } });
+    /** @param claim as in {@link ClaimingCommitter#reserve(String)} */
+    public void reserve(long call, String claim) {
+        run(call, committer -> {
+            if (committer instanceof ClaimingCommitter claiming) {
+                claiming.reserve(claim);
+            } else {
+                committer.reserve();
+            }
+        });
         // Last, since the cleaning of a sink whose reservation has failed may be given up.
         withClaims(true, claims -> claims.claim(job));
     }

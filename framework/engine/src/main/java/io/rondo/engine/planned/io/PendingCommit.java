@@ -7,14 +7,14 @@ public interface PendingCommit {
     /** How far the job has come in the target. */
     enum Progress {
         /** The job has written no row there. Preparing such a target leaves no trace. */
-EMPTY,
-/** Nothing is there that could be published. */
+        EMPTY,
+        /** Nothing is there that could be published. */
         RESERVED,
         /** All is ready for publication, so the job may have committed. */
         PREPARED,
         /** What the job wrote is gone, and the target does not show whether it was published. */
-UNCLEAR,
-/** Publication has begun, so the job has committed. */
+        UNCLEAR,
+        /** Publication has begun, so the job has committed. */
         COMMITTED
     }
 

@@ -22,7 +22,7 @@ final class CsvHead {
     private int start;
 
     private long skipped;
-private boolean multiline;
+    private boolean multiline;
 
     /**
      * A row of the head.
@@ -96,9 +96,11 @@ private boolean multiline;
     }
 
     /** Lets rows have as many lines as with the option {@code multiline}. */
-void allowManyLines() { multiline = true; }
+    void allowManyLines() {
+        multiline = true;
+    }
 
-int start() {
+    int start() {
         return start;
     }
 
@@ -164,10 +166,10 @@ int start() {
     Row row(CsvSyntax syntax, int at) throws IOException {
         var parser = new RowParser(text, syntax, false);
         int next = parser.parseWhole(at);
-if (multiline && parser.fault() == RowParser.Fault.OPEN_FOR_TOO_LONG && endsInSight(syntax, at)) {
-parser = new RowParser(text, syntax, true);
-next = parser.parseWhole(at);
-}
+        if (multiline && parser.fault() == RowParser.Fault.OPEN_FOR_TOO_LONG && endsInSight(syntax, at)) {
+            parser = new RowParser(text, syntax, true);
+            next = parser.parseWhole(at);
+        }
         byte[] bytes = text.bytes();
         var field = new CsvField(syntax);
         boolean oneLine = parser.fault() != null || bytes[at] == syntax.comment();
@@ -186,16 +188,18 @@ next = parser.parseWhole(at);
     }
 
     /** The search is bounded, since in a wrong syntax a quote may stay open until the end of the file. */
-private boolean endsInSight(CsvSyntax syntax, int at) throws IOException {
-var parser = new RowParser(text, syntax, true);
-while (parser.parse(at) == RowParser.UNFINISHED) {
-if (text.end() - at >= SURVEY_BYTES) { return false; }
-text.extend();
-}
-return parser.fault() == null;
-}
+    private boolean endsInSight(CsvSyntax syntax, int at) throws IOException {
+        var parser = new RowParser(text, syntax, true);
+        while (parser.parse(at) == RowParser.UNFINISHED) {
+            if (text.end() - at >= SURVEY_BYTES) {
+                return false;
+            }
+            text.extend();
+        }
+        return parser.fault() == null;
+    }
 
-/** Decodes a field up to the size of a window. A row is parsed in several syntaxes, and may be near its limit. */
+    /** Decodes a field up to the size of a window. A row is parsed in several syntaxes, and may be near its limit. */
     private String startOf(byte[] bytes, int from, int to) {
         int end = (int) Math.min(to, (long) from + CsvText.WINDOW);
         while (end < to && (bytes[end] & 0xC0) == 0x80) { // within a character of UTF-8

@@ -35,8 +35,10 @@ final class DialectSearch {
      * delimiter that the file may have.
      */
     static List<CsvSyntax> begin(CsvHead head, CsvOptions options) throws IOException {
-        if (options.isOn(CsvOption.MULTILINE)) { head.allowManyLines(); }
-int skip = options.gives(CsvOption.SKIP) ? Integer.parseInt(options.text(CsvOption.SKIP)) : 0;
+        if (options.multiline()) {
+            head.allowManyLines();
+        }
+        int skip = options.gives(CsvOption.SKIP) ? Integer.parseInt(options.text(CsvOption.SKIP)) : 0;
         while (skip > 0 && head.skipLine()) {
             skip--;
         }

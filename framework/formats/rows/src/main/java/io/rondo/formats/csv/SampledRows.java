@@ -231,9 +231,11 @@ final class SampledRows {
         }
     }
 
-    private String problemOf(Row row) { if (row.fault() == RowParser.Fault.OPEN_FOR_TOO_LONG && !dialect.options().isOn(CsvOption.MULTILINE)) {
-return "has wrong quotes, or a very long field. See whether -D rondo.csv=quote=none or -D rondo.csv=multiline fits"; } else 
-        if (row.fault() != null) {
+    private String problemOf(Row row) {
+        if (row.fault() == RowParser.Fault.OPEN_FOR_TOO_LONG
+                && !dialect.options().multiline()) {
+            return "has wrong quotes, or a very long field. See whether -D rondo.csv=quote=none or -D rondo.csv=multiline fits";
+        } else if (row.fault() != null) {
             boolean backslash = row.fault() == RowParser.Fault.BACKSLASH_BEFORE_QUOTE
                     || head.line(row.start())
                             .contains("\\" + (char) dialect.syntax().quote());

@@ -79,8 +79,8 @@ final class Footer {
     SchemaNode schema;
     String createdBy;
 
-/** Whether it has the metadata of GeoParquet. */
-boolean geo;
+    /** Whether it has the metadata of GeoParquet. */
+    boolean geo;
 
     /** How many leaves, from the first on, have their order named. */
     int orderedLeaves;
@@ -198,7 +198,8 @@ boolean geo;
         String key = "";
         for (int id = in.field(0); id != END; id = in.field(id)) {
             if (id == 1) {
-                key = in.string(); geo |= key.equals("geo");
+                key = in.string();
+                geo |= key.equals("geo");
             } else if (id == 2 && key.equals(ArrowDurations.KEY)) {
                 ArrowDurations.mark(in.binary(), leaves);
             } else {

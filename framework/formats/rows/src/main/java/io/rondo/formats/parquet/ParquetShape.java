@@ -1,9 +1,7 @@
 package io.rondo.formats.parquet;
 
-import java.util.function.Consumer;
-import io.rondo.formats.file.Note;
-
 import io.rondo.api.io.InputFile;
+import io.rondo.formats.file.Note;
 import io.rondo.formats.parquet.SchemaNode.Meaning;
 import io.rondo.formats.shape.Shape;
 import io.rondo.formats.shape.Shape.Scalar;
@@ -16,6 +14,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.Type;
 
@@ -24,15 +23,19 @@ public final class ParquetShape {
     private ParquetShape() {}
 
     public static Shape.Struct of(InputFile file) throws IOException {
-        return of(file, note -> {}); }
+        return of(file, note -> {});
+    }
 
-/** @param notes is told what the Java types do not carry */
-public static Shape.Struct of(InputFile file, Consumer<Note> notes) throws IOException {
-Footer footer = Footer.of(file, false);
-if (footer.geo || footer.leaves.stream().anyMatch(leaf -> leaf.spatial)) {
-notes.accept(Note.notice("geometries are read as plain values. A copy keeps those, but not their type, their coordinate system and the metadata of GeoParquet"));
-}
-return struct(footer.schema); }
+    /** @param notes is told what the Java types do not carry */
+    public static Shape.Struct of(InputFile file, Consumer<Note> notes) throws IOException {
+        Footer footer = Footer.of(file, false);
+        if (footer.geo || footer.leaves.stream().anyMatch(leaf -> leaf.spatial)) {
+            notes.accept(
+                    Note.notice(
+                            "geometries are read as plain values. A copy keeps those, but not their type, their coordinate system and the metadata of GeoParquet"));
+        }
+        return struct(footer.schema);
+    }
 
     private static Shape.Struct struct(SchemaNode group) {
         return new Shape.Struct(group.children.stream()

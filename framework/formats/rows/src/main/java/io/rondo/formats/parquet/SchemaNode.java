@@ -58,9 +58,8 @@ final class SchemaNode implements Cloneable {
     /** Whether its bytes are declared to be text. */
     boolean text;
 
-/** Whether its logical type is a geometry or a geography. */
-boolean spatial;
-
+    /** Whether its logical type is a geometry or a geography. */
+    boolean spatial;
 
     /** The ticks of a time or timestamp in a second. */
     long perSecond;
@@ -161,7 +160,7 @@ boolean spatial;
                     };
             if (logical == null) {
                 text |= id == 1 || id == 4 || id == 12; // a string, an enum or JSON
-spatial |= id == 17 || id == 18;
+                spatial |= id == 17 || id == 18;
                 in.skip();
             } else {
                 meaning = logical;

@@ -60,8 +60,8 @@ final class StoredColumns extends Sample {
     private final FileFormat format;
     private Shape.Struct columns;
 
-/** Each clause, and its sentence on the first file that has it. */
-private final Map<Note, Note> remarks = new LinkedHashMap<>();
+    /** Each clause, and its sentence on the first file that has it. */
+    private final Map<Note, Note> remarks = new LinkedHashMap<>();
 
     StoredColumns(FileFormat format, int rowsToShow) {
         super(rowsToShow);
@@ -72,7 +72,8 @@ private final Map<Note, Note> remarks = new LinkedHashMap<>();
     void add(InputFile file, FileSlice slice) throws Exception {
         Shape.Struct own =
                 switch (format) {
-                    case PARQUET -> ParquetShape.of(file, clause -> remarks.putIfAbsent(clause, clause.in(slice.uri())));
+                    case PARQUET ->
+                        ParquetShape.of(file, clause -> remarks.putIfAbsent(clause, clause.in(slice.uri())));
                     case ORC -> OrcInput.library().shape(file);
                     default -> AvroShape.of(file, slice);
                 };
@@ -145,7 +146,7 @@ private final Map<Note, Note> remarks = new LinkedHashMap<>();
     @Override
     Shape.Struct columns(boolean allFiles, Consumer<Note> notes) {
         remarks.values().forEach(notes);
-if (!allFiles) {
+        if (!allFiles) {
             notes.accept(Note.notice("The columns are those of the first " + Preview.MAX_FILES + " files."));
         }
         return columns;

@@ -125,7 +125,8 @@ final class HeapLoad {
 
     /** A heap that grows after a failure can exceed the total. That job then waits until it fits, while the running processes of others go on. */
     private boolean fitsSharedProcess(Job job) {
-        return (hasSharedProcess(job) && width(job) == JobWidth.atFirst(job, worker, retries)) || costOf(job, true) <= free();
+        return (hasSharedProcess(job) && width(job) == JobWidth.atFirst(job, worker, retries))
+                || costOf(job, true) <= free();
     }
 
     private boolean hasSharedProcess(Job job) {

@@ -1,7 +1,5 @@
 package io.rondo.jobmaster.server.core;
 
-import java.util.ArrayList;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +9,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -211,16 +210,24 @@ class MemoryAdmissionTest {
         assertEquals(List.of(large), jobs(driver.poll("w")));
     }
 
-@Test
-void aHeapThatGrowsAfterAFailureStopsNoOtherRunningJob() {
-driver.memory.put("w", new TaskMemory(6 * GIB, 4 * GIB, 2 * GIB, GIB, GIB));
-submit("ann", 2, 0, "0");
-List<AttemptId> running = new ArrayList<>();
-driver.work("w", 16, true, List.of(), List.of()).start().forEach(task -> running.add(task.attempt()));
-String wide = submit("bob", 99, 0, "0");
-driver.work("w", 16, false, List.copyOf(running), List.of()).start().forEach(task -> running.add(task.attempt()));
-driver.report("w", new WorkerProtocol.Report.Failed(running.remove(0), ErrorKind.RETRYABLE, "io-failed", "Oops.", "", ""));
+    @Test
+    void aHeapThatGrowsAfterAFailureStopsNoOtherRunningJob() {
+        driver.memory.put("w", new TaskMemory(6 * GIB, 4 * GIB, 2 * GIB, GIB, GIB));
+        submit("ann", 2, 0, "0");
+        List<AttemptId> running = new ArrayList<>();
+        driver.work("w", 16, true, List.of(), List.of()).start().forEach(task -> running.add(task.attempt()));
+        String wide = submit("bob", 99, 0, "0");
+        driver.work("w", 16, false, List.copyOf(running), List.of())
+                .start()
+                .forEach(task -> running.add(task.attempt()));
+        driver.report(
+                "w",
+                new WorkerProtocol.Report.Failed(running.remove(0), ErrorKind.RETRYABLE, "io-failed", "Oops.", "", ""));
 
-assertEquals(List.of(wide), driver.work("w", 16, false, running, List.of()).start().stream().map(task -> task.attempt().job()).toList());
-}
+        assertEquals(
+                List.of(wide),
+                driver.work("w", 16, false, running, List.of()).start().stream()
+                        .map(task -> task.attempt().job())
+                        .toList());
+    }
 }

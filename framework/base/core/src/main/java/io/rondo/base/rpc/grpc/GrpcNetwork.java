@@ -273,7 +273,7 @@ public final class GrpcNetwork implements RpcNetwork {
         return builder.eventLoopGroup(loops.get())
                 .channelType(NioSocketChannel.class)
                 .proxyDetector(new DirectFirst(ProxySelector::getDefault))
-.flowControlWindow(FLOW_WINDOW)
+                .flowControlWindow(FLOW_WINDOW)
                 .disableRetry() // callers decide about retries
                 .maxInboundMessageSize(Marshalling.MAX_BYTES)
                 .keepAliveTime(CLIENT_KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
