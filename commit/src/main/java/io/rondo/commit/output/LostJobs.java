@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Frees the outputs that a cluster's lost jobs had only reserved, and words the advice on all others. A job is lost if its
@@ -55,15 +56,20 @@ public final class LostJobs {
         if (holder.claim().isEmpty()) {
             return "If that job runs no more, free the output with " + giveUpCommand(holder.submission(), uri) + ".";
         }
-        ClusterClaim claim = holder.claim().get();
+        return advice(holder.submission(), holder.claim().get());
+    }
+
+    /** Sentences on how to settle a job that has described itself. */
+    public static String advice(String id, ClusterClaim claim) {
         return "If its cluster has lost that job or is gone, undo it with bin/rondo recover --abort "
-                + ShellWords.quoted(holder.submission()) + " "
-                + claim.directories().stream().map(LostJobs::word).collect(Collectors.joining(" "))
-                + " JDBC-URL".repeat((int) claim.databases()) + ", or finish it with --commit in place of --abort."
+                + ShellWords.quoted(id) + " "
+                + Stream.concat(claim.directories().stream().map(LostJobs::word), claim.tableArguments().stream())
+                        .collect(Collectors.joining(" "))
+                + ", or finish it with --commit in place of --abort."
                 + (claim.others().isEmpty()
                         ? ""
                         : " Commit only if its rows are in " + String.join(" and ", claim.others())
-                                + ", and abort only if they are not.");
+                                + ", and otherwise use --give-up.");
     }
 
     public static String giveUpCommand(String id, String uri) {
@@ -72,5 +78,21 @@ public final class LostJobs {
 
     private static String word(String uri) {
         return ShellWords.path(PositionDirectory.readable(uri));
+    }
+
+    static RondoException reservedBy(Optional<Owner> holder, String destination) {
+        return RondoException.user(
+                "output-reserved",
+                "The output " + destination + " is being written by "
+                        + holder.map(of -> "the job " + of.job() + " (submission " + of.submission() + ")")
+                                .orElse("another job")
+                        + ". " + adviceOnAny(holder, destination));
+    }
+
+    private static String adviceOnAny(Optional<Owner> holder, String destination) {
+        return holder.isEmpty() || holder.get().run().isEmpty()
+                ? advice(holder.orElse(new Owner(UNKNOWN, "?")), destination)
+                : "Wait for its end. It runs without a cluster; if it dies, the next such run or bin/rondo recover"
+                        + " cleans up after it, on HDFS or from another machine after two minutes.";
     }
 }

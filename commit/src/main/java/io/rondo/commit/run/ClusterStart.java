@@ -17,6 +17,7 @@ import io.rondo.jobmaster.client.submit.JobPreparation;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,11 +33,12 @@ public final class ClusterStart implements PlanningListener {
     private final JobRequest request;
     private final RunStart start;
 
-    public ClusterStart(RunSites sites, LostJobs lost, JobRequest request) {
+    /** @param lastStep as in {@link RunStart} */
+    public ClusterStart(RunSites sites, LostJobs lost, JobRequest request, Executor lastStep) {
         this.sites = sites;
         this.lost = lost;
         this.request = request;
-        this.start = new RunStart(sites, Runnable::run);
+        this.start = new RunStart(sites, lastStep);
     }
 
     @Override

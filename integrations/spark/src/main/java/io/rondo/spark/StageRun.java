@@ -12,6 +12,7 @@ import io.rondo.spark.shared.StageRdd;
 import io.rondo.spark.shared.StageWork;
 import io.rondo.spark.task.JobDescription;
 import io.rondo.spark.task.TaskResult;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +45,7 @@ final class StageRun {
     /** The stages that no other has asked for so far. */
     private final Map<Integer, StageRdd> unread = new LinkedHashMap<>();
 
+    private final ShuffleBalance balance = new ShuffleBalance();
     private int resultsTaken;
 
     StageRun(
@@ -92,6 +94,13 @@ final class StageRun {
                         "Spark has not reported all tasks of " + StageKind.nameOf(spec.number()));
             }
         }
+        for (Stage stage : planned.graph().stages()) {
+            balance.requireComplete(specs.get(stage.index()).number(), partitions(stage));
+        }
+    }
+
+    private static List<Integer> partitions(Stage stage) {
+        return new ArrayList<>(stage.sends().stream().map(Shuffle::partitions).toList());
     }
 
     private StageRdd rdd(Stage stage, StageSpec spec) {
@@ -107,7 +116,8 @@ final class StageRun {
         driver.spark().setCallSite(StageKind.nameOf(spec.number()) + ": " + stage.steps()); // for Spark's pages
         return new StageRdd(
                 driver.spark().sc(),
-                new StageWork(watch.job(), spec.number(), description, driver.hadoop(), choices, results),
+                new StageWork(
+                        watch.job(), spec.number(), description, driver.hadoop(), choices, partitions(stage), results),
                 IntStream.range(0, stage.tasks())
                         .mapToObj(task -> hosts(stage, task))
                         .toList(),
@@ -150,6 +160,7 @@ final class StageRun {
             for (byte[] encoded : all.subList(resultsTaken, all.size())) {
                 TaskResult result = TaskResult.WIRE.decode(encoded);
                 if (attempts.add(result)) {
+                    balance.add(result.report().attempt().stage(), result.segments());
                     System.out.print(result.shown());
                 }
             }

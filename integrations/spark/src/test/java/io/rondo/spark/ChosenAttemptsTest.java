@@ -9,7 +9,9 @@ import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.spark.task.SegmentCounts;
 import io.rondo.spark.task.TaskResult;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +21,8 @@ class ChosenAttemptsTest {
                 new Report.MapDone(
                         new AttemptId("job", StageKind.MAP.stage(), 0, attempt), digest, Map.of("my.records", 5L)),
                 null,
-                "");
+                "",
+                new SegmentCounts(List.of(), List.of()));
     }
 
     @Test

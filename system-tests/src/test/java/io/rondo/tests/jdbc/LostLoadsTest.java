@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.rondo.api.io.Attempt;
+import io.rondo.commit.output.ClusterClaim;
 import io.rondo.engine.planned.io.Participant;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.JobPlan;
@@ -53,7 +54,7 @@ class LostLoadsTest {
         String job = "j1-1-" + UUID.randomUUID();
         JobPlan plan = Plans.define(new RunIdsTest.Load(), List.of("events@" + url, "copies@" + url), Map.of());
         Participant tables = Participant.of(plan, job).get(0).withRunId(job);
-        tables.reserve(1);
+        tables.reserve(1, ClusterClaim.ofSinks(plan, List.of(), 0).line());
         Map<Integer, String> written = Map.of(0, write(url, "events", job), 1, write(url, "copies", job));
         String vote = steps > 1 ? tables.prepare(2, List.of(written)) : "";
         if (steps > 2) {

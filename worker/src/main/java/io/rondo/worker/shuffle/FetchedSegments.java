@@ -8,6 +8,8 @@ import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.LongPredicate;
 
@@ -29,6 +31,9 @@ public final class FetchedSegments implements Closeable {
     private RandomAccessFile file;
     private long fileLength;
     private boolean closed;
+
+    /** Rooms in the file whose transfers have failed. The next try of a segment needs the same length. */
+    private final List<Room> unused = new ArrayList<>();
 
     /** @param memory takes so many bytes, or returns false */
     public FetchedSegments(Path directory, LongPredicate memory) {
@@ -56,8 +61,20 @@ public final class FetchedSegments implements Closeable {
             return new InMemory(new byte[(int) length]);
         }
         synchronized (this) {
+            for (int i = 0; i < unused.size(); i++) {
+                if (unused.get(i).length() == length) {
+                    return unused.remove(i);
+                }
+            }
             fileLength += length;
             return new InFile(fileLength - length, length);
+        }
+    }
+
+    /** Takes back a room that could not be filled, so that retries do not make the file grow. */
+    synchronized void release(Room room) {
+        if (room.spilled()) {
+            unused.add(room);
         }
     }
 

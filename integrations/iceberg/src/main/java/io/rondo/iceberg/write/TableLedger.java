@@ -3,11 +3,13 @@ package io.rondo.iceberg.write;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.OutputStorage;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.planned.io.PendingTables;
 import io.rondo.engine.planned.io.RunLedger;
 import io.rondo.iceberg.catalog.StorageIo;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.util.LocationUtil;
@@ -16,12 +18,14 @@ import org.apache.iceberg.util.LocationUtil;
  * A ledger with a file for each entry. Properties of the table could not hold a decision, since a REST catalog sets them
  * without a condition. The directory is hidden, which makes Spark's removal of orphan files pass over it.
  */
-record TableLedger(JobFiles files) implements RunLedger {
+record TableLedger(TableTarget target, JobFiles files) implements RunLedger {
     /** A table that takes the place of a dropped one gets another ledger. */
-    static RunLedger of(Table table) {
-        return new TableLedger(new JobFiles(
-                StorageIo.of(table),
-                LocationUtil.stripTrailingSlash(table.location()) + "/_rondo-" + JobFiles.stamp(table)));
+    static RunLedger of(TableTarget target, Table table) {
+        return new TableLedger(
+                target,
+                new JobFiles(
+                        StorageIo.of(table),
+                        LocationUtil.stripTrailingSlash(table.location()) + "/_rondo-" + JobFiles.stamp(table)));
     }
 
     @Override
@@ -71,5 +75,10 @@ record TableLedger(JobFiles files) implements RunLedger {
         return storage instanceof BucketStorage || storage instanceof OutputStorage
                 ? Optional.of(new Site(storage, StorageIo.uri(files.location("table"))))
                 : Optional.empty();
+    }
+
+    @Override
+    public Map<String, PendingTables> pendingCommits() throws IOException {
+        return LostCommit.all(target);
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.spark.shared;
 
 import java.io.Serializable;
+import java.util.List;
 import java.util.Map;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.util.CollectionAccumulator;
@@ -11,6 +12,7 @@ import org.apache.spark.util.SerializableConfiguration;
  *
  * @param description of the job, encoded
  * @param choices of the planning stages that this one awaits
+ * @param partitions of each shuffle that the stage sends
  * @param results takes the encoded result of each attempt that succeeds
  */
 public record StageWork(
@@ -19,5 +21,6 @@ public record StageWork(
         Broadcast<byte[]> description,
         Broadcast<SerializableConfiguration> hadoop,
         Map<Integer, byte[]> choices,
+        List<Integer> partitions,
         CollectionAccumulator<byte[]> results)
         implements Serializable {}

@@ -21,7 +21,10 @@ import io.rondo.worker.shuffle.JobLocations;
 import io.rondo.worker.shuffle.MapOutputRegistry;
 import io.rondo.worker.shuffle.ShuffleReader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.spark.TaskContext;
 
 /** Runs one attempt as a worker does, and keeps its map output and manifest for Spark to carry. */
@@ -33,6 +36,7 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
     private final Storages storages;
     private final Path scratch;
     private final WorkerMemory memory;
+    private final Queue<SegmentCounts.Received> received = new ConcurrentLinkedQueue<>();
     private MapOutput mapOutput;
     private TaskManifest manifest;
     private volatile Report.Failed hung;
@@ -66,7 +70,12 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
                     () -> attempts.run(
                             assignment, () -> code, attempt, code.submission().taskTimeout(), () -> ""));
             Thread.interrupted(); // Spark still needs the thread to report the end
-            return new TaskResult(hung == null ? end : hung, manifest, shown.toString());
+            List<Integer> sent = mapOutput == null ? List.of() : SegmentCounts.sentIn(mapOutput, work.partitions());
+            return new TaskResult(
+                    hung == null ? end : hung,
+                    manifest,
+                    shown.toString(),
+                    new SegmentCounts(sent, List.copyOf(received)));
         }
     }
 
@@ -111,7 +120,7 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
 
     @Override
     public ShuffleReader openShuffles(Path directory, WorkerMemory.Share share, JobLocations locations) {
-        return new BlockReader(inputs, work.choices(), directory, share);
+        return new BlockReader(inputs, work.choices(), directory, share, received::add);
     }
 
     @Override
