@@ -17,7 +17,9 @@ import io.rondo.base.leader.Journal.Outcome;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.coordination.Membership.Member;
 import io.rondo.coordination.memory.MemorySnapshots;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.leader.SmallSnapshots;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,6 +35,8 @@ import org.junit.jupiter.api.Test;
 /** The tests that every implementation of {@link Coordination} must pass. */
 @SuppressWarnings("try") // handles are only kept open
 public abstract class CoordinationContract {
+    public static final Conditions.Wait WAIT =
+            Conditions.within(Duration.ofSeconds(30)).everyMillis(1);
     private final MemorySnapshots snapshots = new MemorySnapshots();
     private final List<AutoCloseable> sessions = new ArrayList<>();
 
@@ -193,7 +197,7 @@ public abstract class CoordinationContract {
         assertTrue(other.leader(Role.NAMESPACE).isEmpty());
         Term term = campaign(session(), Role.NAMESPACE, "one:1").awaitGranted();
         Coordination.LeaderHint hint = new Coordination.LeaderHint("one:1", term.epoch());
-        Eventually.until(
+        WAIT.until(
                 "the leader is known",
                 () -> other.leader(Role.NAMESPACE).filter(hint::equals).isPresent());
     }
@@ -201,7 +205,7 @@ public abstract class CoordinationContract {
     @Test
     void aHealthyLeaderMayDecide() throws Exception {
         Term term = campaign(session(), Role.NAMESPACE, "one:1").awaitGranted();
-        Eventually.until("it may decide", term::mayDecide);
+        WAIT.until("it may decide", term::mayDecide);
         assertFalse(term.isOver());
     }
 
@@ -370,12 +374,12 @@ public abstract class CoordinationContract {
         large[99_999] = 7;
         term.journal().compact(SmallSnapshots.of(new byte[50_000]), 1);
         term.journal().compact(SmallSnapshots.of(large), 1);
-        Eventually.until("the old one is gone", () -> snapshots.count() == 1);
+        WAIT.until("the old one is gone", () -> snapshots.count() == 1);
         term.resign("to recover");
         Journal next = candidate.awaitGranted().journal();
         assertArrayEquals(large, SmallSnapshots.of(next.recover()));
         next.compact(SmallSnapshots.of("small again".getBytes(UTF_8)), 1);
-        Eventually.until("the large one is gone", () -> snapshots.count() == 0);
+        WAIT.until("the large one is gone", () -> snapshots.count() == 0);
     }
 
     private List<byte[]> referred(Coordination session, Role role) {
@@ -507,7 +511,7 @@ public abstract class CoordinationContract {
             lossy.loseReplies();
             CompletableFuture<Outcome> append =
                     send(namespace, "second", epochIs(Role.JOBMASTER, master.epoch()), once(cell, "COMMIT"));
-            Eventually.until("the commit arrives", () -> others.readOnce(cell).isPresent());
+            WAIT.until("the commit arrives", () -> others.readOnce(cell).isPresent());
             assertFalse(append.isDone());
             master.resign("its successor has a later epoch");
             masters.awaitGranted();

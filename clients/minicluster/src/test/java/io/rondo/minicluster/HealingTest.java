@@ -1,6 +1,7 @@
 package io.rondo.minicluster;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +15,7 @@ import io.rondo.dfs.client.StoreCheck;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceReply.RingNode;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.clock.FastClock;
 import java.io.File;
 import java.io.IOException;
@@ -29,8 +31,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -86,13 +86,9 @@ class HealingTest {
     }
 
     private void await(String what, BooleanSupplier reached) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!reached.getAsBoolean()) {
-            assertTrue(
-                    System.nanoTime() < deadline,
-                    () -> "not within " + TIMEOUT + ": " + what + ", seed " + SEED + ", last " + state);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
+        assertDoesNotThrow(
+                () -> Conditions.within(TIMEOUT).until(what, reached::getAsBoolean),
+                () -> "seed " + SEED + ", last " + state);
     }
 
     private NamespaceReply.Ring ring() {

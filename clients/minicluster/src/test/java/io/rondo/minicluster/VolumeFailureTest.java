@@ -14,6 +14,7 @@ import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceReply.RingNode;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.clock.FastClock;
 import io.rondo.testing.disk.DiskCall.Kind;
 import io.rondo.testing.disk.DiskFaults;
@@ -26,8 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -70,11 +69,7 @@ class VolumeFailureTest {
     }
 
     private static void await(String what, BooleanSupplier reached) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!reached.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, () -> "not within " + TIMEOUT + ": " + what + ", seed " + SEED);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
+        Conditions.within(TIMEOUT).until(what + " (seed " + SEED + ")", reached::getAsBoolean);
     }
 
     private static RingNode node(MiniCluster cluster, String id) {

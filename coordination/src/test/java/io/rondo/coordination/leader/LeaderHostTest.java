@@ -1,5 +1,6 @@
 package io.rondo.coordination.leader;
 
+import static io.rondo.coordination.CoordinationContract.WAIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,7 +13,6 @@ import io.rondo.base.leader.SnapshotPages;
 import io.rondo.base.undo.UndoLinkedMap;
 import io.rondo.base.undo.UndoLog;
 import io.rondo.base.wire.Wire;
-import io.rondo.coordination.Eventually;
 import io.rondo.coordination.Role;
 import io.rondo.coordination.Term;
 import io.rondo.coordination.memory.MemoryCoordination;
@@ -115,7 +115,7 @@ class LeaderHostTest {
     }
 
     private static void awaitLeading(LeaderHost<?, ?, ?> host) {
-        Eventually.until("it leads", () -> host.term().isPresent());
+        WAIT.until("it leads", () -> host.term().isPresent());
     }
 
     private static Object ask(LeaderHost<String, Noted, String> host, String command) throws Exception {
@@ -203,7 +203,7 @@ class LeaderHostTest {
         LeaderHost<String, Noted, String> second = host(service.connect(), "two:2", Words::new, LONG_TIMEOUT);
         var reply = first.submit("x");
         hanging.await();
-        Eventually.until("the other leads", () -> {
+        WAIT.until("the other leads", () -> {
             clock.advance(stall);
             return second.term().isPresent();
         });
@@ -258,7 +258,7 @@ class LeaderHostTest {
         session.loseReplies();
         var reply = host.submit("word");
         Term term = host.term().orElseThrow();
-        Eventually.until("it is written", () -> term.journal().tailLength() > 0);
+        WAIT.until("it is written", () -> term.journal().tailLength() > 0);
         session.expire();
         assertThrows(ExecutionException.class, () -> reply.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
         session.resume();
@@ -268,7 +268,7 @@ class LeaderHostTest {
     }
 
     private static void awaitNext(LeaderHost<?, ?, ?> host, Term old) {
-        Eventually.until(
+        WAIT.until(
                 "it leads again", () -> host.term().filter(term -> term != old).isPresent());
     }
 

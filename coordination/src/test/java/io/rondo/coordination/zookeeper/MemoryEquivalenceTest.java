@@ -1,5 +1,6 @@
 package io.rondo.coordination.zookeeper;
 
+import static io.rondo.coordination.CoordinationContract.WAIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +9,6 @@ import io.rondo.base.leader.Guard;
 import io.rondo.base.leader.Guard.Condition;
 import io.rondo.base.leader.Journal;
 import io.rondo.coordination.Coordination;
-import io.rondo.coordination.Eventually;
 import io.rondo.coordination.RecordingCandidate;
 import io.rondo.coordination.Role;
 import io.rondo.coordination.Term;
@@ -97,7 +97,7 @@ class MemoryEquivalenceTest {
             }
         }
         // A new leader deletes old snapshots in the background.
-        Eventually.until("as many snapshots", () -> realSnapshots.count() == memorySnapshots.count());
+        WAIT.until("as many snapshots", () -> realSnapshots.count() == memorySnapshots.count());
         assertTrue(history.stream().anyMatch(line -> line.contains("DURABLE")), "no append succeeded");
     }
 

@@ -14,7 +14,6 @@ import io.rondo.base.leader.SnapshotStore;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.CoordinationContract;
-import io.rondo.coordination.Eventually;
 import io.rondo.coordination.Membership;
 import io.rondo.coordination.Membership.Member;
 import io.rondo.coordination.RecordingCandidate;
@@ -134,7 +133,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
         try (ZooKeeperCoordination upgraded = member("new", new FeatureLevels(1, 2))) {
             RecordingCandidate candidate;
             try (ZooKeeperCoordination old = member("old", new FeatureLevels(1, 1))) {
-                Eventually.until(
+                WAIT.until(
                         "both are here", () -> upgraded.membership().members().size() == 2);
                 candidate = RecordingCandidate.campaign(upgraded, Role.NAMESPACE, "new:1", snapshots);
                 Term term = candidate.awaitGranted();
@@ -143,7 +142,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
                 assertTrue(refused.getMessage().contains("old:1"), refused.getMessage());
                 assertEquals(1, old.level());
             }
-            Eventually.until(
+            WAIT.until(
                     "the old one is gone", () -> upgraded.membership().members().size() == 1);
             upgraded.finalise(2);
             Term next = candidate.awaitGranted();
@@ -196,7 +195,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
             term.journal().compact(SmallSnapshots.of(new byte[60_000]), 1); // the old snapshot cannot be deleted
             CuratorFramework client = session.session().client();
             String leaked = ZooKeeperPaths.entry(Role.NAMESPACE, 0);
-            Eventually.until("the entry is deleted", () -> isMissing(client, leaked));
+            WAIT.until("the entry is deleted", () -> isMissing(client, leaked));
             // As if the leader had died before it deleted the entry.
             client.create().forPath(leaked, new byte[] {1});
             assertEquals(2, snapshots.inner.count());
@@ -205,7 +204,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
             term.resign("as if it had died");
             Term successor = candidate.awaitGranted();
             assertEquals(1, successor.journal().recover().batches().size());
-            Eventually.until("the old snapshot is gone", () -> snapshots.inner.count() == 1);
+            WAIT.until("the old snapshot is gone", () -> snapshots.inner.count() == 1);
             assertEquals(
                     1,
                     client.getChildren()
@@ -229,7 +228,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
             term.journal().recover();
             lossy.loseReplies();
             List<CompletableFuture<Journal.Outcome>> appends = appendThree(term);
-            Eventually.until(
+            WAIT.until(
                     "all are written without a reply",
                     () -> !isMissing(other.session().client(), ZooKeeperPaths.entry(Role.NAMESPACE, 2)));
             lossy.comeBack();
@@ -291,8 +290,8 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
                 term.journal().compact(SmallSnapshots.of(new byte[50_000]), 1);
                 term.journal().compact(SmallSnapshots.of(new byte[60_000]), 1);
             });
-            Eventually.until("both are stored", () -> snapshots.inner.count() == 2);
-            Eventually.until(
+            WAIT.until("both are stored", () -> snapshots.inner.count() == 2);
+            WAIT.until(
                     "the journal refers to both",
                     () -> session.referredSnapshots(Role.NAMESPACE)
                             .filter(referred -> referred.references().size() == 2)
@@ -302,7 +301,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
             leads.complete(null);
             discarded.get(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS);
             compacted.handle((nothing, failure) -> null).get(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            Eventually.until("the old snapshot is gone", () -> snapshots.inner.count() == 1);
+            WAIT.until("the old snapshot is gone", () -> snapshots.inner.count() == 1);
         }
     }
 
@@ -367,9 +366,9 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
                 Coordination session = connect("127.0.0.1:" + proxy.port(), Duration.ofSeconds(4))) {
             Term term = RecordingCandidate.campaign(session, Role.NAMESPACE, "a:1", new MemorySnapshots())
                     .awaitGranted();
-            Eventually.until("it may decide", term::mayDecide);
+            WAIT.until("it may decide", term::mayDecide);
             proxy.dropReplies();
-            Eventually.until("it decides no more", () -> !term.mayDecide());
+            WAIT.until("it decides no more", () -> !term.mayDecide());
             assertFalse(term.isOver());
         }
     }
@@ -385,7 +384,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
             }
             session.membership().watch(seen::add);
             session.membership().announce(member);
-            Eventually.until("it is seen", () -> seen.contains(List.of(member)));
+            WAIT.until("it is seen", () -> seen.contains(List.of(member)));
             assertEquals(List.of(member), session.membership().members());
         }
     }

@@ -72,7 +72,7 @@ class CutLinksTest {
                 FaultPoint.STORE_PREPARING,
                 master -> cluster.link(master).cut(true),
                 master -> {
-                    FaultCluster.until("another leads", () -> cluster.leader(Kind.MASTER) != master);
+                    FaultCluster.WAIT.until("another leads", () -> cluster.leader(Kind.MASTER) != master);
                     cluster.link(master).cut(false);
                 },
                 false);
@@ -105,7 +105,7 @@ class CutLinksTest {
                     deposed = old;
                 },
                 worker -> {
-                    FaultCluster.until("another leads", () -> cluster.leader(Kind.MASTER) != deposed);
+                    FaultCluster.WAIT.until("another leads", () -> cluster.leader(Kind.MASTER) != deposed);
                     assertNotEquals(deposed, cluster.leader(Kind.MASTER));
                     cluster.link(deposed).cut(false);
                 },
@@ -124,7 +124,7 @@ class CutLinksTest {
                     cluster.fabric().cut((from, to) -> from.kind == Kind.WORKER && to == old);
                     deposed = old;
                 },
-                worker -> FaultCluster.until("another leads", () -> cluster.leader(Kind.MASTER) != deposed),
+                worker -> FaultCluster.WAIT.until("another leads", () -> cluster.leader(Kind.MASTER) != deposed),
                 true);
     }
 

@@ -23,6 +23,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Conditions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,8 +33,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("faults")
 class FailoverTest {
+    private static final Conditions.Wait WAIT =
+            Conditions.within(Duration.ofMinutes(2)).everyMillis(5);
     private static final int KILLS = Integer.getInteger("rondo.kills", 3);
     private static final long END =
             System.nanoTime() + TimeUnit.MINUTES.toNanos(Integer.getInteger("rondo.kills.minutes", 60));
@@ -69,7 +70,7 @@ class FailoverTest {
             JobClient jobs = JobClient.connect(remote.addresses(), remote.rpc());
             for (int kill = 0; kill < KILLS && System.nanoTime() < END; kill++) {
                 String job = submit(remote, jobs, "/out-" + kill);
-                until(
+                WAIT.until(
                         "some tasks are done",
                         () -> jobs.show(job).status().maps().done() >= 3);
                 Set<String> finished = new HashSet<>();
@@ -129,13 +130,13 @@ class FailoverTest {
         cluster.kill("master-" + number);
         long wall = System.currentTimeMillis();
         long start = System.nanoTime();
-        until(
+        WAIT.until(
                 "its session is over",
                 () -> witness.membership().members().stream()
                         .noneMatch(member ->
                                 member.kind().equals("master") && member.rpc().equals(leader.advertised())));
         long detected = millisSince(start);
-        until(
+        WAIT.until(
                 "another is elected",
                 () -> witness.leader(Role.JOBMASTER)
                         .filter(other -> other.epoch() > leader.epoch())
@@ -144,7 +145,7 @@ class FailoverTest {
         jobs.list(1);
         long answered = millisSince(start);
         long[] assigned = new long[1];
-        until("a task is assigned", () -> {
+        WAIT.until("a task is assigned", () -> {
             assigned[0] = jobs.show(job).attempts().stream()
                     .mapToLong(AttemptInfo::started)
                     .filter(at -> at >= wall + detected)
@@ -157,16 +158,6 @@ class FailoverTest {
 
     private static long millisSince(long start) {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-    }
-
-    private static void until(String what, BooleanSupplier reached) {
-        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
-        while (!reached.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("In two minutes it did not come about that " + what + ".");
-            }
-            LockSupport.parkNanos(5_000_000);
-        }
     }
 
     private static void nothingFinishedRanAgain(List<AttemptInfo> attempts, Set<String> finished) {

@@ -22,6 +22,7 @@ import io.rondo.dfs.storage.Storages;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.server.JobMaster;
 import io.rondo.jobmaster.server.JobMasterSettings;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.fault.Faults;
 import io.rondo.tests.faults.Daemon.Kind;
 import io.rondo.worker.Worker;
@@ -35,10 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -53,6 +51,7 @@ final class FaultCluster implements AutoCloseable {
     private static final Duration SESSION = Duration.ofSeconds(4);
     private static final Duration WORKER_TIMEOUT = Duration.ofSeconds(6);
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
+    static final Conditions.Wait WAIT = Conditions.within(Duration.ofMinutes(1)).everyMillis(5);
     private static final Duration FOR_EVER = Duration.ofHours(1);
     private static final int CHUNK = 64 << 10;
     private static final int KEEP_JOBS = 1_000;
@@ -90,7 +89,7 @@ final class FaultCluster implements AutoCloseable {
         }
         store = store(client);
         storages = new Storages(store);
-        until("all nodes have joined", () -> table().nodes().size() == NODES);
+        WAIT.until("all nodes have joined", () -> table().nodes().size() == NODES);
         for (int i = 0; i < MASTERS; i++) {
             startMaster(i);
         }
@@ -98,7 +97,7 @@ final class FaultCluster implements AutoCloseable {
             startWorker();
         }
         jobs = JobClient.connect(masters(), fabric.of(client));
-        until("a master leads", () -> leaders.containsKey(Kind.MASTER));
+        WAIT.until("a master leads", () -> leaders.containsKey(Kind.MASTER));
     }
 
     private io.rondo.dfs.placement.SlotTable table() {
@@ -108,16 +107,6 @@ final class FaultCluster implements AutoCloseable {
 
     NamespaceClient namespace() {
         return new NamespaceClient(nodes(), fabric.of(client), TIMEOUT);
-    }
-
-    static void until(String what, BooleanSupplier reached) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (!reached.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("In a minute it did not come about that " + what + ".");
-            }
-            LockSupport.parkNanos(5_000_000);
-        }
     }
 
     private int port(String name) {
@@ -356,7 +345,7 @@ final class FaultCluster implements AutoCloseable {
                 revive(one.daemon());
             }
         }
-        until(
+        WAIT.until(
                 "somebody leads",
                 () -> !leader(Kind.MASTER).dead() && !leader(Kind.NODE).dead());
     }

@@ -203,7 +203,7 @@ final class FaultRun {
     }
 
     private void awaitAnotherLeader() {
-        FaultCluster.until("another leads", () -> {
+        FaultCluster.WAIT.until("another leads", () -> {
             Daemon leader = cluster.leader(victim.kind);
             return leader != victim && !leader.dead();
         });

@@ -80,7 +80,7 @@ class KilledGraphsTest {
         }));
         JobStatus end = cluster.jobs.await(cluster.jobs.submit(submission), status -> {});
         assertEquals(JobState.SUCCEEDED, end.state(), () -> graph + ": " + end.failure());
-        FaultCluster.until("the daemons were killed", trap::sprung);
+        FaultCluster.WAIT.until("the daemons were killed", trap::sprung);
         assertEquals(
                 Optional.empty(),
                 expected.get().difference(Expected.Found.in(out, end.counters()), out),

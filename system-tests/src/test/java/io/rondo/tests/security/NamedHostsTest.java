@@ -1,6 +1,6 @@
 package io.rondo.tests.security;
 
-import static io.rondo.tests.security.SecureCluster.until;
+import static io.rondo.tests.security.SecureCluster.WAIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.authority.Authority;
@@ -105,7 +105,7 @@ class NamedHostsTest {
                 "srvr");
 
         Path log = directory.resolve("cluster/logs/" + server + ".log");
-        until(
+        WAIT.until(
                 "the cause is in " + log,
                 () -> Files.readString(log).matches("(?s).*was refused: Its TLS handshake has failed: [^\n]*PKIX.*"));
     }

@@ -34,6 +34,7 @@ import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.minicluster.Machines;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Conditions;
 import io.rondo.tests.faults.machines.NetworkNamespaces;
 import io.rondo.tests.faults.machines.QuickStarting;
 import io.rondo.tests.processes.ChildJvm;
@@ -57,8 +58,6 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * A cluster of processes with certificates: three ZooKeeper servers, two storage nodes, a master, a worker and a web
@@ -68,6 +67,7 @@ import java.util.concurrent.locks.LockSupport;
 final class SecureCluster implements AutoCloseable {
     static final int WORKER_USER = 869_999;
     static final Duration TIMEOUT = Duration.ofSeconds(90);
+    static final Conditions.Wait WAIT = Conditions.within(TIMEOUT).everyMillis(100);
 
     private final Closer closer = new Closer();
     private final Map<String, RemoteStore> people = new HashMap<>();
@@ -170,7 +170,7 @@ final class SecureCluster implements AutoCloseable {
                 "-Drondo.slots=4",
                 "-Drondo.drain-timeout=0s",
                 "-Drondo.task-users=" + (isolating ? users : ""));
-        until("the worker registers", () -> !jobs("admin").workers().isEmpty());
+        WAIT.until("the worker registers", () -> !jobs("admin").workers().isEmpty());
     }
 
     void copyWorkersBundle() throws Exception {
@@ -243,12 +243,6 @@ final class SecureCluster implements AutoCloseable {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), printed);
-    }
-
-    static void until(String what, Callable<Boolean> reached) throws Exception {
-        for (long end = System.nanoTime() + TIMEOUT.toNanos(); !reached.call(); LockSupport.parkNanos(100_000_000)) {
-            assertTrue(System.nanoTime() < end, what);
-        }
     }
 
     Path audit() {

@@ -1,6 +1,6 @@
 package io.rondo.tests.security;
 
-import static io.rondo.tests.security.SecureCluster.until;
+import static io.rondo.tests.security.SecureCluster.WAIT;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -85,7 +85,7 @@ import org.junit.jupiter.api.function.Executable;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecureClusterTest {
     private static final int FLOOD_SECONDS = Integer.getInteger("rondo.flood-seconds", 0);
-    private static final String WAIT = "echo private > note; exec sleep 600";
+    private static final String WAITING_SCRIPT = "echo private > note; exec sleep 600";
 
     private static SecureCluster cluster;
 
@@ -123,8 +123,9 @@ class SecureClusterTest {
 
     private static String startWaitingJob(String person) throws Exception {
         String job = cluster.jobs(person)
-                .submit(cluster.prepare(person, ShellJob.class, WAIT, "rondo:/" + person + "/" + UUID.randomUUID()));
-        until("the job's script runs", () -> {
+                .submit(cluster.prepare(
+                        person, ShellJob.class, WAITING_SCRIPT, "rondo:/" + person + "/" + UUID.randomUUID()));
+        WAIT.until("the job's script runs", () -> {
             JobStatus status = cluster.jobs(person).show(job).status();
             assertNull(status.failure());
             return Files.exists(workspace(job).resolve("note"));
@@ -177,7 +178,7 @@ class SecureClusterTest {
         Optional<CertifiedKey> worker = RawTls.key(cluster.bundle("worker").resolve("worker.pem"));
         for (String daemon : List.of("zookeeper-0", "storage-0", "master-0")) {
             Address port = Address.parse(cluster.daemons.metrics(daemon).getAuthority());
-            until(
+            WAIT.until(
                     daemon + " is healthy",
                     () -> RawTls.get(port, Optional.empty(), "/health").endsWith("yes\n"));
             assertTrue(RawTls.get(port, Optional.empty(), "/metrics").startsWith("HTTP/1.1 403"), daemon);
@@ -247,8 +248,8 @@ class SecureClusterTest {
         kill(annsJob);
         String loot = text(cluster.store("eve"), "/eve/loot/part-r-00000").strip();
         assertTrue(loot.matches("pid \\d+"), loot);
-        until("its process ends", () -> !Files.exists(Path.of("/proc", loot.substring("pid ".length()), "exe")));
-        until(
+        WAIT.until("its process ends", () -> !Files.exists(Path.of("/proc", loot.substring("pid ".length()), "exe")));
+        WAIT.until(
                 "its files go",
                 () -> !Files.exists(litter)
                         && !Files.exists(scratch(escape.job()).getParent()));
@@ -285,7 +286,7 @@ class SecureClusterTest {
         Path process = Path.of("/proc", afterOrphan.get(0));
         assertTrue(Files.exists(process));
         cluster.secrets("revoke", "cyd");
-        until("the warm process ends", () -> !Files.exists(process));
+        WAIT.until("the warm process ends", () -> !Files.exists(process));
     }
 
     @Test
@@ -356,7 +357,7 @@ class SecureClusterTest {
         cluster.store("admin").mkdirs("/tmp", 01777);
         String job = cluster.jobs("eve")
                 .submit(cluster.prepare("eve", ShellJob.class, "mkfifo note; cat note", "rondo:/tmp/ann/data"));
-        until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
+        WAIT.until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
         cluster.store("ann").mkdirs("/tmp/ann/data", 0700);
         Files.writeString(workspace(job).resolve("note"), "go on");
         assertEquals(
@@ -371,11 +372,11 @@ class SecureClusterTest {
         String script = "test $(id -u) -gt " + SecureCluster.WORKER_USER
                 + " || exit; echo $$ > pid; mv pid note; while :; do kill -STOP -1; done";
         String job = cluster.jobs("eve").submit(cluster.prepare("eve", ShellJob.class, script, "rondo:/eve/stubborn"));
-        until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
+        WAIT.until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
         Path process = Path.of(
                 "/proc", Files.readString(workspace(job).resolve("note")).strip(), "exe");
         kill(job);
-        until("its process ends", () -> !Files.exists(process));
+        WAIT.until("its process ends", () -> !Files.exists(process));
     }
 
     @Test
@@ -517,7 +518,7 @@ class SecureClusterTest {
     @Test
     void aJobThatBlocksItsPipeHoldsUpNoOtherAndIsKilled() throws Exception {
         String job = cluster.jobs("eve").submit(cluster.prepare("eve", PipeBlockingJob.class, "rondo:/eve/blocked"));
-        until("the pipe is full", () -> {
+        WAIT.until("the pipe is full", () -> {
             assertNull(cluster.jobs("eve").show(job).status().failure());
             return Files.exists(workspace(job).resolve("note"));
         });
@@ -525,7 +526,7 @@ class SecureClusterTest {
         assertAnnsJobWorks();
         kill(job);
 
-        until("its files go", () -> !Files.exists(scratch(job)));
+        WAIT.until("its files go", () -> !Files.exists(scratch(job)));
     }
 
     @Test
@@ -548,9 +549,9 @@ class SecureClusterTest {
                     .toString();
             assertTrue(answer.call().contains("may not call"));
             cluster.secrets("revoke", "bob");
-            until("the open connection is closed", () -> answer.call().contains("was revoked"));
+            WAIT.until("the open connection is closed", () -> answer.call().contains("was revoked"));
         }
-        until(
+        WAIT.until(
                 "the token ends",
                 () -> RawTls.get(cluster.web, Optional.empty(), delegated).contains("was revoked"));
         assertTrue(assertThrows(RondoException.class, () -> cluster.jobs("bob").list(1))
@@ -608,18 +609,18 @@ class SecureClusterTest {
     void bothAuthoritiesAreReplacedWhileAllDaemonsAndAJobRun() throws Exception {
         String job = cluster.jobs("ann")
                 .submit(cluster.prepare("ann", ShellJob.class, "mkfifo note; cat note", "rondo:/ann/lasting"));
-        until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
+        WAIT.until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
         Optional<CertifiedKey> old = RawTls.key(cluster.bundle("master-0").resolve("zookeeper.pem"));
         for (ReplacementStep step : ReplacementStep.values()) {
             cluster.secrets("replace", "zookeeper");
             cluster.secrets("replace", "cluster");
             cluster.copyWorkersBundle();
             if (step == ReplacementStep.NEW_ISSUES) {
-                until("all ports show new certificates", SecureClusterTest::allPortsHaveNewIssuers);
+                WAIT.until("all ports show new certificates", SecureClusterTest::allPortsHaveNewIssuers);
             }
         }
         Address zooKeeper = cluster.ports().get("zookeeper-0");
-        until(
+        WAIT.until(
                 "ZooKeeper refuses the old authority",
                 () -> RawTls.ask(zooKeeper, old, "srvr").startsWith("failed"));
         work("with new authorities");
@@ -659,7 +660,7 @@ class SecureClusterTest {
             for (int node = 0; node < 2; node++) {
                 cluster.daemons.startStorage(node);
             }
-            until("the nodes report", () -> !cluster.dataPorts().equals(before));
+            WAIT.until("the nodes report", () -> !cluster.dataPorts().equals(before));
             byte[] read = new byte[1];
             anns.read(0, read, 0, 1);
             assertEquals(42, read[0]);

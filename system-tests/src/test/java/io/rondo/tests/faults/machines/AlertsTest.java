@@ -86,7 +86,7 @@ class AlertsTest {
                     machines -> new TroubledMachines(machines, disk(), directory.resolve("clock"))));
             assertTrue(room.hasNetworks(), "this test needs network namespaces");
             prometheus = closer.add(startPrometheus());
-            MachineRoom.until(
+            MachineRoom.WAIT.until(
                     "all daemons are scraped",
                     () -> prometheus.isReady()
                             && prometheus.finds("sum(rondo_healthy) == "

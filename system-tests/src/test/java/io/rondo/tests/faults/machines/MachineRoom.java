@@ -19,6 +19,7 @@ import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.minicluster.Machines;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Conditions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,9 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -38,12 +36,12 @@ import java.util.function.UnaryOperator;
  * SIGSTOP instead of being cut off.
  */
 final class MachineRoom implements AutoCloseable {
+    static final Conditions.Wait WAIT = Conditions.within(Duration.ofSeconds(90));
     static final int ZOOKEEPERS = 3;
     static final int MASTERS = 3;
     static final int NODES = 3;
     static final int WORKERS = 2;
     private static final Duration WITNESS_SESSION = Duration.ofSeconds(30);
-    private static final long TIMEOUT_SECONDS = 90;
 
     private final Optional<NetworkNamespaces> namespaces;
     private final ProcessCluster cluster;
@@ -95,16 +93,6 @@ final class MachineRoom implements AutoCloseable {
     /** Whether single links can be cut, also in one direction. */
     boolean hasNetworks() {
         return namespaces.isPresent();
-    }
-
-    static void until(String what, BooleanSupplier reached) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-        while (!reached.getAsBoolean()) {
-            if (System.nanoTime() > end) {
-                throw new AssertionError("In " + TIMEOUT_SECONDS + " seconds it did not come about that " + what + ".");
-            }
-            LockSupport.parkNanos(20_000_000);
-        }
     }
 
     /** Prepares a program from this class path as a job. */
@@ -163,7 +151,7 @@ final class MachineRoom implements AutoCloseable {
 
     private Coordination.LeaderHint hint(Role role) {
         Coordination.LeaderHint[] found = new Coordination.LeaderHint[1];
-        until("somebody leads", () -> {
+        WAIT.until("somebody leads", () -> {
             found[0] = witness.leader(role).orElse(null);
             return found[0] != null;
         });
@@ -175,7 +163,7 @@ final class MachineRoom implements AutoCloseable {
     }
 
     void untilAnotherLeads(Role role, long than) {
-        until(
+        WAIT.until(
                 "a term begins after number " + than + " of " + role,
                 () -> witness.leader(role).filter(hint -> hint.epoch() > than).isPresent());
     }
@@ -269,7 +257,7 @@ final class MachineRoom implements AutoCloseable {
     /** The value of a job's decision. Waits until ZooKeeper answers. */
     String decision(String job) {
         String[] read = new String[1];
-        until("ZooKeeper answers", () -> {
+        WAIT.until("ZooKeeper answers", () -> {
             try {
                 read[0] = witness.readOnce("decisions/" + job)
                         .map(bytes -> new String(bytes, java.nio.charset.StandardCharsets.US_ASCII))

@@ -90,7 +90,7 @@ final class WatchedJob implements AutoCloseable {
 
     /** Waits until the job has reached a state. */
     void until(String what, Predicate<JobStatus> reached) {
-        MachineRoom.until(what, () -> reached.test(room.jobs.show(id).status()));
+        MachineRoom.WAIT.until(what, () -> reached.test(room.jobs.show(id).status()));
     }
 
     void untilMapsAreDone(int number) {
@@ -117,7 +117,7 @@ final class WatchedJob implements AutoCloseable {
         assertEquals(List.of(), watch.end(true));
         assertEquals(List.of(), ranAgain(workersDied));
         for (JobOutput output : outputs) {
-            MachineRoom.until(
+            MachineRoom.WAIT.until(
                     "nothing but the output is left at " + output.uri(),
                     () -> leftovers(output).isEmpty());
         }
