@@ -25,17 +25,24 @@ public final class Watchdog {
     private static final int KILLED_SOME = 9;
     private static final long TIMEOUT_SECONDS = 10;
 
-    /** Its arguments are the variable and the directory. It looks again, since a process may fork before it dies. */
+    /**
+     * Its arguments are the variable and the directory. The JVM may die before it has sent the command's group, so each
+     * process with the variable is killed together with the group that it leads, if any. After a kill, the search is
+     * repeated until it has been empty twice: a process may fork before it dies, and shows no variables during an exec.
+     */
     private static final String SCRIPT = """
             trap '' HUP INT TERM
             status=0
             read -r group && { read -r end; kill -s KILL -- "$group" && status=%1$d; }
-            round=0
+            round=0 empty=0
             while [ $((round += 1)) -le 50 ]; do
               left=$(grep -lsF "$1" /proc/[0-9]*/environ)
-              [ -n "$left" ] || break
+              if [ -z "$left" ]; then
+                [ $status -ne 0 ] && [ $((empty += 1)) -lt 2 ] || break
+                sleep 0.1
+              fi
               status=%1$d
-              for file in $left; do file=${file#/proc/}; kill -s KILL "${file%%/environ}"; done
+              for file in $left; do id=${file#/proc/}; id=${id%%/environ}; kill -s KILL -- "-$id" "$id"; done
             done
             rm -rf -- "$2"
             exit $status
@@ -72,10 +79,15 @@ public final class Watchdog {
         return all;
     }
 
+    /** Gives a command the group and the variable by which its processes are found. */
+    ProcessBuilder marked(ProcessBuilder command) {
+        command.command(inOwnGroup(command.command())).environment().put(mark, "1");
+        return command;
+    }
+
     /** Starts the command that it watches. */
     Process start(ProcessBuilder command) throws IOException {
-        command.command(inOwnGroup(command.command())).environment().put(mark, "1");
-        Process process = command.start();
+        Process process = marked(command).start();
         try {
             OutputStream orders = shell.getOutputStream();
             orders.write(((SETSID.isPresent() ? "-" : "") + process.pid() + "\n").getBytes(StandardCharsets.US_ASCII));

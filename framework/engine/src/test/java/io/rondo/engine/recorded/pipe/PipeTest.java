@@ -22,6 +22,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,6 +44,9 @@ class PipeTest {
     /** Starts a child, an orphan, and one outside of the group, and notes their ids and its directory. */
     private static final String FAMILY = "sleep 600 & a=$!; b=$(env -i sleep 600 >/dev/null & echo $!);"
             + " c=$(setsid sleep 600 >/dev/null & echo $!); echo $PWD $$ $a $b $c >NOTES.new; mv NOTES.new NOTES; ";
+
+    /** Ends long before the processes of {@link #FAMILY} would end by themselves. */
+    private static final Conditions.Wait CLEANUP = Conditions.within(Duration.ofMinutes(1));
 
     @TempDir
     Path directory;
@@ -243,6 +247,21 @@ class PipeTest {
         assertNothingIsLeft();
     }
 
+    @EnabledOnOs(OS.LINUX)
+    @Test
+    void noProcessOutlivesAJvmThatDiesBeforeItHasNamedTheCommandToItsWatchdog() throws Exception {
+        Path own = Files.createDirectory(directory.resolve("command"));
+        Watchdog watchdog = new Watchdog(own);
+        try {
+            watchdog.marked(new ProcessBuilder("/bin/sh", "-c", family("sleep 600")).directory(own.toFile()))
+                    .start();
+            Conditions.until("the command runs", () -> Files.exists(directory.resolve("notes")));
+        } finally {
+            watchdog.release();
+        }
+        assertNothingIsLeft();
+    }
+
     @Test
     void aReturnStaysWithTheLineFeedAfterIt() throws Exception {
         String first = "x".repeat((1 << 16) - 3) + "\r";
@@ -263,13 +282,13 @@ class PipeTest {
         assertEquals(5, words.size());
         for (String id : words.subList(1, words.size())) {
             // One that has died has no command, even if nobody has collected it.
-            Conditions.until(
+            CLEANUP.until(
                     "process " + id + " has ended",
                     () -> ProcessHandle.of(Long.parseLong(id))
                             .flatMap(process -> process.info().command())
                             .isEmpty());
         }
-        Conditions.until("the directory is gone", () -> !Files.exists(Path.of(words.get(0))));
+        CLEANUP.until("the directory is gone", () -> !Files.exists(Path.of(words.get(0))));
         Files.delete(notes);
     }
 }
