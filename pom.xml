@@ -85,7 +85,7 @@
     <rondo.test.postponed>long</rondo.test.postponed>
     <rondo.test.left-out>contract | exhaustive</rondo.test.left-out>
     <rondo.test.thorough>nothing</rondo.test.thorough>
-    <rondo.test.excludedGroups>process | faults | contract | exhaustive</rondo.test.excludedGroups>
+    <rondo.test.excludedGroups>process | faults | contract | exhaustive | slow</rondo.test.excludedGroups>
     <!-- JVMs with tests at once; two in modules whose tests wait much, as for clusters, or use one core. -->
     <rondo.test.forks>1</rondo.test.forks>
     <rondo.test.forksOfClusters>2</rondo.test.forksOfClusters>
@@ -1131,8 +1131,15 @@
       </properties>
     </profile>
     <profile>
+      <!-- The tests of a plain build, and those tagged "slow", for which it has no time. -->
+      <id>slow</id>
+      <properties>
+        <rondo.test.excludedGroups>process | faults | contract | exhaustive</rondo.test.excludedGroups>
+      </properties>
+    </profile>
+    <profile>
       <!--
-        What a plain build leaves out, with fresh seeds: the tests against Hadoop's own code (tag "contract"), the longest
+        What the profile slow leaves out, with fresh seeds: the tests against Hadoop's own code (tag "contract"), the longest
         tests ("exhaustive"), and all tests of the modules that only a profile adds, which say so in rondo.test.left-out.
       -->
       <id>thorough</id>

@@ -47,14 +47,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The rules of the architecture, checked for the main classes of all modules. */
-@Tag("exhaustive")
 class ArchitectureTest {
 
     /** The top directories in order; each may depend only on those before it. */
@@ -219,6 +218,12 @@ class ArchitectureTest {
         all = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
                 .importPackages("io.rondo");
+    }
+
+    /** Other tests share this JVM and its heap. */
+    @AfterAll
+    static void forgetClasses() {
+        all = null;
     }
 
     @Test

@@ -13,11 +13,13 @@ import io.rondo.formats.Csv;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A check fails a job before its commit, and needs no output. */
+@Tag("slow")
 class CheckTest extends DailyRuns {
     public static final class Checked implements Program {
         @Override

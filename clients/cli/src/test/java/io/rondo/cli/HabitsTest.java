@@ -26,9 +26,11 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ordinary ways to write a program keep its loops, and its skipping of rows and columns. */
+@Tag("slow")
 class HabitsTest extends DailyRuns {
     enum Status {
         OPEN,

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sender's new column is mentioned, and can become one of an appended directory. */
+@Tag("slow")
 class NewColumnsTest extends DailyRuns {
     record Old(long id, long day, String name) {}
 

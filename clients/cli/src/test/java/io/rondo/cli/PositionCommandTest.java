@@ -19,9 +19,11 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each refusal of a position has a way on, after which no row is missing or twice there. */
+@Tag("slow")
 class PositionCommandTest extends DailyRuns {
     @BeforeEach
     void loadTheFirstFile() throws IOException {

@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The output of commands for scripts, with programs that print too. */
+@Tag("slow")
 class ScriptsTest {
     @TempDir
     static Path directory;

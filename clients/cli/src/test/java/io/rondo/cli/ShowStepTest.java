@@ -27,10 +27,12 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code show} prints on the terminal of {@code bin/submit}, and computes no more than it must. */
+@Tag("slow")
 class ShowStepTest {
     private static final String TITLE = "\nshow at ShowStepTest.java:\\d+\n";
     private static final String FIRST = "id  name\n--  ------\n 0  name 0\n 1  name 1\n";

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The logs of attempts in a minicluster's threads, and in its store. */
 @Timeout(120)
+@Tag("slow")
 class TaskLogsTest {
     private static final String LOGS = "/.rondo/history/logs";
     private static MiniCluster cluster;

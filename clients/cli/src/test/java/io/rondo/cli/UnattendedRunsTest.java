@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broken file does not stop the others, and a delivery that is missing or all bad does not pass. */
+@Tag("slow")
 class UnattendedRunsTest extends DailyRuns {
     private static final String ASIDE = "--rejects @/bad --reject-files ";
 

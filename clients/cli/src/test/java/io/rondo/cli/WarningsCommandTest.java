@@ -27,10 +27,12 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A warning of the planner or of a task is printed, is in {@code --json}, and fails the job on request. */
+@Tag("slow")
 class WarningsCommandTest {
     private static final String SOURCE = """
             import io.rondo.api.*;

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A workflow whose classes neither the command nor the daemons have, from {@code bin/submit} and from Java. */
+@Tag("slow")
 class WorkflowCommandTest {
     private static final String SOURCE = """
         import io.rondo.api.*;

@@ -24,10 +24,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @MiniClusterTest(shared = true)
+@Tag("slow")
 class FormatJobsTest {
     record Order(long orderId, String note) {}
 

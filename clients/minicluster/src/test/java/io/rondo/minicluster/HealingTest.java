@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
  * The store repairs itself: after a node was lost or came back, owners changed or replicas were damaged, each chunk
  * gets all its replicas again.
  */
+@Tag("slow")
 class HealingTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Finished jobs are files of the store, visible for the configured time under any master. */
+@Tag("slow")
 class JobHistoryTest {
     private static final String HISTORY = "/.rondo/history";
     private static final int JOBS = 4;

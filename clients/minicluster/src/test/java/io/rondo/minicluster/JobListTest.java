@@ -23,9 +23,11 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Filters and pages over a history of several directories. {@code -Drondo.jobs=N} makes it longer. */
+@Tag("slow")
 class JobListTest {
     private static final int FIRST = 960;
     private static final int LAST = FIRST + Integer.getInteger("rondo.jobs", 240);

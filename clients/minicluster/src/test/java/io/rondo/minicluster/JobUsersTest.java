@@ -35,9 +35,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A job reads, writes and replaces only what its user may. */
+@Tag("slow")
 class JobUsersTest {
     private static final Settings SETTINGS = Settings.of(Map.of());
     private static final byte[] LINES = "a\nb\n".getBytes(StandardCharsets.US_ASCII);

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * namespace leader changes and replies get lost. {@code -Drondo.rounds=N} sets how often the leader changes, {@code
  * -Drondo.seed=N} the random choices.
  */
+@Tag("slow")
 class LinearizableNamespaceTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final int NODES = 3;

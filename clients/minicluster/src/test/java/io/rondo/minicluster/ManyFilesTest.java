@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Directories with many small files: the number of calls that they need, and files that change after they were listed.
  */
+@Tag("slow")
 class ManyFilesTest {
     private static CountingNetwork rpc;
     private static MiniCluster cluster;

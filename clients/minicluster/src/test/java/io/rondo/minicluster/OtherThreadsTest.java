@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The ways in which people let other threads work for a mapper. Each use of the task's emitters and counters there is
  * refused, with the line that does it, on a cluster and in a test, even if the other thread's failure is ignored.
  */
+@Tag("slow")
 class OtherThreadsTest {
     @TempDir
     static Path directory;

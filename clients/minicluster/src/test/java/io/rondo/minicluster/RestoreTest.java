@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster is started again after its ZooKeeper's directory was deleted, or replaced by an older copy. */
+@Tag("slow")
 class RestoreTest {
     private static final int NODES = 3;
 

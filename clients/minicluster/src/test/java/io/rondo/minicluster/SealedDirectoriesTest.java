@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * A job's output with any number of files appears at once, is one entry in the namespace, and can be changed like any
  * directory.
  */
+@Tag("slow")
 class SealedDirectoriesTest {
     /** Number of files; {@code -Drondo.sealed-files=100000} tests the promised limit. */
     private static final int MANY = Integer.getInteger("rondo.sealed-files", 20_000);

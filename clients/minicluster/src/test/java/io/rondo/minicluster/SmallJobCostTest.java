@@ -29,6 +29,7 @@ import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.apache.zookeeper.server.persistence.TxnLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Upper bounds for the cost of a word count of one megabyte: calls, ZooKeeper transactions and forced writes. They
  * leave a little room for the cluster's own activity.
  */
+@Tag("slow")
 class SmallJobCostTest {
     @TempDir
     Path directory;

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
  * Disks fail while they are written and read. A node goes on with its other disk, and a store without any writable disk
  * can still be read.
  */
+@Tag("slow")
 class VolumeFailureTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -29,11 +29,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Workers that are slow, hang, fail or leave while jobs run on a whole cluster. */
 @Timeout(60)
+@Tag("slow")
 class WorkerLifeTest {
     private static final int MAPS = 6;
     /** The result: how many of the numbers 0 to 599 have each remainder. */

@@ -20,10 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An ensemble of three servers, of which two are enough. */
+@Tag("slow")
 class EnsembleServerTest {
     private static final byte[] SECRET = {1, 2, 3};
     private static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";

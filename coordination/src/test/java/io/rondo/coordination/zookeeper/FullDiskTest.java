@@ -24,6 +24,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** ZooKeeper's disk is full for a time: its log file is a link to {@code /dev/full}. */
 @Isolated("servers of an ensemble share system properties")
+@Tag("slow")
 class FullDiskTest {
     private static final Path FULL = Path.of("/dev/full");
 

@@ -19,10 +19,12 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An ensemble that others use too. A cluster protects its own directory there and changes nothing else. */
+@Tag("slow")
 class SharedEnsembleTest {
     private static final byte[] SECRET = {1, 2, 3};
     private static final byte[] NO_SECRET = {};

@@ -35,11 +35,13 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random jobs have the same output on a minicluster as in one thread, byte for byte. */
 @MiniClusterTest(workers = 2, shared = true)
+@Tag("slow")
 class OracleTest {
     private static final int JOBS = Integer.getInteger("rondo.oracle-jobs", Rounds.of(12, 30));
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The workflows give what plain loops over arrays give. */
 @MiniClusterTest(settings = {"rondo.reducers=2"})
+@Tag("slow")
 class WorkflowExamplesTest {
     private static final long SEED = Long.getLong("rondo.seed", 22);
     private static final int NODES = 60;

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of the commit, when they are late, repeated or met by other writers. */
+@Tag("slow")
 class TableCommitTest {
     record Sale(long id, String country) {}
 

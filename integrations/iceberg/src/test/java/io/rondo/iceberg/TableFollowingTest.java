@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An incremental reader of the partitions above "a", while others delete, overwrite, compact and expire. */
 @MiniClusterTest(shared = true)
+@Tag("slow")
 class TableFollowingTest {
     private static final Pattern SET =
             Pattern.compile("position set position 'Iceberg table db.t' (?:-- )?'?([-0-9a-z, ]+)");

@@ -31,11 +31,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.Table;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole jobs that read tables on a cluster. */
 @MiniClusterTest(shared = true)
+@Tag("slow")
 class TableJobsTest {
     @TempDir
     Path directory;

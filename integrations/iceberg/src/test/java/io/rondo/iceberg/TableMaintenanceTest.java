@@ -53,6 +53,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What keeps a table small, and its branches. */
+@Tag("slow")
 class TableMaintenanceTest {
     record Place(String city, List<Integer> codes) {}
 

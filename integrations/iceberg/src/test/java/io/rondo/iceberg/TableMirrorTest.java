@@ -15,10 +15,12 @@ import org.apache.iceberg.catalog.TableIdentifier;
 import org.apache.iceberg.types.Types.NestedField;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tables that follow their records, and what a position learns of them. */
+@Tag("slow")
 class TableMirrorTest {
     record Narrow(int id, int amount, int old) {}
 

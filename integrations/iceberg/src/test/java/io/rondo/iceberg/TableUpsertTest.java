@@ -43,6 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Upserts and deletes by key, alone and beside other writers. */
+@Tag("slow")
 class TableUpsertTest {
     record Row(long id, String name, Long version) {}
 

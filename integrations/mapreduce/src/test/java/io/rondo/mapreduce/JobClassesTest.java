@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Parts of Hadoop look for a job's classes beside their own. These classes are in the job's jar only. */
+@Tag("slow")
 class JobClassesTest {
     private static final String SOURCE = """
             import java.sql.*;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A task's {@code getOutputPath} is the real directory, which still appears whole or never. */
+@Tag("slow")
 class OutputPathTest {
     @TempDir
     Path directory;

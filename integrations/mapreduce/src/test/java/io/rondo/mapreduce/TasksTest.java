@@ -56,6 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What mappers and reducers find around them. */
 @SuppressWarnings("SameNameButDifferent") // mappers and reducers each have a Context
+@Tag("slow")
 class TasksTest {
     private static final String GROUP = "grüppe.".repeat(18);
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A job's writes to ZooKeeper grow much slower than its tasks, since many records share an entry. */
+@Tag("slow")
 class JournalWritesTest {
     private static final int FEW = 10;
     private static final int MANY = Integer.getInteger("rondo.tasks", 2_000);

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A whole job runs while another one to the same table stands still. */
+@Tag("slow")
 class OverlappingLoadsTest {
     @TempDir
     static Path directory;

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Each run reads the rows that are new. */
 @Isolated("diverts the log")
+@Tag("slow")
 class ReadIncrementsTest extends ReadDatabases {
     /** Runs that each commit their position. Those that warn must be asked for as such. */
     private static final class Runs {

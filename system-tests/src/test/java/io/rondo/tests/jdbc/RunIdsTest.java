@@ -24,6 +24,7 @@ import io.rondo.tests.commands.Commands;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Run ids after a clean end: on a cluster, from Java, and from commands. */
 @MiniClusterTest(shared = true)
 @Isolated("runs commands in this JVM")
+@Tag("slow")
 class RunIdsTest {
     @TempDir
     Path directory;

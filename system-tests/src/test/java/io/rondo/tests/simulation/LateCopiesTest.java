@@ -18,12 +18,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A request takes effect at most once, however late its copies arrive. {@code -Drondo.histories=N} sets the number of
  * histories, and {@code -Drondo.history=N} repeats one.
  */
+@Tag("slow")
 class LateCopiesTest {
     private static final int HISTORIES = Integer.getInteger("rondo.histories", 4);
     private static final Long ONLY = Long.getLong("rondo.history");

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a shuffle costs besides its data must not grow with the product of maps and reducers. */
 @Timeout(120)
+@Tag("slow")
 class ShuffleScaleTest {
     private static final int WORKERS = 20;
     private static final int MAPS = 16_384;

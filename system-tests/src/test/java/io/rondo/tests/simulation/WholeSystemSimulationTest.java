@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * network, disks, clocks and the coordination service. {@code -Drondo.histories=N} sets the number of histories. {@code
  * -Drondo.history=N} repeats one, and reduces its faults if it fails.
  */
+@Tag("slow")
 class WholeSystemSimulationTest {
     private static final int HISTORIES = Integer.getInteger("rondo.histories", 20);
     private static final Long ONLY = Long.getLong("rondo.history");

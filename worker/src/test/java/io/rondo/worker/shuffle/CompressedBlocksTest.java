@@ -11,8 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CompressedBlocksTest {
     private static byte[] compress(byte[] raw) throws IOException {
         try (CompressingStream in = new CompressingStream(new ByteArrayInputStream(raw))) {

@@ -26,10 +26,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Records between the jobs of a workflow. */
 @MiniClusterTest(shared = true)
+@Tag("slow")
 class StoredTest {
 
     private static Dataset<Long, Long> numbers(Plan plan, long count) {

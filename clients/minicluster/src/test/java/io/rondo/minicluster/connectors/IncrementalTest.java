@@ -46,6 +46,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole jobs that read only what is new. Each run writes a directory of its own, which shows what it has read. */
 @MiniClusterTest(shared = true)
+@Tag("slow")
 class IncrementalTest {
     @TempDir
     Path directory;

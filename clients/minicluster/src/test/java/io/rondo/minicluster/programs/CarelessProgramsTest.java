@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that take a file of less than a split for one task are right, although the cluster has idle slots. */
 @MiniClusterTest(settings = "rondo.slots=32")
+@Tag("slow")
 class CarelessProgramsTest {
     /** Enough for two splits of a stateless step. */
     private static final int ROWS = 35_000;

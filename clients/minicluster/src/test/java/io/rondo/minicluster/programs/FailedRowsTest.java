@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The report of a function that has thrown names the line and the row, wherever in the file they are. */
 @MiniClusterTest(shared = true)
+@Tag("slow")
 class FailedRowsTest {
     private static final int BAD = 2500;
 

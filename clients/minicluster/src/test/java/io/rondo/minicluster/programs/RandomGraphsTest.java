@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Drondo.seed} and {@code -Drondo.habits} choose the programs; {@code -Drondo.minicluster=true} runs them on a
  * cluster.
  */
+@Tag("slow")
 class RandomGraphsTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final int MAX_FAILURES = Integer.getInteger("rondo.failures", 5);

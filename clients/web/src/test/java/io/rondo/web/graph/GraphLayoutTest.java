@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Drondo.seed} and {@code -Drondo.graphs} choose other random graphs, and more. */
+@Tag("slow")
 class GraphLayoutTest {
     private static final int BOX = 320;
     private static final int WIDE = 1_200;

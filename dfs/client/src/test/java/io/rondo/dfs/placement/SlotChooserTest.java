@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How evenly the chunks of one file are spread over the nodes, for rings with different histories. */
+@Tag("slow")
 class SlotChooserTest {
     private static final int LENGTH = 160;
     private static final int NODES = 20;

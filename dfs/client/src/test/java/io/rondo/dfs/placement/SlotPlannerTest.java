@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The promises of the slot planner: an even table, shares by weight, replicas in different racks, and few moves. */
+@Tag("slow")
 class SlotPlannerTest {
     private static final int REPLICAS = 3;
     /** How many random clusters are tested. Each changes six times. */

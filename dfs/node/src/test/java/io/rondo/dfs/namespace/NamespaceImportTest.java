@@ -55,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Exports and imports a namespace with real storage nodes, after their coordination service has lost its data or went
  * back to an older copy.
  */
+@Tag("slow")
 class NamespaceImportTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration ELECTION = Duration.ofSeconds(2);

@@ -44,10 +44,12 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Writes chunks to one node over sockets and reads them back, by short-circuit reads where possible. */
+@Tag("slow")
 class ChunkReadsTest {
     /** An invalid path, which makes the client request the chunk from the node. */
     private static final String NO_PATH = "no\0path";

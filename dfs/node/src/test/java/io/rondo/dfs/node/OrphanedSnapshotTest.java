@@ -37,6 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Leaders die after they have stored a snapshot and before their journal refers to it. With a real storage node as
  * namespace leader.
  */
+@Tag("slow")
 class OrphanedSnapshotTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int LARGE = 100_000;

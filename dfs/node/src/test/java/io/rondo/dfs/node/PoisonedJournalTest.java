@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A journal of an earlier version with a record that no leader can apply. */
+@Tag("slow")
 class PoisonedJournalTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** This many names do not fit into a journal's head, so the snapshot goes to the store, which has no leader yet. */

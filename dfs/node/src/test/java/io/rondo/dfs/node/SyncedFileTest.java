@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Syncs files or appends to them many times, on a real node. */
+@Tag("slow")
 class SyncedFileTest {
     private static final String LINE = "a line of a log\n";
 

@@ -43,6 +43,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 @MiniClusterTest(
         workers = 2,
         settings = {"rondo.split-size=12k", "rondo.reducers=2"})
+@Tag("slow")
 class PatternsTest {
     private static final long SEED = Long.getLong("rondo.seed", 22);
     private static final SampleData DATA = new SampleData(new Random(SEED));

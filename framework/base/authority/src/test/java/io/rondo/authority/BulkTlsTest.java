@@ -18,8 +18,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class BulkTlsTest extends TlsContract {
     @Override
     Address serve(PeerRole role, Secrets secrets, String bind, String announced) {

@@ -29,10 +29,12 @@ import org.apache.hadoop.mapreduce.JobStatus;
 import org.apache.hadoop.mapreduce.TaskCompletionEvent;
 import org.apache.hadoop.mapreduce.TaskReport;
 import org.apache.hadoop.mapreduce.TaskType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each {@link JobReports} here stands for another process, which was not told of the submission. */
 @MiniClusterTest(shared = true)
+@Tag("slow")
 class JobReportsTest {
     /** Takes a name, a number of maps and an output. The first attempt of the fourth map fails. */
     public static final class Maps implements Program {

@@ -13,8 +13,10 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Poll;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class WorkerTimeoutTest {
     private static final Duration TIMEOUT = Duration.ofMillis(700);
     private static final int POLLS = 5;

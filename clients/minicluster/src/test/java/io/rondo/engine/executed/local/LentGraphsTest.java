@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Random programs give the same files, map outputs, counters and failures with no, one and seven lent cores. The cores come
  * and go, and the clock jumps, at random. {@code -Drondo.programs} and {@code -Drondo.seed} choose the programs.
  */
+@Tag("slow")
 class LentGraphsTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final long ENOUGH_MEMORY = 256 << 20;

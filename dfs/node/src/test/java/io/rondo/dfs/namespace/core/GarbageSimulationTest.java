@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.testing.Rounds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * deleted, and in the end no other chunk is left. Rounds are set by {@code -Drondo.garbage-rounds=N}, the first seed by
  * {@code -Drondo.seed=N}.
  */
+@Tag("slow")
 class GarbageSimulationTest {
     private static final int ROUNDS = Integer.getInteger("rondo.garbage-rounds", Rounds.of(5, 15));
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());

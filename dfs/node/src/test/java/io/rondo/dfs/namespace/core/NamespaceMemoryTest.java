@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the namespace stops growing before it fills the leader's heap. */
+@Tag("slow")
 class NamespaceMemoryTest {
     private static final int FILES = 4_000;
 

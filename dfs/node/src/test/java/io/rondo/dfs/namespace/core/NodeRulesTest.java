@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Storage nodes join, fall silent, rejoin and are drained, and slots get other owners. */
+@Tag("slow")
 class NodeRulesTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final int STEPS = Integer.getInteger("rondo.rounds", Rounds.of(60, 150));

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader decides nothing for a time, as when ZooKeeper is unreachable, and callers keep retrying. */
+@Tag("slow")
 class MailboxTest {
     private final Mailbox<Integer> mailbox = new Mailbox<>();
 

@@ -14,9 +14,11 @@ import io.rondo.testing.Rounds;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The fuzz test accepts a correct core and finds planted bugs. */
+@Tag("slow")
 class CommandFuzzTest {
     private enum Bug {
         NONE,

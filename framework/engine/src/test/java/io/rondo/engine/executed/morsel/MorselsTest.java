@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs on lent cores give what one thread gives. The clock jumps at random, so morsels have all sizes. */
 @Timeout(60)
+@Tag("slow")
 class MorselsTest {
     private static final int LINES = 3_000;
     private static final Set<Thread> THREADS = ConcurrentHashMap.newKeySet();

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How people share a {@link BusyCluster}. All times are simulated. {@code -Drondo.seed=N} gives another history. */
+@Tag("slow")
 class FairSharesTest {
     private static final long SEED = Long.getLong("rondo.seed", 1);
     private static final int PEOPLE = Integer.getInteger("rondo.people", 8);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the master fails a job before the job fills its heap. */
+@Tag("slow")
 class JobMemoryTest {
     private static final int MAPS = 2_000;
     private final CoreDriver driver = new CoreDriver();
