@@ -90,7 +90,8 @@
     <rondo.test.forks>1</rondo.test.forks>
     <rondo.test.forksOfClusters>2</rondo.test.forksOfClusters>
     <!-- On two cores, the optimising compiler and parallel collection cost short tests more than they gain. -->
-    <rondo.test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms512m -Xmn256m</rondo.test.jvm>
+    <rondo.test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</rondo.test.compiler>
+    <rondo.test.jvm>${rondo.test.compiler} -XX:+UseSerialGC -Xms512m -Xmn256m</rondo.test.jvm>
     <!-- The JVMs that tests start live for seconds. They compile as late as those of tasks; see JvmFlags. -->
     <rondo.test.compilation>-XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000 -Dsun.reflect.inflationThreshold=1000</rondo.test.compilation>
     <rondo.test.children>${rondo.test.compilation}</rondo.test.children>
@@ -1391,6 +1392,11 @@
       <properties>
         <rondo.test.quiet>false</rondo.test.quiet>
         <rondo.seed/>
+        <!--
+          These JVMs run for minutes, so the optimising compiler pays if it starts late. Without it, the digest of a job
+          whose URL has a password takes three times as long.
+        -->
+        <rondo.test.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=200 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=2000000 -XX:InlineSmallCode=1000 -XX:ReservedCodeCacheSize=400m -XX:-OmitStackTraceInFastThrow</rondo.test.compiler>
         <rondo.test.groups>process | database | ${rondo.test.thorough}</rondo.test.groups>
         <rondo.test.servers>true</rondo.test.servers>
         <rondo.test.seconds>7200</rondo.test.seconds>
