@@ -59,8 +59,8 @@
     <module>integrations/jdbc</module>
     <module>integrations/drivers</module>
     <module>integrations/s3</module>
+    <module>integrations/mapreduce</module> <!-- its tests are the longest of these, so it starts early -->
     <module>integrations/iceberg</module>
-    <module>integrations/mapreduce</module>
     <module>integrations/excel</module>
     <module>integrations/orc</module>
     <module>examples/jobs</module>
