@@ -59,8 +59,8 @@
     <module>integrations/jdbc</module>
     <module>integrations/drivers</module>
     <module>integrations/s3</module>
+    <module>integrations/mapreduce</module> <!-- its tests are the longest of these, so it starts early -->
     <module>integrations/iceberg</module>
-    <module>integrations/mapreduce</module>
     <module>integrations/excel</module>
     <module>integrations/orc</module>
     <module>examples/jobs</module>
@@ -85,12 +85,13 @@
     <rondo.test.postponed>long</rondo.test.postponed>
     <rondo.test.left-out>contract | exhaustive</rondo.test.left-out>
     <rondo.test.thorough>nothing</rondo.test.thorough>
-    <rondo.test.excludedGroups>process | faults | contract | exhaustive</rondo.test.excludedGroups>
+    <rondo.test.excludedGroups>process | faults | contract | exhaustive | slow</rondo.test.excludedGroups>
     <!-- JVMs with tests at once; two in modules whose tests wait much, as for clusters, or use one core. -->
     <rondo.test.forks>1</rondo.test.forks>
     <rondo.test.forksOfClusters>2</rondo.test.forksOfClusters>
     <!-- On two cores, the optimising compiler and parallel collection cost short tests more than they gain. -->
-    <rondo.test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m -XX:+UseSerialGC -Xms512m -Xmn256m</rondo.test.jvm>
+    <rondo.test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=200m</rondo.test.compiler>
+    <rondo.test.jvm>${rondo.test.compiler} -XX:+UseSerialGC -Xms512m -Xmn256m</rondo.test.jvm>
     <!-- The JVMs that tests start live for seconds. They compile as late as those of tasks; see JvmFlags. -->
     <rondo.test.compilation>-XX:TieredStopAtLevel=1 -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000 -Dsun.reflect.inflationThreshold=1000</rondo.test.compilation>
     <rondo.test.children>${rondo.test.compilation}</rondo.test.children>
@@ -1131,8 +1132,15 @@
       </properties>
     </profile>
     <profile>
+      <!-- The tests of a plain build, and those tagged "slow", for which it has no time. -->
+      <id>slow</id>
+      <properties>
+        <rondo.test.excludedGroups>process | faults | contract | exhaustive</rondo.test.excludedGroups>
+      </properties>
+    </profile>
+    <profile>
       <!--
-        What a plain build leaves out, with fresh seeds: the tests against Hadoop's own code (tag "contract"), the longest
+        What the profile slow leaves out, with fresh seeds: the tests against Hadoop's own code (tag "contract"), the longest
         tests ("exhaustive"), and all tests of the modules that only a profile adds, which say so in rondo.test.left-out.
       -->
       <id>thorough</id>
@@ -1384,6 +1392,11 @@
       <properties>
         <rondo.test.quiet>false</rondo.test.quiet>
         <rondo.seed/>
+        <!--
+          These JVMs run for minutes, so the optimising compiler pays if it starts late. Without it, the digest of a job
+          whose URL has a password takes three times as long.
+        -->
+        <rondo.test.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=200 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=2000000 -XX:InlineSmallCode=1000 -XX:ReservedCodeCacheSize=400m -XX:-OmitStackTraceInFastThrow</rondo.test.compiler>
         <rondo.test.groups>process | database | ${rondo.test.thorough}</rondo.test.groups>
         <rondo.test.servers>true</rondo.test.servers>
         <rondo.test.seconds>7200</rondo.test.seconds>

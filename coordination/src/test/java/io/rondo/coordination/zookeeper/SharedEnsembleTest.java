@@ -1,5 +1,6 @@
 package io.rondo.coordination.zookeeper;
 
+import static io.rondo.coordination.CoordinationContract.WAIT;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.coordination.Eventually;
 import io.rondo.coordination.Membership.Member;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,10 +19,12 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An ensemble that others use too. A cluster protects its own directory there and changes nothing else. */
+@Tag("slow")
 class SharedEnsembleTest {
     private static final byte[] SECRET = {1, 2, 3};
     private static final byte[] NO_SECRET = {};
@@ -93,7 +95,7 @@ class SharedEnsembleTest {
                 ZooKeeperCoordination two = connect("/rondo/two", new byte[] {4});
                 AutoCloseable inOne = one.membership().announce(member("n1"));
                 AutoCloseable inTwo = two.membership().announce(member("n2"))) {
-            Eventually.until(
+            WAIT.until(
                     "each sees its own",
                     () -> one.membership().members().equals(List.of(member("n1")))
                             && two.membership().members().equals(List.of(member("n2"))));
