@@ -58,7 +58,6 @@ final class TrainingBucket {
             storage.warmUp("s3://training");
             System.setProperty("http.nonProxyHosts", HOST);
             read(storage, "s3://training");
-            read(storage, "s3://training--ol-s3"); // such a name takes the way of Amazon's own buckets
         }
     }
 

@@ -13,9 +13,6 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /** How the SDK's clients are set up, but for their connections. */
 final class Clients {
-    static final String PAYER = "x-amz-request-payer";
-    static final String REQUESTER = "requester";
-
     /** The socket's timeout does not cover writing. This is enough for 16 MiB at 30 kB/s. */
     private static final Duration LONGEST_TRY = Duration.ofMinutes(10);
 
@@ -43,9 +40,10 @@ final class Clients {
                     all.retryStrategy(AwsRetryStrategy.doNotRetry())
                             .apiCallAttemptTimeout(LONGEST_TRY)
                             .scheduledExecutorService(TIMER)
+                            .addExecutionInterceptor(new AnswerCheck())
                             .addExecutionInterceptor(new WithoutEchoedPrefix());
                     if (access.options().requesterPays()) {
-                        all.putHeader(PAYER, REQUESTER);
+                        all.putHeader("x-amz-request-payer", "requester");
                     }
                 });
         if (!directoryBuckets) { // all others know Content-MD5

@@ -10,6 +10,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CommonPrefix;
+import software.amazon.awssdk.services.s3.model.EncodingType;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Shows the keys at a location as files and directories. */
@@ -35,14 +40,15 @@ final class Listing {
         } else if (key.equals(location.prefix())) {
             return asDirectory();
         }
-        return server.askToRead(location, "read", reads -> {
+        return server.ask(location, "read", client -> {
             try {
-                Reads.Item head = reads.head(location);
-                if (head.eTag() == null && head.modified() == null) { // as some servers answer for a directory
+                HeadObjectResponse head = client.headObject(
+                        request -> request.bucket(location.bucket()).key(key));
+                if (head.eTag() == null && head.lastModified() == null) { // as some servers answer for a directory
                     return Optional.of(
                             asDirectory().orElseThrow(() -> new IOException("an answer that describes no object")));
                 }
-                Entry file = file(head);
+                Entry file = file(key, Answers.present(head.contentLength()), head.eTag(), head.lastModified());
                 // Some tools mark a directory by an empty object of its name.
                 return file.length() > 0 ? Optional.of(file) : asDirectory().or(() -> Optional.of(file));
             } catch (S3Exception e) {
@@ -64,10 +70,10 @@ final class Listing {
     }
 
     private Optional<Entry> asDirectory() throws IOException {
-        boolean exists = server.askToRead(location, "read", reads -> {
+        boolean exists = server.ask(location, "read", client -> {
             try {
-                Reads.Page page = reads.list(location, null, 1, null);
-                return location.key().isEmpty() || !page.objects().isEmpty() || page.next() != null;
+                ListObjectsV2Response page = list(client, null, 1, null);
+                return location.key().isEmpty() || !page.contents().isEmpty() || page.isTruncated();
             } catch (S3Exception e) {
                 if (IMPOSSIBLE_NAME.contains(Refusals.code(e))) {
                     return false;
@@ -91,32 +97,51 @@ final class Listing {
         Set<String> directories = new HashSet<>();
         String token = null;
         do {
-            Reads.Page page = page(delimiter, token);
-            for (Reads.Item object : page.objects()) {
+            ListObjectsV2Response page = page(delimiter, token);
+            for (var object : page.contents()) {
                 if (!object.key().endsWith("/")) { // else it marks a directory
-                    entries.add(file(object));
+                    entries.add(file(object.key(), object.size(), object.eTag(), object.lastModified()));
                 }
             }
-            for (String prefix : page.prefixes()) {
-                Entry directory = directory(prefix);
+            for (CommonPrefix common : page.commonPrefixes()) {
+                Entry directory = directory(common.prefix());
                 if (directories.add(directory.uri())) {
                     entries.add(directory);
                 }
             }
-            token = page.next();
+            token = page.isTruncated() ? page.nextContinuationToken() : null;
         } while (token != null);
         entries.removeIf(entry -> !entry.directory() && entry.length() == 0 && directories.contains(entry.uri()));
         entries.sort(Comparator.comparing(Entry::uri));
         return entries;
     }
 
-    private Reads.Page page(String delimiter, String token) throws IOException {
-        return server.askToRead(location, "listed", reads -> reads.list(location, delimiter, null, token));
+    private ListObjectsV2Response page(String delimiter, String token) throws IOException {
+        return server.ask(location, "listed", client -> list(client, delimiter, null, token));
     }
 
-    private Entry file(Reads.Item object) {
-        String uri = location.withKey(object.key()).toString();
-        return new Entry(uri, false, object.size(), ETags.bare(object.eTag()), millis(object.modified()));
+    /** Asks once for a page of the keys below the location. All arguments but the client may be null. */
+    private ListObjectsV2Response list(S3Client client, String delimiter, Integer maxKeys, String token)
+            throws IOException {
+        ListObjectsV2Response page = client.listObjectsV2(request -> request.bucket(location.bucket())
+                .prefix(location.prefix())
+                .encodingType(EncodingType.URL) // XML cannot hold all characters of a key
+                .delimiter(delimiter)
+                .maxKeys(maxKeys)
+                .continuationToken(token));
+        // Any XML parses as a page, also an error within a 200, which would end the listing early.
+        if (page.isTruncated() == null
+                || (page.isTruncated() && page.nextContinuationToken() == null)
+                || page.contents().stream().anyMatch(object -> object.key() == null || object.size() == null)
+                || page.commonPrefixes().stream().anyMatch(common -> common.prefix() == null)) {
+            throw new IOException("an answer that is no page of a listing");
+        }
+        return page;
+    }
+
+    /** The ETag and the time may be null. */
+    private Entry file(String key, long size, String eTag, Instant modified) {
+        return new Entry(location.withKey(key).toString(), false, size, ETags.bare(eTag), millis(modified));
     }
 
     /** In whole seconds, since a HEAD tells no more, and must give the same entry as a listing. */

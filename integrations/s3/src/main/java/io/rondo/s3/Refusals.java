@@ -6,7 +6,6 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Words a server's errors. Their own text is neither shown nor kept as a cause, since it may quote a key. */
@@ -39,9 +39,6 @@ final class Refusals {
     private static final String DATE = "Date";
     private static final String BUCKET_REGION = "x-amz-bucket-region";
     private static final String REDIRECT = "Location";
-
-    /** Those of an answer that its wording needs. */
-    static final List<String> HEADERS = List.of(DATE, BUCKET_REGION, REDIRECT);
 
     private Refusals() {}
 
@@ -89,7 +86,9 @@ final class Refusals {
     }
 
     static RondoException unreachable(Exception failure, Access access, Location location, String verb) {
-        String trouble = causes(failure).anyMatch(CertificateException.class::isInstance)
+        String trouble = causes(failure)
+                        .anyMatch(cause ->
+                                cause instanceof CertificateException || cause instanceof SSLPeerUnverifiedException)
                 ? " has a certificate that Java does not accept (" + reason(failure)
                         + "). Check the host's name, and add"
                         + " the issuer to Java's trust store, or name another with -Djavax.net.ssl.trustStore=FILE in"
@@ -108,15 +107,11 @@ final class Refusals {
                         + " bucket, set AWS_NO_SIGN_REQUEST=true.");
     }
 
-    /** Some web servers have a page for every path. A page that is stored in a bucket has an ETag. */
-    static void requireNoWebPage(String contentType, String eTag, Location location) {
-        if (eTag == null && contentType != null && contentType.startsWith("text/html")) {
-            Access access = location.access().to(location.bucket());
-            throw RondoException.user(
-                    "bucket-refused",
-                    location + " cannot be read: " + access.server() + " answers with a web page. "
-                            + access.advice("Set AWS_ENDPOINT_URL to a server for S3."));
-        }
+    static RondoException webPage(Access access, Location location) {
+        return RondoException.user(
+                "bucket-refused",
+                location + " cannot be read: " + access.server() + " answers with a web page. "
+                        + access.advice("Set AWS_ENDPOINT_URL to a server for S3."));
     }
 
     static RondoException of(S3Exception e, Access access, Location location, String verb) {

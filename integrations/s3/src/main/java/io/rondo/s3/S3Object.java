@@ -5,7 +5,12 @@ import io.rondo.engine.data.storage.BucketStorage.Content;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.Optional;
+import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.core.sync.ResponseTransformer;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
@@ -33,9 +38,10 @@ final class S3Object {
     }
 
     Optional<Content> get(int longest) throws IOException {
-        return server.askToRead(location, "read", reads -> {
-            try (Reads.Body body = reads.get(location, null, null)) {
-                return Optional.of(new Whole(readAtMost(longest, body), Answers.eTag(body.header("ETag"))));
+        return server.ask(location, "read", client -> {
+            try (var body = open(client, null, null)) {
+                return Optional.of(new Whole(
+                        readAtMost(longest, body), Answers.eTag(body.response().eTag())));
             } catch (S3Exception e) {
                 if (Refusals.isMissing(e)) {
                     return Optional.empty();
@@ -45,15 +51,26 @@ final class S3Object {
         });
     }
 
-    private byte[] readAtMost(int longest, Reads.Body body) throws IOException {
-        String announced = body.header("Content-Length");
-        if (announced == null || Long.parseLong(announced) <= longest) {
-            byte[] bytes = body.bytes().readNBytes(longest);
-            if (body.bytes().read() < 0) {
+    /** The values of the two headers may be null. */
+    private ResponseInputStream<GetObjectResponse> open(S3Client client, String range, String ifMatch) {
+        // The SDK's timeout for a body that nobody reads would start a lasting thread, and so end a warm process.
+        return client.getObject(
+                request -> request.bucket(location.bucket())
+                        .key(location.key())
+                        .range(range)
+                        .ifMatch(ifMatch),
+                ResponseTransformer.toInputStream(Duration.ZERO));
+    }
+
+    private byte[] readAtMost(int longest, ResponseInputStream<GetObjectResponse> body) throws IOException {
+        Long announced = body.response().contentLength();
+        if (announced == null || announced <= longest) {
+            byte[] bytes = body.readNBytes(longest);
+            if (body.read() < 0) {
                 return bytes;
             }
         }
-        body.bytes().abort(); // closing would read the rest
+        body.abort(); // closing would read the rest
         throw RondoException.user(
                 "bucket-refused",
                 location + " cannot be read: it has more than " + longest + " bytes, too many for a job's own records."
@@ -64,7 +81,7 @@ final class S3Object {
     void read(String identity, long position, Blocks target) throws IOException {
         RangeRead range = new RangeRead(identity, position, target);
         while (target.missing() > 0) {
-            if (!server.read(location, range::advance)) {
+            if (!server.call(location, "read", range::advance)) {
                 throw new IOException("the input " + location + " was replaced after the job was submitted");
             }
         }
@@ -83,16 +100,16 @@ final class S3Object {
         }
 
         /** Gets at least one more byte. Returns false if the object was replaced or deleted. */
-        boolean advance(Reads reads) throws IOException {
+        boolean advance(S3Client client) throws IOException {
             int before = target.filled();
             long from = start + before;
             String range = "bytes=" + from + "-" + (from + target.missing() - 1);
-            try (Reads.Body body = reads.get(location, range, identity.isEmpty() ? null : ETags.quoted(identity))) {
+            try (var body = open(client, range, identity.isEmpty() ? null : ETags.quoted(identity))) {
                 try {
                     return copy(body, from);
                 } finally {
                     if (target.missing() > 0) {
-                        body.bytes().abort(); // closing would read the rest
+                        body.abort(); // closing would read the rest
                     }
                 }
             } catch (S3Exception e) {
@@ -110,12 +127,12 @@ final class S3Object {
         }
 
         /** Trusts no server to obey the condition and the range. */
-        private boolean copy(Reads.Body body, long from) throws IOException {
-            String tag = ETags.bare(body.header("ETag"));
+        private boolean copy(ResponseInputStream<GetObjectResponse> body, long from) throws IOException {
+            String tag = ETags.bare(body.response().eTag());
             if (!tag.isEmpty() && !identity.isEmpty() && !tag.equals(identity)) {
                 return false;
             }
-            String range = body.header("Content-Range");
+            String range = body.response().contentRange();
             boolean whole = range == null && !tag.isEmpty(); // an error within a 200 has no tag
             if (whole && from > 0) {
                 throw RondoException.user(
@@ -130,7 +147,7 @@ final class S3Object {
                 if (Thread.currentThread().isInterrupted()) { // which a socket does not notice
                     throw new InterruptedIOException();
                 }
-                if (!target.fillFrom(body.bytes())) {
+                if (!target.fillFrom(body)) {
                     throw new EOFException("an answer that ends early");
                 }
             }

@@ -63,8 +63,7 @@ public class S3Storage implements BucketStorage {
     @Override
     public void warmUp(String uri) {
         Location location = Location.of(uri, access);
-        Access to = access.to(location.bucket());
-        DirectReads.of(to).ifPresentOrElse(reads -> reads.warmUp(location), () -> SharedHttpClient.warmUp(to));
+        SharedHttpClient.warmUp(access.to(location.bucket()));
     }
 
     @Override

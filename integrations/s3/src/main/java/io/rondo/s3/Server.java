@@ -6,7 +6,6 @@ import io.rondo.base.lifecycle.BoundedWait;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -22,12 +21,11 @@ final class Server {
     }
 
     /** It may be sent several times. */
-    interface Request<C, T> {
-        T send(C client) throws IOException;
+    interface Request<T> {
+        T send(S3Client client) throws IOException;
     }
 
     private final Access access;
-    private final Optional<DirectReads> direct;
     private final Lazy<S3Client> client = new Lazy<>(() -> newClient(false));
     private final Lazy<S3Client> ofDirectoryBuckets = new Lazy<>(() -> newClient(true));
     private volatile boolean hasAnswered;
@@ -43,13 +41,6 @@ final class Server {
 
     private Server(Access access) {
         this.access = access;
-        this.direct = DirectReads.of(access);
-    }
-
-    private Reads reads(Location location) {
-        return direct.isPresent() && DirectReads.canName(location.bucket())
-                ? direct.get()
-                : new ClientReads(client(location));
     }
 
     private S3Client client(Location location) {
@@ -86,39 +77,32 @@ final class Server {
      *
      * @param verb completes "cannot be", such as "listed"
      */
-    <T> T ask(Location location, String verb, Request<S3Client, T> request) throws IOException {
-        return send(location, verb, client(location), request, true);
+    <T> T ask(Location location, String verb, Request<T> request) throws IOException {
+        return send(location, verb, request, true);
     }
 
     /** For a request of a running job, whose endpoint is known to be right. */
-    <T> T call(Location location, String verb, Request<S3Client, T> request) throws IOException {
-        return send(location, verb, client(location), request, false);
+    <T> T call(Location location, String verb, Request<T> request) throws IOException {
+        return send(location, verb, request, false);
     }
 
-    <T> T askToRead(Location location, String verb, Request<Reads, T> request) throws IOException {
-        return send(location, verb, reads(location), request, true);
-    }
-
-    <T> T read(Location location, Request<Reads, T> request) throws IOException {
-        return send(location, "read", reads(location), request, false);
-    }
-
-    private <C, T> T send(Location location, String verb, C sender, Request<C, T> request, boolean mayBeFirst)
-            throws IOException {
+    private <T> T send(Location location, String verb, Request<T> request, boolean mayBeFirst) throws IOException {
         BoundedWait wait = new BoundedWait();
         try (wait) {
-            return repeat(location, verb, sender, request, mayBeFirst);
+            return repeat(location, verb, request, mayBeFirst);
         }
     }
 
-    private <C, T> T repeat(Location location, String verb, C sender, Request<C, T> request, boolean mayBeFirst)
-            throws IOException {
+    private <T> T repeat(Location location, String verb, Request<T> request, boolean mayBeFirst) throws IOException {
+        S3Client sender = client(location);
         RetryPolicy retries = new RetryPolicy();
         while (true) {
             try {
                 T result = request.send(sender);
                 hasAnswered = true;
                 return result;
+            } catch (AnswerCheck.WebPage e) {
+                throw Refusals.webPage(access, location);
             } catch (SdkException | IOException e) {
                 if (Thread.currentThread().isInterrupted()) {
                     throw new InterruptedIOException("interrupted while " + location + " was " + verb);

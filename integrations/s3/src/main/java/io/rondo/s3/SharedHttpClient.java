@@ -3,6 +3,7 @@ package io.rondo.s3;
 import io.rondo.base.lifecycle.BetweenJobs;
 import io.rondo.base.lifecycle.DaemonThreads;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,10 +18,16 @@ import software.amazon.awssdk.utils.Lazy;
 
 /** The connections of the SDK's clients. They are set up while the caller prepares its first request. */
 final class SharedHttpClient implements SdkHttpClient {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+
+    /** Servers close idle connections, and firewalls forget them without a word. */
+    private static final Duration LONGEST_IDLE = Duration.ofSeconds(4);
+
     private static final SharedHttpClient INSTANCE = new SharedHttpClient();
 
     static {
-        BetweenJobs.add(INSTANCE::disconnect);
+        BetweenJobs.add(SharedHttpClient::disconnect);
     }
 
     private final Map<Route, Lazy<SdkHttpClient>> byRoute = new ConcurrentHashMap<>();
@@ -60,8 +67,9 @@ final class SharedHttpClient implements SdkHttpClient {
         Apache5HttpClient.Builder builder = Apache5HttpClient.builder()
                 .proxyConfiguration(proxy.build())
                 .maxConnections(512)
-                .connectionTimeout(Connections.CONNECT_TIMEOUT)
-                .socketTimeout(Connections.READ_TIMEOUT);
+                .connectionMaxIdleTime(LONGEST_IDLE)
+                .connectionTimeout(CONNECT_TIMEOUT)
+                .socketTimeout(READ_TIMEOUT);
         if (!route.tls) { // setting it up takes a tenth of a second, so that waits until a proxy needs it
             builder.tlsSocketStrategy((socket, host, port, attachment, context) ->
                     DefaultClientTlsStrategy.createSystemDefault().upgrade(socket, host, port, attachment, context));
@@ -90,9 +98,10 @@ final class SharedHttpClient implements SdkHttpClient {
         return "Apache5";
     }
 
-    private void disconnect() {
-        byRoute.values().stream().filter(Lazy::hasValue).forEach(Lazy::close);
-        byRoute.clear();
+    /** Closes all connections. The next request reads the properties for certificates again. */
+    static void disconnect() {
+        INSTANCE.byRoute.values().stream().filter(Lazy::hasValue).forEach(Lazy::close);
+        INSTANCE.byRoute.clear();
     }
 
     /** It outlasts each of the SDK's clients. */

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ChecksumAlgorithm;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.ListMultipartUploadsRequest;
@@ -151,7 +150,7 @@ final class Uploads {
     }
 
     /** Empty if the upload is not pending. */
-    private <T> Optional<T> whilePending(Server.Request<S3Client, T> request) throws IOException {
+    private <T> Optional<T> whilePending(Server.Request<T> request) throws IOException {
         return server.call(location, "written", client -> {
             try {
                 return Optional.of(request.send(client));

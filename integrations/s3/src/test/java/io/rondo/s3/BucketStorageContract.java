@@ -44,7 +44,6 @@ abstract class BucketStorageContract {
 
     private final BucketStorage storage = new S3Storage();
     private final ObjectServer.Kind kind;
-    private final String bucketSuffix;
     private ObjectServer server;
     private FaultyProxy proxy;
     private Endpoint.Restore settings;
@@ -52,12 +51,7 @@ abstract class BucketStorageContract {
     private String root;
 
     BucketStorageContract(ObjectServer.Kind kind) {
-        this(kind, "");
-    }
-
-    BucketStorageContract(ObjectServer.Kind kind, String bucketSuffix) {
         this.kind = kind;
-        this.bucketSuffix = bucketSuffix;
     }
 
     @BeforeAll
@@ -79,7 +73,7 @@ abstract class BucketStorageContract {
     @BeforeEach
     void newBucket() {
         proxy.reset();
-        bucket = server.newBucket(bucketSuffix);
+        bucket = server.newBucket();
         root = "s3://" + bucket;
     }
 

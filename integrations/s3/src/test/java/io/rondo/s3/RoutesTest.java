@@ -122,7 +122,6 @@ class RoutesTest {
         serve(head -> head.startsWith("HEAD /a ") && head.contains("Host: sales.localhost:") ? FOUND : "403 Forbidden");
         Access virtual = access("http://localhost:" + port, Addressing.VIRTUAL);
         head(Clients.builder(virtual, false), "sales");
-        assertEquals(Optional.empty(), DirectReads.of(virtual));
         assertThrows(S3Exception.class, () -> head(Clients.builder(virtual.with(BucketOptions.NONE), false), "sales"));
     }
 
