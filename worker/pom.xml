@@ -62,4 +62,33 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- JvmFlags reads the scripts' table from the jar, since an application or Spark has no bin directory. -->
+            <id>jvm-flags</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/io/rondo/worker/host</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}/../bin/lib</directory>
+                  <includes>
+                    <include>jvm-flags.txt</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

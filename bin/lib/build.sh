@@ -6,7 +6,7 @@ is_current() { # stamp, modules
   [ -f "$1" ] || return 1
   local newer
   # shellcheck disable=SC2086 # a word for each module
-  newer=$(cd "$root" && find pom.xml framework coordination dfs jobmaster commit worker clients \
+  newer=$(cd "$root" && find pom.xml bin/lib/jvm-flags.txt framework coordination dfs jobmaster commit worker clients \
     integrations/{jdbc,drivers,s3,iceberg,mapreduce,excel,orc} examples/{jobs,load} ${2//,/ } \
     \( -name target -o -name .jqwik-database -o -path '*/src/test' \) -prune -o -type f -newer "$1" -print -quit 2>/dev/null)
   [ -z "$newer" ]

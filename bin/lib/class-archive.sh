@@ -118,7 +118,7 @@ make_class_archive() { # directory, Java's major version
     trained=$(jars_in_order "$jars/engine" | LINK=$1/jars awk '{ print ENVIRON["LINK"] substr($0, 2) }' | paste -s -d : -)
   fi
   # The user's settings may name a cluster or certificates, so the run has a home of its own.
-  if RONDO_SETTINGS='' HADOOP_CONF_DIR='' RONDO_USER_HOME='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${quiet_flags[@]}" \
+  if RONDO_SETTINGS='' HADOOP_CONF_DIR='' RONDO_USER_HOME='' RONDO_CLASS_ARCHIVE='' "$java" "${flags[@]}" "${common_flags[@]}" \
     -Duser.home="$work" -Djava.util.logging.config.file="$root/bin/lib/logging.properties" -cp "$trained" \
     "${training[@]}" "$work" </dev/null >/dev/null 2>&1; then
     # The first move may be a copy, which the tasks of a running worker must not see half done. The archive's time must come from

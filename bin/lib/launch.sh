@@ -136,40 +136,53 @@ memory_limits() { # as above
   done <"${1:-}/proc/self/cgroup"
 }
 
-# Every JVM gets these, and every Java from 17 on accepts them; why these, see JvmFlags.java.
-quiet_flags=(--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow -Xlog:disable '-Xlog:all=error,cds*=off:stderr')
-if [ -t 1 ]; then quiet_flags+=(-Dio.rondo.terminal-output=true); fi # see Terminal.java
+# Fills the arrays of flags and of rules from the table, and gives each kind of option a variable such as collector_option.
+read_flag_table() {
+  local type names value
+  table_groups=() table_flags=() yielding_flags=() overruling_options=()
+  while read -r type names value; do
+    case "$type" in
+    flag) table_groups+=(",$names,") table_flags+=("$value") ;;
+    kind) printf -v "${names}_option" %s "$value" ;;
+    yield)
+      if [[ $value != -* ]]; then value=${value}_option && value=${!value}; fi
+      yielding_flags+=("${names//,/ }") overruling_options+=("$value")
+      ;;
+    esac
+  done <"$root/bin/lib/jvm-flags.txt"
+}
 
-engine_flags() { # heap in MiB, unless the user's options limit it; why these, see JvmFlags.java
+add_flags() { # a group of the table
+  local i
+  for i in "${!table_flags[@]}"; do
+    case "${table_groups[i]}" in *",$1,"*) flags+=("${table_flags[i]}") ;; esac
+  done
+}
+
+read_flag_table
+flags=()
+add_flags all
+common_flags=("${flags[@]}")
+if [ -t 1 ]; then common_flags+=(-Dio.rondo.terminal-output=true); fi # see Terminal.java
+
+engine_flags() { # heap in MiB, unless the user's options limit it
   heap_is_chosen=${RONDO_HEAP_MB:-}
   count_processors ''
   find_heap_limit "$1"
   set -- "${heap_limit:-$1}"
+  # The young generation is bounded, since growing into untouched memory takes seconds.
   local young=$((96 * (processors < 2 ? 2 : processors)))
   # A large heap starts with room for tables and sorts, which otherwise cause full collections.
-  flags=(-XX:+UseParallelGC -XX:+UseCondCardMark -XX:TLABSize=128k
-    -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000
-    -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=200
-    -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=2000000 -XX:InlineSmallCode=1000
-    -Dsun.reflect.inflationThreshold=1000
-    "-Xms$(($1 < 256 ? $1 : $1 < 1024 ? 256 : $1 / 2))m" "-Xmx${1}m" "-Xmn$(($1 / 4 < young ? $1 / 4 : young))m")
-  flags+=(-XX:CompileCommand=quiet)
-  local methods
-  for methods in engine.executed.operator.{'*::accept',Batch::columns,'Batch::*Keys','JoinProbe::*','ChunkEmitter*::*'} \
-    engine.executed.table.{GroupTable::group,'FoldTable::*',ColumnBuffer::append,Chunks::write} 'engine.data.loop.*::run' \
-    formats.file.BatchedRows::{column,decode} formats.parquet.FlatColumn::read; do
-    flags+=("-XX:CompileCommand=dontinline,io.rondo.$methods")
-  done
+  flags=("-Xms$(($1 < 256 ? $1 : $1 < 1024 ? 256 : $1 / 2))m" "-Xmx${1}m" "-Xmn$(($1 / 4 < young ? $1 / 4 : young))m")
+  add_flags engine
   local huge_pages=
   read -r huge_pages 2>/dev/null </sys/kernel/mm/transparent_hugepage/enabled || true
-  case "$huge_pages" in *'[madvise]'*) flags+=(-XX:+UseTransparentHugePages) ;; esac
+  case "$huge_pages" in *'[madvise]'*) add_flags huge-pages ;; esac
 }
 
-# Most of a client's code runs only while it starts, so compiling early costs more than it saves. Netty's native code is never used.
 client_flags() {
-  flags=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx512m
-    -XX:Tier3InvocationThreshold=2000 -XX:Tier3MinInvocationThreshold=10 -XX:Tier3CompileThreshold=8000
-    -Dsun.reflect.inflationThreshold=1000 -Dio.netty.transport.noNative=true)
+  flags=()
+  add_flags client
 }
 
 # At a random address, each page of the class archive is copied and corrected. Daemons, which start once and serve a network, keep one.
@@ -210,7 +223,7 @@ run() { # main class, arguments
   shift
   same_locale
   archive_flags
-  flags=("${quiet_flags[@]}" "${flags[@]}" -Djava.util.logging.config.file="$root/bin/lib/logging.properties")
+  flags=("${common_flags[@]}" "${flags[@]}" -Djava.util.logging.config.file="$root/bin/lib/logging.properties")
   yield_to_user_options
   export RONDO_ROOT=$root RONDO_CLASS_ARCHIVE=$archive
   find_terminal

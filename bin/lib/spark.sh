@@ -1,9 +1,9 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # shares its variables with launch.sh and bin/submit
-# Sourced by bin/submit and bin/copy: hands the command to Spark. See docs/reference/spark.md.
+# Sourced by bin/submit and bin/copy: reads their options, and hands the command to Spark. See docs/reference/spark.md.
 
-# Sets engine, heap, master, deploy_mode and spark_options: those that Spark must know before it starts the command.
-read_spark_options() { # arguments; what follows the program is the program's
-  engine='' heap='' master='' deploy_mode=client spark_options=(--deploy-mode client)
+# Sets given_options, engine, heap, master, deploy_mode and spark_options: those that Spark must know before it starts the command.
+read_options() { # arguments; what follows the program is the program's
+  given_options=' ' engine='' heap='' master='' deploy_mode=client spark_options=(--deploy-mode client)
   local word
   while [ $# -gt 0 ]; do
     word=$1
@@ -21,7 +21,12 @@ read_spark_options() { # arguments; what follows the program is the program's
     -*) ;;
     *) [ -n "${spark_command:-}" ] || return 0 ;; # only bin/submit has a program
     esac
+    if [[ $word == --* ]]; then given_options+="${word%%=*} "; fi
   done
+}
+
+has_option() { # a long option
+  [[ $given_options == *" $1 "* ]]
 }
 
 fetch_spark() { # directory
@@ -85,9 +90,9 @@ run_on_spark() { # arguments
   elif [ -z "${SPARK_HOME:-}$heap" ]; then
     flags=("-Xmx${RONDO_HEAP_MB:-$(heap_megabytes)}m") heap_is_chosen=${RONDO_HEAP_MB:-}
   fi
-  flags+=("${quiet_flags[@]}" -Dio.rondo.spark.own-process=true -Dlog4j2.configurationFile="$root/bin/lib/spark-logging.properties")
+  flags+=("${common_flags[@]}" -Dio.rondo.spark.own-process=true -Dlog4j2.configurationFile="$root/bin/lib/spark-logging.properties")
   [ -z "${spark_command:-}" ] || spark_options+=(--class "$spark_command")
-  if has_option --json "$@"; then reserve_standard_output; fi
+  if has_option --json; then reserve_standard_output; fi
   yield_to_user_options
   set -- "${spark_options[@]}" "$jars/spark/rondo-spark.jar" "$@"
   if [ -n "${SPARK_HOME:-}" ]; then

@@ -1,11 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # shares its variables with launch.sh
-# Sourced by launch.sh: lets the user's JVM options win over Rondo's flags. UserOptions.java has the same rules, and their reasons.
+# Sourced by launch.sh: lets the user's JVM options win over Rondo's flags. The rules are in jvm-flags.txt, and UserOptions.java explains them.
 
-collector_option='-XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC'
-max_heap_option='-Xmx|-XX:MaxHeapSize='
-heap_share_option='-XX:(Max|Min)RAM'
-initial_heap_option='-Xms|-XX:InitialHeapSize=|-XX:MinHeapSize='
-young_option='-Xmn|-XX:NewSize=|-XX:MaxNewSize='
 heap_is_chosen=''
 
 # Sets user_options in the order in which the JVM reads them, and early_options to the number of those that precede its command line.
@@ -65,18 +60,21 @@ find_heap_limit() { # Rondo's limit in MiB
   fi
 }
 
+# Sets overruled to the beginnings of the flags that must be left out, with spaces between them.
+find_overruled() {
+  local rule
+  overruled=''
+  for rule in "${!yielding_flags[@]}"; do
+    if has_user_option "${overruling_options[rule]}"; then overruled+=" ${yielding_flags[rule]}"; fi
+  done
+}
+
 is_overruled() { # flag
-  case "$1" in
-  -XX:+Use*GC) has_user_option "$collector_option|-XX:\+AggressiveHeap" ;;
-  -Xms*) has_user_option "$heap_share_option|$initial_heap_option|-XX:InitialRAM|$young_option" ;;
-  -Xmn*) has_user_option "$heap_share_option|$young_option|-XX:NewRatio|-XX:G1(Max)?NewSize" ;;
-  -XX:TieredStopAtLevel=*) has_user_option '-XX:-TieredCompilation|-XX:CompilationMode' ;;
-  -XX:+UseTransparentHugePages) has_user_option '-XX:.UseLargePages' ;;
-  -XX:SharedArchiveFile=* | -XX:AOTCache=*)
-    has_user_option '-Xshare|-XX:.?(AOT|Shared|ArchiveClasses|AutoCreateShared|RecordDynamicDump|DumpLoadedClassList|[A-Za-z]+SharedSpaces)'
-    ;;
-  *) return 1 ;;
-  esac
+  local beginning
+  for beginning in $overruled; do
+    if [[ $1 == "$beginning"* ]]; then return 0; fi
+  done
+  return 1
 }
 
 read_option_name() { # option; sets option_name
@@ -106,6 +104,7 @@ yield_to_user_options() {
   local i flag names=' ' own=("${flags[@]}") collector="^$collector_option"
   read_user_options
   [ ${#user_options[@]} -gt 0 ] || return 0
+  find_overruled
   flags=()
   for flag in "${own[@]}"; do
     if [[ $flag == -Xmx* ]] && read_size "$flag"; then

@@ -48,8 +48,7 @@ final class DaemonProcesses implements AutoCloseable {
             List<String> options,
             String... arguments) {
         List<String> flags = new ArrayList<>(JvmFlags.ofEveryChild());
-        flags.add("-XX:+UseParallelGC");
-        flags.addAll(JvmFlags.LATE_OPTIMISATION);
+        flags.addAll(JvmFlags.ofDaemon());
         flags.addAll(options);
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -7,17 +7,14 @@ import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The sizes that JVM options give to the heap, in bytes. The constants match the beginnings of options. */
+/** The sizes that JVM options give to the heap, in bytes. */
 record HeapOptions(List<String> options) {
-    static final String SHARE = "-XX:(Max|Min)RAM";
-    static final String YOUNG = "-Xmn|-XX:NewSize=|-XX:MaxNewSize=";
-
     /** The JVM's default for {@code MaxRAMPercentage}. */
     private static final double USUAL_SHARE = 0.25;
 
     /** Returns the limit that the options set, or else {@link #withRoom} of {@code otherwise}. */
     long limit(long otherwise, LongSupplier machineBytes) {
-        return size("-Xmx|-XX:MaxHeapSize=").or(() -> share(machineBytes)).orElseGet(() -> withRoom(otherwise));
+        return size(JvmFlags.kind("max_heap")).or(() -> share(machineBytes)).orElseGet(() -> withRoom(otherwise));
     }
 
     /** The memory that the options tell the JVM to take for the machine's. */
@@ -36,8 +33,8 @@ record HeapOptions(List<String> options) {
     /** Raises a limit that is too low for the options' initial heap or young generation. */
     long withRoom(long limit) {
         long heap = Math.max(
-                limit, size("-Xms|-XX:InitialHeapSize=|-XX:MinHeapSize=").orElse(0L));
-        long young = size(YOUNG).orElse(0L);
+                limit, size(JvmFlags.kind("initial_heap")).orElse(0L));
+        long young = size(JvmFlags.kind("young")).orElse(0L);
         return young < heap ? heap : (long) (2.0 * young);
     }
 

@@ -74,9 +74,11 @@ record TaskJvm(TaskMemory.ProcessSize size, UserOptions user, boolean hasOwnOpti
     List<String> options(List<String> further) {
         long megabytes = heapBytes() >> 20;
         long young = Math.min(megabytes / 4, Math.max(2, size.tasks()) * YOUNG_MEGABYTES_PER_TASK);
-        List<String> flags = new ArrayList<>(JvmFlags.forHeapOf(megabytes));
-        flags.replaceAll(flag -> flag.startsWith("-Xmn") ? "-Xmn" + young + "m" : flag);
-        flags.add("-Xms" + Math.min(megabytes / 2, size.tasks() * INITIAL_MEGABYTES_PER_TASK) + "m");
+        List<String> flags = new ArrayList<>(JvmFlags.ofEngine());
+        flags.add("-Xmn" + young + "m");
+        if (!user.has(JvmFlags.kind("max_heap"))) { // the user's limit may lie below this initial size
+            flags.add("-Xms" + Math.min(megabytes / 2, size.tasks() * INITIAL_MEGABYTES_PER_TASK) + "m");
+        }
         flags.addAll(JvmFlags.ofEveryChild());
         if (fullHeap > heapBytes()) {
             flags.add("-D" + RecordLimit.FULL_HEAP + "=" + fullHeap);

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The user's options for a JVM that this one starts. They win over Rondo's flags, by the rules that {@code
- * bin/lib/user-options.sh} follows too.
+ * The user's options for a JVM that this one starts. They win over Rondo's flags, by the rules of {@link JvmFlags},
+ * which {@code bin/lib/user-options.sh} follows too.
  *
  * <p>The JVM reads {@code JAVA_TOOL_OPTIONS}, {@code JDK_JAVA_OPTIONS}, its command line and {@code _JAVA_OPTIONS} in this
  * order, and takes the last value of each option. So an early option is repeated after a flag of the same name. The other
@@ -22,26 +22,11 @@ import java.util.stream.Collectors;
  * name, or that the JVM refuses beside it, is left out. Of the user's own collectors, all but the last are turned off.
  */
 public final class UserOptions {
-    private static final String COLLECTOR = "-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC";
+    private static final String COLLECTOR = JvmFlags.kind("collector");
     private static final String FILE = "@|-XX:VMOptionsFile=";
 
     /** A file of arguments may name a file of options. */
     private static final int FILE_DEPTH = 2;
-
-    /** The beginnings of flags, and of the options that overrule them. */
-    private static final Map<String, String> OVERRULED_BY = Map.ofEntries(
-            Map.entry(COLLECTOR, COLLECTOR + "|-XX:\\+AggressiveHeap"),
-            Map.entry(
-                    "-Xms",
-                    HeapOptions.SHARE + "|" + HeapOptions.YOUNG
-                            + "|-Xm[sx]|-XX:(Initial|Min|Max)HeapSize|-XX:InitialRAM"),
-            Map.entry("-Xmn", HeapOptions.SHARE + "|" + HeapOptions.YOUNG + "|-XX:NewRatio|-XX:G1(Max)?NewSize"),
-            Map.entry("-XX:\\+UseTransparentHugePages", "-XX:.UseLargePages"),
-            Map.entry("-XX:\\+ErrorFileToStderr", "-XX:.?ErrorFile"),
-            Map.entry(
-                    "-XX:(SharedArchiveFile|AOTCache)=",
-                    "-Xshare|-XX:.?(AOT|Shared|ArchiveClasses|AutoCreateShared|RecordDynamicDump"
-                            + "|DumpLoadedClassList|[A-Za-z]+SharedSpaces)"));
 
     private final List<String> commandLine = new ArrayList<>();
 
@@ -103,11 +88,7 @@ public final class UserOptions {
     /** Returns the options for the command line. The heap's limit must take the user's options into account already. */
     List<String> over(List<String> flags, long heapBytes) {
         List<String> words = new ArrayList<>(flags);
-        OVERRULED_BY.forEach((flag, by) -> {
-            if (all.stream().anyMatch(option -> begins(option, by))) {
-                words.removeIf(word -> begins(word, flag));
-            }
-        });
+        words.removeIf(flag -> JvmFlags.overruling(flag).stream().anyMatch(this::has));
         Set<String> names = words.stream().map(UserOptions::name).collect(Collectors.toSet());
         all.subList(0, early).stream()
                 .filter(option -> !option.startsWith("--") && names.contains(name(option))) // module options add up
@@ -122,6 +103,11 @@ public final class UserOptions {
         }
         words.add("-Xmx" + (((heapBytes - 1) >> 20) + 1) + "m");
         return words;
+    }
+
+    /** Whether the beginning of some option matches this pattern. */
+    boolean has(String beginning) {
+        return all.stream().anyMatch(option -> begins(option, beginning));
     }
 
     private static String name(String option) {

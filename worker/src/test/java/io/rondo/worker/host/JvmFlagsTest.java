@@ -1,5 +1,8 @@
 package io.rondo.worker.host;
 
+import java.util.Set;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,10 +21,12 @@ class JvmFlagsTest {
     @Test
     void theScriptStartsJvmsWithTheSameFlags() throws IOException, InterruptedException {
         for (int megabytes : new int[] {64, 767, 768, 4096}) {
-            List<String> flagsOfScript = words("engine_flags " + megabytes, "flags").stream()
+            List<String> flagsOfScript = words("nproc() { echo 2; }; engine_flags " + megabytes, "flags").stream()
                     .filter(flag -> !flag.startsWith("-Xms") && !flag.startsWith("-Xmx"))
                     .toList();
-            assertEquals(new HashSet<>(JvmFlags.forHeapOf(megabytes)), new HashSet<>(flagsOfScript));
+            Set<String> expected = new HashSet<>(JvmFlags.ofEngine());
+expected.add("-Xmn" + Math.min(megabytes / 4, 192) + "m");
+assertEquals(expected, new HashSet<>(flagsOfScript));
         }
     }
 
@@ -42,7 +47,10 @@ class JvmFlagsTest {
                 Stream<Path> formats = Files.walk(Path.of("../framework/formats/rows/src/main/java/io/rondo"))) {
             sources = Stream.concat(engine, formats).toList();
         }
-        for (String pattern : JvmFlags.PER_BATCH) {
+        String command = "-XX:CompileCommand=dontinline,io.rondo.";
+List<String> patterns = JvmFlags.ofOperators().stream().filter(flag -> flag.startsWith(command)).map(flag -> flag.substring(command.length())).toList();
+assertFalse(patterns.isEmpty());
+for (String pattern : patterns) {
             String[] parts = pattern.replace('.', '/').replace("*", "\\w*").split("::", -1);
             Pattern declaration = Pattern.compile("\\w[\\[\\]>]* " + parts[1] + "\\([A-Za-z\\[\\]]+ \\w");
             boolean found = false;
@@ -56,7 +64,7 @@ class JvmFlagsTest {
 
     @Test
     void theScriptSilencesTheSameWarnings() throws IOException, InterruptedException {
-        assertEquals(JvmFlags.QUIET, words(":", "quiet_flags"));
+        assertEquals(JvmFlags.group("all"), words(":", "common_flags"));
     }
 
     @Test

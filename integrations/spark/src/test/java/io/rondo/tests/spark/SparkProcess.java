@@ -144,6 +144,7 @@ final class SparkProcess implements AutoCloseable {
                 "bin/lib/build.sh",
                 "bin/lib/class-archive.sh",
                 "bin/lib/user-options.sh",
+                "bin/lib/jvm-flags.txt",
                 "bin/lib/version.sh",
                 "bin/lib/spark.sh",
                 "bin/lib/spark-logging.properties",
