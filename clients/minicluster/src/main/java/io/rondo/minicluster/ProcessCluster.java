@@ -22,6 +22,7 @@ import io.rondo.dfs.node.StorageCommand;
 import io.rondo.jobmaster.server.JobMasterCommand;
 import io.rondo.worker.WorkerCommand;
 import io.rondo.worker.WorkerSettings;
+import io.rondo.worker.host.HeapSizes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -299,7 +300,8 @@ public final class ProcessCluster implements AutoCloseable {
         int heap = (int) Math.max(256, Math.min(1_536, (Runtime.getRuntime().maxMemory() >> 20)));
         long machine =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
-        List<String> share = shape.workers() > 1 ? List.of("-XX:MaxRAM=" + machine / shape.workers()) : List.of();
+        List<String> share =
+                shape.workers() > 1 ? List.of(HeapSizes.MACHINE_OPTION + machine / shape.workers()) : List.of();
         return processes.spawn(
                 name,
                 WorkerCommand.class,

@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 
 /** The sizes that JVM options give to the heap, in bytes. */
 record HeapOptions(List<String> options) {
+    private static final String MAX_RAM = "-XX:MaxRAM=";
+
     /** The JVM's default for {@code MaxRAMPercentage}. */
     private static final double USUAL_SHARE = 0.25;
 
@@ -17,13 +19,13 @@ record HeapOptions(List<String> options) {
         return size(JvmFlags.kind("max_heap")).or(() -> share(machineBytes)).orElseGet(() -> withRoom(otherwise));
     }
 
-    /** The memory that the options tell the JVM to take for the machine's. */
+    /** The part of the machine's memory that the options give to a worker. The JVM's own option for that is being removed. */
     Optional<Long> machine() {
-        return size("-XX:MaxRAM=");
+        return size(MAX_RAM).or(() -> size(HeapSizes.MACHINE_OPTION));
     }
 
     private Optional<Long> share(LongSupplier machineBytes) {
-        Optional<Long> memory = machine();
+        Optional<Long> memory = size(MAX_RAM);
         return last("-XX:MaxRAMPercentage=(\\d+(?:\\.\\d*)?)")
                 .map(found -> Double.parseDouble(found.group(1)) / 100)
                 .or(() -> memory.map(given -> USUAL_SHARE))
@@ -32,8 +34,7 @@ record HeapOptions(List<String> options) {
 
     /** Raises a limit that is too low for the options' initial heap or young generation. */
     long withRoom(long limit) {
-        long heap = Math.max(
-                limit, size(JvmFlags.kind("initial_heap")).orElse(0L));
+        long heap = Math.max(limit, size(JvmFlags.kind("initial_heap")).orElse(0L));
         long young = size(JvmFlags.kind("young")).orElse(0L);
         return young < heap ? heap : (long) (2.0 * young);
     }

@@ -14,6 +14,9 @@ import java.lang.management.ManagementFactory;
  * @param workerHeap the worker's own heap, which is the least default for a process with all slots
  */
 public record HeapSizes(long taskHeap, long engine, long machine, long workerHeap) {
+    /** Followed by a size, this option of the JVM tells a worker that shares its machine how much of the memory is its own. */
+    public static final String MACHINE_OPTION = "-Dio.rondo.machine-memory=";
+
     /** The rest is for the worker, for what JVMs need beside their heaps, and for the page cache. */
     private static final double MACHINE_SHARE = 0.75;
 
@@ -24,7 +27,6 @@ public record HeapSizes(long taskHeap, long engine, long machine, long workerHea
     /** A default heap leaves room for this many wide jobs at once, or for one less on a small machine. */
     private static final int JOBS_AT_ONCE = 4;
 
-    /** A worker that shares its machine is told its part with the JVM's option {@code -XX:MaxRAM}. */
     static HeapSizes of(Settings settings) {
         return new HeapSizes(
                 settings.bytes(SettingKey.TASK_HEAP),

@@ -7,6 +7,8 @@ import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.TaskRequests;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,5 +56,15 @@ class HeapSizesTest {
                 heap << 20,
                 memory.sharedProcessFor(new TaskRequests(Map.of("rondo.task-memory", asked)), 16, width)
                         .heap());
+    }
+
+    @Test
+    void aWorkerIsToldItsShareOfTheMachineInTwoWays() {
+        HeapOptions share = new HeapOptions(List.of("-Dio.rondo.machine-memory=32g"));
+        assertEquals(Optional.of(32L << 30), share.machine());
+        assertEquals(1 << 20, share.limit(1 << 20, () -> 0));
+        assertEquals(
+                Optional.of(8L << 30),
+                new HeapOptions(List.of("-XX:MaxRAM=8g", "-Dio.rondo.machine-memory=32g")).machine());
     }
 }
