@@ -105,11 +105,13 @@ count_processors() { # as above
 
 # The machine's memory, or less if a container or another control group limits it.
 memory_megabytes() { # as above
-  local total=4096 limit name kilobytes
+  local total=4096 limit name kilobytes bytes
   if [ -r "${1:-}/proc/meminfo" ]; then
     while read -r name kilobytes _; do
       if [ "$name" = MemTotal: ]; then total=$((kilobytes / 1024)) && break; fi
     done <"${1:-}/proc/meminfo"
+  elif bytes=$(PATH=$PATH:/usr/sbin && sysctl -n hw.memsize 2>/dev/null); then # on macOS, where cron's PATH lacks that directory
+    total=$((bytes >> 20))
   fi
   for limit in $(memory_limits "$@"); do
     case "$limit" in *[!0-9]*) continue ;; esac # "max"
@@ -162,6 +164,7 @@ add_flags() { # a group of the table
 read_flag_table
 flags=()
 add_flags all
+if [[ $OSTYPE == darwin* ]]; then add_flags macos; fi
 common_flags=("${flags[@]}")
 if [ -t 1 ]; then common_flags+=(-Dio.rondo.terminal-output=true); fi # see Terminal.java
 

@@ -53,6 +53,13 @@ class LaunchScriptTest {
     }
 
     @Test
+    void aMacIsAskedForItsMemory() throws Exception {
+        String machine = "nproc() { false; }; getconf() { echo 16; }; ";
+        assertEquals(16 << 10, heap(machine + "sysctl() { [ \"$*\" = '-n hw.memsize' ] && echo $((64 << 30)); }"));
+        assertEquals(2 << 10, heap(machine + "sysctl() { false; }"));
+    }
+
+    @Test
     void theHeapGrowsWithTheProcessorsThatTheJvmMayUse() throws Exception {
         write("proc/meminfo", "MemTotal:       67108864 kB");
         assertEquals(8 << 10, heap("nproc() { echo 8; }"));

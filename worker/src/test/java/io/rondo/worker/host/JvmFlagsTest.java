@@ -1,9 +1,7 @@
 package io.rondo.worker.host;
 
-import java.util.Set;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -12,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,8 +24,8 @@ class JvmFlagsTest {
                     .filter(flag -> !flag.startsWith("-Xms") && !flag.startsWith("-Xmx"))
                     .toList();
             Set<String> expected = new HashSet<>(JvmFlags.ofEngine());
-expected.add("-Xmn" + Math.min(megabytes / 4, 192) + "m");
-assertEquals(expected, new HashSet<>(flagsOfScript));
+            expected.add("-Xmn" + Math.min(megabytes / 4, 192) + "m");
+            assertEquals(expected, new HashSet<>(flagsOfScript));
         }
     }
 
@@ -48,9 +47,12 @@ assertEquals(expected, new HashSet<>(flagsOfScript));
             sources = Stream.concat(engine, formats).toList();
         }
         String command = "-XX:CompileCommand=dontinline,io.rondo.";
-List<String> patterns = JvmFlags.ofOperators().stream().filter(flag -> flag.startsWith(command)).map(flag -> flag.substring(command.length())).toList();
-assertFalse(patterns.isEmpty());
-for (String pattern : patterns) {
+        List<String> patterns = JvmFlags.ofOperators().stream()
+                .filter(flag -> flag.startsWith(command))
+                .map(flag -> flag.substring(command.length()))
+                .toList();
+        assertFalse(patterns.isEmpty());
+        for (String pattern : patterns) {
             String[] parts = pattern.replace('.', '/').replace("*", "\\w*").split("::", -1);
             Pattern declaration = Pattern.compile("\\w[\\[\\]>]* " + parts[1] + "\\([A-Za-z\\[\\]]+ \\w");
             boolean found = false;
@@ -64,7 +66,14 @@ for (String pattern : patterns) {
 
     @Test
     void theScriptSilencesTheSameWarnings() throws IOException, InterruptedException {
-        assertEquals(JvmFlags.group("all"), words(":", "common_flags"));
+        assertEquals(JvmFlags.common(System.getProperty("os.name")), words(":", "common_flags"));
+    }
+
+    @Test
+    void onlyAMacIsToldItsLanguage() throws IOException, InterruptedException {
+        assertEquals(JvmFlags.common("Mac OS X"), words("OSTYPE=darwin24; . ../bin/lib/launch.sh", "common_flags"));
+        assertTrue(JvmFlags.common("Mac OS X").contains("-Duser.language=en"));
+        assertFalse(JvmFlags.common("Linux").contains("-Duser.language=en"));
     }
 
     @Test
