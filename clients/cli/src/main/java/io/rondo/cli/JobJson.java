@@ -56,7 +56,7 @@ final class JobJson {
         return Stream.concat(
                         CountedWarnings.of(status.counters()).stream(),
                         Stream.ofNullable(status.failure())
-                                .flatMap(failure -> Warnings.inFailure(failure.message()).stream()))
+                                .flatMap(failure -> Warnings.inFailure(failure.code(), failure.message()).stream()))
                 .distinct();
     }
 

@@ -15,6 +15,7 @@ import io.rondo.engine.recorded.CountedWarnings;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission.OutputTarget;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,8 @@ final class ReportingEngine extends ForwardingEngine {
         } catch (RondoException e) {
             if (onCluster
                     || !e.code().equals("input-missing")
-                    || !e.getMessage().contains("rondo:/")) {
+                    || !(e.getCause() instanceof NoSuchFileException missing
+                            && missing.getFile().startsWith("rondo:"))) {
                 throw e;
             }
             throw new RondoException(

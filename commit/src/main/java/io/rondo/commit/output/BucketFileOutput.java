@@ -134,10 +134,8 @@ public final class BucketFileOutput implements DirectoryOutput {
         Upload upload = HiddenObjects.upload(file);
         // In this order, since what is there may be the work of another call.
         if (obstacle().isPresent() && bucket.partsOf(upload).isPresent()) {
-            throw RondoException.retryable(
-                    "destination-in-the-way",
-                    "the job is committed, but somebody else has written " + destination
-                            + " meanwhile. Move that away; publication then goes on by itself.");
+            throw Obstacle.blocking(
+                    "the job is committed, but somebody else has written " + destination + " meanwhile", null);
         }
         FaultPoint.OUTPUT_PUBLISHING.reached();
         if (!bucket.complete(upload, file.parts())

@@ -1,6 +1,5 @@
 package io.rondo.commit.output;
 
-import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.wire.Wire;
@@ -301,11 +300,8 @@ public final class BucketOutput implements DirectoryOutput {
             if (!planned) {
                 throw hidden.planRemoved(receipt);
             }
-            throw new RondoException(
-                    ErrorKind.RETRYABLE,
-                    "destination-in-the-way",
-                    "the job is committed, but somebody else has written " + success
-                            + " meanwhile. Move that away; publication then goes on by itself.");
+            throw Obstacle.blocking(
+                    "the job is committed, but somebody else has written " + success + " meanwhile", null);
         }
     }
 

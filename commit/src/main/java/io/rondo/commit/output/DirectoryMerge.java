@@ -69,7 +69,7 @@ final class DirectoryMerge {
             } else if (there.get().directory() && entry.getValue().directory()) {
                 compare(path);
             } else {
-                throw unusable(uri(destination, path), "is in the way of the job's files. Move it away");
+                throw Obstacle.unusable("The output " + uri(destination, path) + " is in the way of the job's files");
             }
         }
     }

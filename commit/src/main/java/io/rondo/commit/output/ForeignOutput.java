@@ -413,7 +413,7 @@ public final class ForeignOutput implements DirectoryOutput {
     private boolean requireCanAdd() throws IOException {
         Optional<Entry> present = storage.stat(destination);
         if (present.isPresent() && !present.get().directory()) {
-            throw RondoException.user("output-unusable", "The output " + destination + " is a file. Move it away.");
+            throw Obstacle.unusable("The output " + destination + " is a file");
         } else if (present.isPresent()) {
             merge(destination).requirePossible();
         }
@@ -588,7 +588,7 @@ public final class ForeignOutput implements DirectoryOutput {
                 storage.move(ready(), adding + "/" + UUID.randomUUID());
             }
         } catch (RondoException e) {
-            throw e.kind() == ErrorKind.USER ? obstructed(e.getMessage(), e) : e;
+            throw e.kind() == ErrorKind.USER ? Obstacle.afterCommit(e) : e;
         }
         putBack(opened);
         FaultPoint.OUTPUT_PUBLISHED.reached();
@@ -602,23 +602,14 @@ public final class ForeignOutput implements DirectoryOutput {
         try {
             storage.move(opened, destination);
         } catch (FileAlreadyExistsException e) {
-            throw obstructed(
-                    "All its files, old and new, lie in " + opened + ", but something has taken its place at "
-                            + destination + ". Move that away.",
+            throw Obstacle.blocking(
+                    Obstacle.UNPUBLISHED + "All its files, old and new, lie in " + opened
+                            + ", but something has taken its place at " + destination,
                     e);
         }
         if (storage.stat(destination).isEmpty()) {
             throw new IOException(destination + " is not there after its rename from " + opened);
         }
-    }
-
-    private RondoException obstructed(String how, Exception cause) {
-        return new RondoException(
-                ErrorKind.RETRYABLE,
-                "destination-in-the-way",
-                "the job is committed, but its output cannot be published yet. " + how
-                        + " Publication then goes on by itself.",
-                cause);
     }
 
     /** An output that was published and then moved away looks like one that is only reserved. */

@@ -164,12 +164,9 @@ final class PreparedDirectory {
     }
 
     RondoException blockedAt(String destination, IOException cause) {
-        return new RondoException(
-                ErrorKind.RETRYABLE,
-                "destination-in-the-way",
-                "the job is committed, and its output lies ready in " + uri
-                        + ", but something is in its place at " + destination
-                        + ". Move that away; publication then goes on by itself.",
+        return Obstacle.blocking(
+                "the job is committed, and its output lies ready in " + uri + ", but something is in its place at "
+                        + destination,
                 cause);
     }
 

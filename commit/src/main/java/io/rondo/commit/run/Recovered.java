@@ -11,8 +11,14 @@ import java.util.stream.Collectors;
  *
  * @param counters of a finished run
  * @param leftovers what could not be cleaned, and why; the run's place then stays for another try
+ * @param needsProgram whether the leftovers only wait for the run's own program, and say how to bring it
  */
-public record Recovered(RunRecord run, Outcome outcome, Map<String, Long> counters, List<String> leftovers) {
+public record Recovered(
+        RunRecord run, Outcome outcome, Map<String, Long> counters, List<String> leftovers, boolean needsProgram) {
+    Recovered(RunRecord run, Outcome outcome, Map<String, Long> counters, List<String> leftovers) {
+        this(run, outcome, counters, leftovers, false);
+    }
+
     public enum Outcome {
         /** It had committed, and all its outputs are published. */
         FINISHED,
@@ -31,9 +37,7 @@ public record Recovered(RunRecord run, Outcome outcome, Map<String, Long> counte
 
     /** A reason that names its own command is not helped by the plain one. */
     private String advice() {
-        return leftovers.stream().allMatch(reason -> reason.contains("bin/rondo recover"))
-                ? "Or"
-                : "Try " + Recovery.command(run) + ", or";
+        return needsProgram ? "Or" : "Try " + Recovery.command(run) + ", or";
     }
 
     /** One line for people. */

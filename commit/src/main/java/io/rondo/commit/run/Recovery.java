@@ -341,9 +341,11 @@ public final class Recovery {
                                 ? "repeat the run's own command"
                                 : "with the run's own jar, use bin/rondo recover --program JAR "
                                         + ShellWords.path(readable(run.place())) + " ARGS");
+        boolean namesCommand = !LedgerPlace.isInDatabase(run.place());
         try {
             sinks = run.sinks().isEmpty() ? sinks : Optional.of(programs.apply(run));
         } catch (RondoException | IllegalPlan e) {
+            namesCommand = e instanceof RondoException known && known.code().equals("program-missing");
             lack = e.getMessage().replaceFirst("\\.$", "");
         }
         try {
@@ -367,12 +369,18 @@ public final class Recovery {
                 }
                 outcome = publish(outputs, decision, log, blocked);
             }
+            int missing = leftovers.size();
             leftovers.addAll(outputs.cleanSinks(decision));
             leftovers.addAll(outputs.cleanDirectories());
             if (leftovers.isEmpty()) {
                 outputs.unlink();
             }
-            return Optional.of(new Recovered(run, outcome, decision.counters(), leftovers));
+            return Optional.of(new Recovered(
+                    run,
+                    outcome,
+                    decision.counters(),
+                    leftovers,
+                    namesCommand && missing > 0 && leftovers.size() == missing));
         } finally {
             sinks.ifPresent(Sinks::close);
         }

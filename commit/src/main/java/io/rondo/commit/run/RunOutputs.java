@@ -8,6 +8,7 @@ import io.rondo.base.text.Quantities;
 import io.rondo.base.time.Backoff;
 import io.rondo.commit.output.DirectoryOutput;
 import io.rondo.commit.output.ForeignOutput;
+import io.rondo.commit.output.Obstacle;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.executed.connector.OutputLost;
 import io.rondo.engine.planned.io.ConnectorFailure;
@@ -280,9 +281,8 @@ final class RunOutputs {
     static String reason(Exception e) {
         if (e instanceof RondoException known
                 && known.code().equals("destination-in-the-way")
-                && known.getMessage().contains(". Move ")) {
-            return known.getMessage()
-                    .substring(0, known.getMessage().lastIndexOf(". Move ")); // the caller gives its own advice
+                && known.getCause() instanceof Obstacle obstacle) {
+            return obstacle.getMessage(); // the caller gives its own advice
         }
         boolean inWords =
                 e instanceof ConnectorFailure || e instanceof RondoException || e.getClass() == IOException.class;

@@ -309,7 +309,7 @@ class RecoveryTest {
         Recovered undone = world.process().recover("mem:/x/a").get(0);
         assertTrue(undone.text().contains("Try bin/rondo recover mem:/x/a, or clean"), undone.text());
         List<String> reasons = List.of("ledger (use bin/rondo recover --program JAR)");
-        String said = new Recovered(undone.run(), undone.outcome(), Map.of(), reasons).text();
+        String said = new Recovered(undone.run(), undone.outcome(), Map.of(), reasons, true).text();
         assertTrue(said.contains("JAR). Or clean its sinks"), said);
     }
 

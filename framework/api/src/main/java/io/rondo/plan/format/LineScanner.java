@@ -140,7 +140,7 @@ final class LineScanner {
 
     private void endLine(int end, int nextStart) throws IOException {
         if (end - lineStart > limit.bytes()) {
-            throw refusal(limit.exceededBy(place()));
+            throw limit.exceededBy(place()).in(slice.uri());
         }
         lineEnd = end;
         next = nextStart;
@@ -204,7 +204,7 @@ final class LineScanner {
     private void grow() throws UnreadableInput {
         int largest = limit.bytes() + MAX_LINE_END;
         if (buffer.length == largest) {
-            throw refusal(limit.exceededBy(place()));
+            throw limit.exceededBy(place()).in(slice.uri());
         }
         try {
             buffer = Arrays.copyOf(buffer, 2L * buffer.length < limit.bytes() ? 2 * buffer.length : largest);

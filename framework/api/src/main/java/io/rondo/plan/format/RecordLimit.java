@@ -1,6 +1,8 @@
 package io.rondo.plan.format;
 
 import io.rondo.plan.compress.UnreadableInput;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The size of the largest line, row or value of an input that a reader holds in memory. A format is opened with nothing
@@ -14,13 +16,26 @@ public record RecordLimit(int bytes) {
     public static final String FULL_HEAP = "io.rondo.fullHeap";
 
     private static final int MIB = 1 << 20;
-    private static final String NAMED = ", the limit of rondo.max-record-size. ";
     private static final ThreadLocal<RecordLimit> OF_THREAD = new ThreadLocal<>();
 
     /** Ends the use of a limit. */
     public interface Use extends AutoCloseable {
         @Override
         void close();
+    }
+
+    /** A record is longer than the limit. */
+    public static final class Exceeded extends UnreadableInput {
+        private static final long serialVersionUID = 1L;
+
+        private Exceeded(String problem) {
+            super(problem);
+        }
+
+        /** Completes the message with the file's name. */
+        Exceeded in(String uri) {
+            return new Exceeded("The file " + uri + " cannot be read: " + getMessage() + ".");
+        }
     }
 
     /** @param setting the value of {@code rondo.max-record-size}; 0 for the limit that suits this process's heap */
@@ -61,20 +76,22 @@ public record RecordLimit(int bytes) {
     }
 
     /**
-     * Words a refusal. It has no full stop, since the caller adds it, with the file and the place.
+     * Makes a refusal. Its message has no full stop, since the caller adds it, with the file and the place.
      *
      * @param what such as "the row"
      */
-    public String exceededBy(String what) {
-        return what + " is longer than " + (bytes % MIB == 0 ? bytes / MIB + " MiB" : bytes + " bytes") + NAMED
+    public Exceeded exceededBy(String what) {
+        return new Exceeded(what + " is longer than " + (bytes % MIB == 0 ? bytes / MIB + " MiB" : bytes + " bytes")
+                + ", the limit of rondo.max-record-size. "
                 + (bytes == MAX_BYTES
                         ? "No record can be longer: split it, or check that the file has the format that is read"
-                        : "If it is meant to be that long, raise the setting and the heap");
+                        : "If it is meant to be that long, raise the setting and the heap"));
     }
 
-    /** Whether a failure is such a refusal. Formats wrap it in exceptions of their own, but keep its words. */
+    /** Whether a failure is such a refusal. Formats wrap it in exceptions of their own, and keep it as the cause. */
     public static boolean hasRefused(Throwable failure) {
         return failure instanceof UnreadableInput
-                && String.valueOf(failure.getMessage()).contains(NAMED);
+                && Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(Exceeded.class::isInstance);
     }
 }

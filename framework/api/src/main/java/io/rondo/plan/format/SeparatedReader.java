@@ -144,7 +144,7 @@ abstract class SeparatedReader<K> implements RecordReader<K, String> {
 
     private void requireWithinLimit(int length) throws UnreadableInput {
         if (length > limit.bytes()) {
-            throw refusal(limit.exceededBy(place()));
+            throw limit.exceededBy(place()).in(slice.uri());
         }
     }
 

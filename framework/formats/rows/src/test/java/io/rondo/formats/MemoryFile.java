@@ -1,5 +1,6 @@
 package io.rondo.formats;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import io.rondo.api.io.OutputFile;
 import io.rondo.api.io.OutputFormat;
 import io.rondo.api.io.RecordReader;
 import io.rondo.plan.compress.UnreadableInput;
+import io.rondo.plan.format.RecordLimit;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -85,7 +87,9 @@ public final class MemoryFile implements InputFile {
     }
 
     public void assertRefused(Input<?, ?> input, String part) {
-        String message = assertThrows(UnreadableInput.class, () -> rows(input)).getMessage();
+        UnreadableInput refusal = assertThrows(UnreadableInput.class, () -> rows(input));
+        String message = refusal.getMessage();
+        assertEquals(message.contains("the limit of rondo.max-record-size"), RecordLimit.hasRefused(refusal), message);
         assertTrue(message.contains("file:/" + name) && message.contains(part), message);
     }
 

@@ -1,8 +1,11 @@
 package io.rondo.formats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rondo.formats.AllFormatsTest.Format;
+import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 import java.util.Collections;
@@ -85,5 +88,12 @@ class RecordLimitTest {
         List<Note> notes = List.of(new Note(1, "a".repeat(70_000)), new Note(2, "ab".repeat(150_000)), new Note(3, ""));
         var file = MemoryFile.of(Avro.rows("out").compressed(compression), Note.class, notes);
         assertEquals(notes, file.rows(Avro.rows("in", Note.class)));
+    }
+
+    @Test
+    void aBadRowThatQuotesTheLimitIsNotTooLong() {
+        MemoryFile log = MemoryFile.text("id,text\nx,\"a row" + TOO_LONG + ". Raise it\"\n");
+        assertFalse(RecordLimit.hasRefused(
+                assertThrows(UnreadableInput.class, () -> log.rows(Csv.rows("in", Note.class)))));
     }
 }

@@ -1,5 +1,6 @@
 package io.rondo.mapreduce.sequence;
 
+import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 
 /** What is wrong with a file's bytes, as opposed to a failure of its storage. The reader adds file and position. */
@@ -13,5 +14,9 @@ final class Damage extends IOException {
 
     Damage(String problem, Throwable cause) {
         super(problem + " (" + cause.toString().lines().findFirst().orElse("") + ")", cause);
+    }
+
+    Damage(RecordLimit.Exceeded tooLong) {
+        super(tooLong.getMessage(), tooLong);
     }
 }

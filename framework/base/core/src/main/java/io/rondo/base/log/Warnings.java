@@ -78,8 +78,8 @@ public final class Warnings {
     }
 
     /** The warnings for which a task has failed, from the message of its failure; empty for any other failure. */
-    public static Optional<String> inFailure(String message) {
-        int advice = message.indexOf(ADVICE);
+    public static Optional<String> inFailure(String code, String message) {
+        int advice = ErrorCode.WARNING.text().equals(code) ? message.indexOf(ADVICE) : -1;
         return advice < 0 ? Optional.empty() : Optional.of(message.substring(advice + ADVICE.length()));
     }
 

@@ -1,10 +1,12 @@
 package io.rondo.engine.planned.job;
 
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.storage.BucketStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.data.storage.Storage.Entry;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -117,11 +119,13 @@ final class InputFiles {
             }
         }
         if (matching.isEmpty() && !mayBeEmpty(path) && !matchesHidden(path)) {
-            throw RondoException.user(
+            throw new RondoException(
+                    ErrorKind.USER,
                     "input-missing",
                     GlobPattern.wildcard(path) >= 0
                             ? "No file matches the input " + path + "."
-                            : "The input " + path + " does not exist (looked for " + resolve.apply(path) + ").");
+                            : "The input " + path + " does not exist (looked for " + resolve.apply(path) + ").",
+                    new NoSuchFileException(path));
         }
         for (Found found : matching.values()) {
             collect(found, files);

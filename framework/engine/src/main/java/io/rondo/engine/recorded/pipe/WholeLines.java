@@ -28,7 +28,7 @@ public final class WholeLines implements RunningCommand.Reader<ByteView> {
     public ByteView read() throws IOException {
         while (true) {
             if (length > limit.bytes()) {
-                throw new IOException(limit.exceededBy("a line"));
+                throw new IOException(limit.exceededBy("a line").getMessage());
             }
             if (length == buffer.length) {
                 buffer = Arrays.copyOf(buffer, (int) Math.min(2L * length, limit.bytes() + 1L));

@@ -99,11 +99,9 @@ final class DocumentRows extends JsonRows {
         locate(0, parser.currentLocation());
         ends[0] = -1;
         if (broken instanceof JsonProcessingException syntax) {
-            throw new BadValue(
-                    syntax instanceof JsonEOFException
-                            ? "it ends within a value, so it was cut short or is still being written"
-                            : JsonText.problem(syntax),
-                    syntax);
+            throw syntax instanceof JsonEOFException
+                    ? new BadValue("it ends within a value, so it was cut short or is still being written", syntax)
+                    : JsonText.refusal(syntax, problem -> problem);
         } else if (broken != null) {
             throw broken;
         } else if (ended && !foundPath && !others.isEmpty()) {

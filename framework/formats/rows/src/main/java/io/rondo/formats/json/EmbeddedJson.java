@@ -28,7 +28,7 @@ public final class EmbeddedJson {
             }
             return value;
         } catch (JsonProcessingException e) {
-            throw new BadValue("the text is no JSON: " + JsonText.problem(e), e);
+            throw JsonText.refusal(e, problem -> "the text is no JSON: " + problem);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

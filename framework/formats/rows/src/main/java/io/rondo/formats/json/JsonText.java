@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import io.rondo.formats.file.FileStreams;
+import io.rondo.formats.row.BadValue;
 import io.rondo.plan.compress.Compressions;
 import io.rondo.plan.compress.DecompressedSlice;
 import io.rondo.plan.compress.Decompression;
@@ -25,6 +26,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The text of a whole file in UTF-8: decompressed, without a byte order mark, and converted if it is in UTF-16. */
 final class JsonText implements Closeable {
@@ -84,11 +86,17 @@ final class JsonText implements Closeable {
                 .build();
     }
 
-    /** The parser's complaint, without the place and the advice that are meant for users of its API. */
-    static String problem(JsonProcessingException e) {
+    /** @param wording makes the message of the parser's complaint */
+    static BadValue refusal(JsonProcessingException e, UnaryOperator<String> wording) {
         if (e instanceof StreamConstraintsException && e.getOriginalMessage().startsWith("String value length")) {
-            return RecordLimit.current().exceededBy("a string, at two bytes a character,");
+            var tooLong = RecordLimit.current().exceededBy("a string, at two bytes a character,");
+            return new BadValue(wording.apply(tooLong.getMessage()), tooLong);
         }
+        return new BadValue(wording.apply(problem(e)), e);
+    }
+
+    /** The parser's complaint, without the place and the advice that are meant for users of its API. */
+    private static String problem(JsonProcessingException e) {
         if (e.getOriginalMessage().startsWith("Invalid UTF-8")) {
             return "the text is not UTF-8. Convert the file, as with iconv -f windows-1252 -t UTF-8";
         }

@@ -183,7 +183,7 @@ final class LineRows extends JsonRows {
         } catch (JsonProcessingException e) {
             ends[row] = textEnd;
             next = textEnd;
-            return new BadValue(JsonText.problem(e) + ". " + ONE_A_LINE, e);
+            return JsonText.refusal(e, problem -> problem + ". " + ONE_A_LINE);
         } finally {
             dropParser();
         }

@@ -86,7 +86,7 @@ final class RecordedText extends InputStream {
     private void keepUpTo(int end) throws UnreadableInput {
         int count = end - from;
         if ((long) keptLength - rowStart + count > limit.bytes()) {
-            throw new UnreadableInput(limit.exceededBy("the object"));
+            throw limit.exceededBy("the object");
         } else if (count > kept.length - keptLength) {
             long most = Math.min(Integer.MAX_VALUE - Long.BYTES, (long) rowStart + limit.bytes());
             kept = Arrays.copyOf(kept, (int) Math.min(most, 2L * (keptLength + count)));

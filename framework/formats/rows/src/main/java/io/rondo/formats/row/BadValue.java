@@ -1,5 +1,6 @@
 package io.rondo.formats.row;
 
+import io.rondo.plan.format.RecordLimit;
 import java.util.List;
 
 /** A value or a column does not fit the record. The message is a clause; the caller adds the file and the place. */
@@ -17,6 +18,10 @@ public final class BadValue extends IllegalArgumentException {
 
     public BadValue(String problem, Throwable cause) {
         this("", problem, cause, false);
+    }
+
+    public BadValue(RecordLimit.Exceeded tooLong) {
+        this(tooLong.getMessage(), tooLong);
     }
 
     private BadValue(String column, String problem, Throwable cause, boolean ambiguous) {
