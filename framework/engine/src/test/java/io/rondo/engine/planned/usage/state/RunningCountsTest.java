@@ -1,6 +1,8 @@
 package io.rondo.engine.planned.usage.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Function1;
 import io.rondo.engine.recorded.graph.StateScope;
@@ -297,6 +299,37 @@ class RunningCountsTest {
         assertEquals(List.of(), those(true));
     }
 
+    /** Released programs rely on one task for these functions, which {@link StateUse} alone would not give them. */
+    @Test
+    void whatOnlyRunningCountsMakesSequential() {
+        AtomicLong bad = new AtomicLong();
+        Map<String, Integer> ids = new HashMap<>();
+        String[] previous = {""};
+        functions.put("a dictionary", line -> ids.computeIfAbsent(line, absent -> ids.size()));
+        functions.put("a budget of bad lines", line -> {
+            if (line.isEmpty() && bad.incrementAndGet() > 100) {
+                throw new IllegalStateException("too many empty lines");
+            }
+            return line;
+        });
+        functions.put("a check of the order", line -> {
+            if (line.compareTo(previous[0]) < 0) {
+                throw new IllegalStateException("not sorted");
+            }
+            previous[0] = line;
+            return line;
+        });
+        functions.forEach((name, function) -> {
+            assertTrue(RunningCounts.occurIn(function, true), name);
+            assertFalse(hasIdiom(useOf(function)), name);
+        });
+    }
+
+    private static boolean hasIdiom(StateUse use) {
+        return Stream.concat(use.inResult().stream(), use.inSideEffects().stream())
+                .anyMatch(state -> state.kind() == StateUse.Kind.IDIOM);
+    }
+
     private List<String> those(boolean counting) {
         return functions.keySet().stream()
                 .filter(name -> RunningCounts.occurIn(functions.get(name), true) == counting
@@ -305,10 +338,14 @@ class RunningCountsTest {
     }
 
     private static boolean dependsOnState(Object function) {
+        return !useOf(function).inResult().isEmpty();
+    }
+
+    private static StateUse useOf(Object function) {
         Step step = new Step(
                 0, "map", List.of(), List.of(), null, null, List.of(function), List.of(), StateScope.UNDECLARED);
         StateUse use = StateUse.of(List.of(step), Step::functions).get(0);
         assertEquals(Optional.empty(), use.unreadable());
-        return !use.inResult().isEmpty();
+        return use;
     }
 }
