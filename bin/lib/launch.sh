@@ -5,7 +5,7 @@
 
 set -euo pipefail
 root=$(cd "${BASH_SOURCE[0]%/*}/../.." && pwd -P)
-installed='' jars=$root/.rondo archive='' preloaded='' training=(io.rondo.cli.TrainingRun)
+installed='' jars=$root/.rondo archive='' preloaded='' machine_processors='' training=(io.rondo.cli.TrainingRun)
 if [ -d "$root/lib/engine" ]; then installed=1 jars=$root/lib; fi
 
 json=
@@ -98,7 +98,8 @@ count_processors() { # as above
     processors=${user_option#*=}
     return
   fi
-  processors=$(OMP_NUM_THREADS='' nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2)
+  [ -n "$machine_processors" ] || machine_processors=$(OMP_NUM_THREADS='' nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2)
+  processors=$machine_processors
   { read -r quota period <"$groups/cpu.max" || { read -r quota <"$groups/cpu/cpu.cfs_quota_us" && read -r period <"$groups/cpu/cpu.cfs_period_us"; }; } 2>/dev/null || true
   if [[ "$quota $period" =~ ^[1-9][0-9]*\ [1-9][0-9]*$ ]] && ((quota < processors * period)); then processors=$(((quota + period - 1) / period)); fi
 }
@@ -168,9 +169,10 @@ if [[ $OSTYPE == darwin* ]]; then add_flags macos; fi
 common_flags=("${flags[@]}")
 if [ -t 1 ]; then common_flags+=(-Dio.rondo.terminal-output=true); fi # see Terminal.java
 
-engine_flags() { # heap in MiB, unless the user's options limit it
+engine_flags() { # heap in MiB, by default that of a local job; the user's options may limit it
   heap_is_chosen=${RONDO_HEAP_MB:-}
   count_processors ''
+  set -- "${1:-${RONDO_HEAP_MB:-$(heap_megabytes)}}"
   find_heap_limit "$1"
   set -- "${heap_limit:-$1}"
   # The young generation is bounded, since growing into untouched memory takes seconds.

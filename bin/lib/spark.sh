@@ -53,7 +53,7 @@ flags_for_tasks() {
   local flag all conf=${SPARK_CONF_DIR:-${SPARK_HOME:-}/conf} named=''
   if [[ "${spark_options[*]} ${SPARK_SUBMIT_OPTS:-}" =~ $collector_option ]] ||
     grep -Eqs -e "$collector_option" "$conf/spark-defaults.conf" "$conf/spark-env.sh" "$conf/java-opts"; then named=1; fi
-  engine_flags "${RONDO_HEAP_MB:-$(heap_megabytes)}"
+  engine_flags
   all=("${flags[@]}") flags=()
   for flag in "${all[@]}"; do
     case "$flag" in
