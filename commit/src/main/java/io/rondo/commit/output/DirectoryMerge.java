@@ -71,7 +71,7 @@ final class DirectoryMerge {
                 shared.add(storage.name(entry.getValue()));
                 compare(path);
             } else {
-                throw unusable(uri(destination, path), "is in the way of the job's files. Move it away");
+                throw Obstacle.unusable("The output " + uri(destination, path) + " is in the way of the job's files");
             }
         }
         CaseClashes.requireNone(storage, uri(destination, directory), shared);

@@ -1,6 +1,7 @@
 package io.rondo.worker.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,10 +20,12 @@ class JvmFlagsTest {
     @Test
     void theScriptStartsJvmsWithTheSameFlags() throws IOException, InterruptedException {
         for (int megabytes : new int[] {64, 767, 768, 4096}) {
-            List<String> flagsOfScript = words("engine_flags " + megabytes, "flags").stream()
+            List<String> flagsOfScript = words("nproc() { echo 2; }; engine_flags " + megabytes, "flags").stream()
                     .filter(flag -> !flag.startsWith("-Xms") && !flag.startsWith("-Xmx"))
                     .toList();
-            assertEquals(new HashSet<>(JvmFlags.forHeapOf(megabytes)), new HashSet<>(flagsOfScript));
+            Set<String> expected = new HashSet<>(JvmFlags.ofEngine());
+            expected.add("-Xmn" + Math.min(megabytes / 4, 192) + "m");
+            assertEquals(expected, new HashSet<>(flagsOfScript));
         }
     }
 
@@ -42,7 +46,13 @@ class JvmFlagsTest {
                 Stream<Path> formats = Files.walk(Path.of("../framework/formats/rows/src/main/java/io/rondo"))) {
             sources = Stream.concat(engine, formats).toList();
         }
-        for (String pattern : JvmFlags.PER_BATCH) {
+        String command = "-XX:CompileCommand=dontinline,io.rondo.";
+        List<String> patterns = JvmFlags.ofOperators().stream()
+                .filter(flag -> flag.startsWith(command))
+                .map(flag -> flag.substring(command.length()))
+                .toList();
+        assertFalse(patterns.isEmpty());
+        for (String pattern : patterns) {
             String[] parts = pattern.replace('.', '/').replace("*", "\\w*").split("::", -1);
             Pattern declaration = Pattern.compile("\\w[\\[\\]>]* " + parts[1] + "\\([A-Za-z\\[\\]]+ \\w");
             boolean found = false;
@@ -56,7 +66,14 @@ class JvmFlagsTest {
 
     @Test
     void theScriptSilencesTheSameWarnings() throws IOException, InterruptedException {
-        assertEquals(JvmFlags.QUIET, words(":", "quiet_flags"));
+        assertEquals(JvmFlags.common(System.getProperty("os.name")), words(":", "common_flags"));
+    }
+
+    @Test
+    void onlyAMacIsToldItsLanguage() throws IOException, InterruptedException {
+        assertEquals(JvmFlags.common("Mac OS X"), words("OSTYPE=darwin24; . ../bin/lib/launch.sh", "common_flags"));
+        assertTrue(JvmFlags.common("Mac OS X").contains("-Duser.language=en"));
+        assertFalse(JvmFlags.common("Linux").contains("-Duser.language=en"));
     }
 
     @Test
