@@ -130,7 +130,12 @@ final class LostJob {
     void commit() throws IOException {
         if (!found.containsKey(Progress.COMMITTED)) {
             requireClear();
-            if (!found.keySet().equals(Set.of(Progress.PREPARED))
+            // A job with an output that this command cannot see is never aborted, so an empty table must not bar its
+            // commit too.
+            Set<Progress> ready =
+                    claim().others().isEmpty() ? Set.of(Progress.PREPARED) : Set.of(Progress.PREPARED, Progress.EMPTY);
+            if (!found.containsKey(Progress.PREPARED)
+                    || !ready.containsAll(found.keySet())
                     || !seenDirectories.containsAll(claim().directories())) {
                 throw refusal(
                         "Not all of these outputs are prepared, and none is published. Undo the job with --abort.");
