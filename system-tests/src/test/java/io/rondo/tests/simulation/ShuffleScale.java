@@ -62,8 +62,18 @@ final class ShuffleScale implements AutoCloseable {
     private static final int MAP = StageKind.MAP.stage();
     private static final int SLOTS = 32;
 
-    /** What one reducer has cost. Its metadata is what it has exchanged with workers, less the segments. */
-    record Reducer(long masterCalls, long masterBytes, long requests, long metadataBytes, long filesOpened) {}
+    /**
+     * What one reducer has cost. Its metadata is what it has exchanged with workers, less the segments.
+     *
+     * @param connections the most of its requests that were open at once, each of which takes a connection
+     */
+    record Reducer(
+            long masterCalls,
+            long masterBytes,
+            long requests,
+            long connections,
+            long metadataBytes,
+            long filesOpened) {}
 
     /**
      * @param locationBytes of all requests and replies with which the workers have followed the locations
@@ -84,6 +94,8 @@ final class ShuffleScale implements AutoCloseable {
     private final List<Machine> machines = new ArrayList<>();
     private final JobLocations known = new JobLocations(host -> true);
     private final AtomicLong requests = new AtomicLong();
+    private final AtomicLong open = new AtomicLong();
+    private final AtomicLong mostOpen = new AtomicLong();
     private final AtomicLong bulkBytes = new AtomicLong();
     private final Path directory;
     private final int maps;
@@ -213,6 +225,7 @@ final class ShuffleScale implements AutoCloseable {
                     masterCalls,
                     masterBytes,
                     requests.getAndSet(0),
+                    mostOpen.getAndSet(0),
                     bulkBytes.getAndSet(0) - data,
                     first.filesOpened() - opened);
         }
@@ -337,11 +350,14 @@ final class ShuffleScale implements AutoCloseable {
 
         @Override
         public BulkSource read(byte[] request, Caller caller) throws IOException {
+            mostOpen.accumulateAndGet(open.incrementAndGet(), Math::max);
             try (InputStream in = service.read(request, caller).open()) {
                 byte[] answer = in.readAllBytes();
                 requests.incrementAndGet();
                 bulkBytes.addAndGet((long) request.length + answer.length);
                 return new BulkSource.Memory(ByteBuffer.wrap(answer));
+            } finally {
+                open.decrementAndGet();
             }
         }
 

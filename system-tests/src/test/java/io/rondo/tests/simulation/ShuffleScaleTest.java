@@ -32,6 +32,7 @@ class ShuffleScaleTest {
                 assertEquals(1, reducer.masterCalls());
                 assertTrue(reducer.masterBytes() < 100, costs::toString);
                 assertEquals(WORKERS, reducer.requests());
+                assertTrue(reducer.connections() <= 4, costs::toString);
                 assertTrue(reducer.metadataBytes() < 16L * MAPS, costs::toString);
             }
         }
