@@ -1,6 +1,7 @@
 package io.rondo.cli;
 
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.lifecycle.Debugger;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.data.storage.BucketStorage;
 import java.security.GeneralSecurityException;
@@ -91,10 +92,11 @@ final class HeadStart {
         }
     }
 
-    /** Those of security, for random names, digests and a bucket's signatures, and those of locales, for the names of tasks. */
+    /** Those of security, for random names, digests and a bucket's signatures; of locales, for the names of tasks; and of management. */
     @SuppressWarnings("ReturnValueIgnored")
     private static void loadProviders(String[] arguments) {
         String.format(Locale.ROOT, "%s %05d", UUID.randomUUID(), 0);
+        Debugger.isPresent();
         for (String argument : arguments) {
             if (BucketStorage.isInBucket(argument)) {
                 loadSignatures();
