@@ -206,7 +206,6 @@ class MorselsTest {
         }
     }
 
-    @SuppressWarnings("ImmutableEnumChecker") // the careless habit that is tested
     enum Style {
         PLAIN;
 
