@@ -141,6 +141,15 @@ class ConnectionsTest {
         assertEquals("whole", get(plain(answer)));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {OK + "\r\n" + CUT, "HTTP/1.0 200 OK\r\nETag: e\r\nContent-Length: 3\r\n\r\ncutting"})
+    void anOldVersionOrNoLengthEndsTheConnection(String answer) throws IOException {
+        S3Storage storage = plain(answer);
+        assertEquals("cut", get(storage));
+        assertEquals("whole", get(storage));
+        assertEquals(2, accepted.size());
+    }
+
     @Test
     @Tag("process")
     void aCertificateMustBeTrustedAndNameTheHost(@TempDir Path directory) throws Exception {
