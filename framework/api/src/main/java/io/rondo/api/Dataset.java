@@ -424,14 +424,14 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     @Override
     Grouped<K, V> combine(Combiner<V> combiner);
 
-    /** Groups the records by their key; see {@link Grouped#combine(Class)}. */
-    default Grouped<K, V> combine(Class<? extends Reducer<? super K, V, K, V>> type) {
-        throw LaterSteps.missing(this, "combine");
+    /** Groups the records by their key; see {@link Grouped#combineWith(Class)}. */
+    default Grouped<K, V> combineWith(Class<? extends Reducer<? super K, V, K, V>> type) {
+        throw LaterSteps.missing(this, "combineWith");
     }
 
-    /** Groups the records by their key; see {@link Grouped#combine(Reducer, Void...)}. */
-    default Grouped<K, V> combine(Reducer<? super K, V, K, V> reducer, Void... none) {
-        throw LaterSteps.missing(this, "combine");
+    /** Groups the records by their key; see {@link Grouped#combineWith(Reducer)}. */
+    default Grouped<K, V> combineWith(Reducer<? super K, V, K, V> reducer) {
+        throw LaterSteps.missing(this, "combineWith");
     }
 
     /** Groups the records by their key; see {@link Grouped#partitionBy}. */

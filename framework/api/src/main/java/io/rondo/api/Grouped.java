@@ -40,7 +40,7 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
 
     /**
      * Runs a reducer in each task before the shuffle, so that fewer records travel:
-     * {@code map(Words.class).combine(Sum.class).reduce(Sum.class)}. It gets some of a key's values at a time, and may get
+     * {@code map(Words.class).combineWith(Sum.class).reduce(Sum.class)}. It gets some of a key's values at a time, and may get
      * a key several times and in any order. The next step gets all that it emits, so the result must not depend on how the
      * values are divided: a sum can be combined, an average cannot. If the records are written without a further step,
      * it reduces them after the shuffle too.
@@ -49,18 +49,16 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      *
      * @param type a class with a constructor without parameters; each attempt of a task creates its own instance
      */
-    default Grouped<K, V> combine(Class<? extends Reducer<? super K, V, K, V>> type) {
-        throw LaterSteps.missing(this, "combine");
+    default Grouped<K, V> combineWith(Class<? extends Reducer<? super K, V, K, V>> type) {
+        throw LaterSteps.missing(this, "combineWith");
     }
 
     /**
-     * Like {@link #combine(Class)}, with a reducer whose constructor has parameters. Create it in {@code define}, which
+     * Like {@link #combineWith(Class)}, with a reducer whose constructor has parameters. Create it in {@code define}, which
      * each attempt of a task runs, so that each has its own.
-     *
-     * @param none leave it out. It makes Java try this method last, so that no method reference becomes ambiguous.
      */
-    default Grouped<K, V> combine(Reducer<? super K, V, K, V> reducer, Void... none) {
-        throw LaterSteps.missing(this, "combine");
+    default Grouped<K, V> combineWith(Reducer<? super K, V, K, V> reducer) {
+        throw LaterSteps.missing(this, "combineWith");
     }
 
     /** Chooses the reducer of each key. Without it, keys are spread by their hash. */

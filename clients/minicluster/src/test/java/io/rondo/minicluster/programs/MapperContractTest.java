@@ -77,22 +77,23 @@ class MapperContractTest {
     @Test
     void aReducerIsTheCombinerAndAnInstanceStandsForAClass() throws Exception {
         List<String> all = List.of("cat 2", "dog 1", "the 3");
-        assertEquals(all, lines(plan -> words(plan).combine(Sum.class).reduce(Sum.class)));
-        assertEquals(all, lines(plan -> words(plan).combine(new Sum()).reduce(new Sum())));
-        assertEquals(all, lines(plan -> words(plan).sorted().combine(Sum.class).reduce(Sum.class)));
+        assertEquals(all, lines(plan -> words(plan).combineWith(Sum.class).reduce(Sum.class)));
+        assertEquals(all, lines(plan -> words(plan).combineWith(new Sum()).reduce(new Sum())));
+        assertEquals(
+                all, lines(plan -> words(plan).sorted().combineWith(Sum.class).reduce(Sum.class)));
         assertEquals(
                 List.of("cat 2", "dog 1"),
-                lines(plan -> words(plan).combine(new Without("the")).reduce(Sum.class)));
+                lines(plan -> words(plan).combineWith(new Without("the")).reduce(Sum.class)));
         assertEquals(
                 List.of("cat 1", "dog 1", "the 1"),
-                lines(plan -> words(plan).combine(Sum.class).count()));
+                lines(plan -> words(plan).combineWith(Sum.class).count()));
     }
 
     @Test
     void partialResultsOfACombinerAreNeverWritten() throws Exception {
         List<String> twice = List.of("cat 4", "dog 2", "the 6");
         Function<Plan, Grouped<String, Long>> combined =
-                plan -> words(plan).union(words(plan)).combine(Sum.class);
+                plan -> words(plan).union(words(plan)).combineWith(Sum.class);
         assertEquals(twice, lines(plan -> combined.apply(plan).records()));
         assertEquals(twice, lines(plan -> combined.apply(plan).sorted()));
         assertEquals(twice, lines(plan -> combined.apply(plan).sorted().reduce(Sum.class)));
@@ -104,7 +105,7 @@ class MapperContractTest {
                 List.of(100_000L),
                 LocalJobRunner.collect(plan -> plan.read(Range.of(300_000, 1))
                         .map((n, none, out) -> out.emit("k" + n % 100_000, 1L), String.class, Long.class)
-                        .combine(Sum.class)
+                        .combineWith(Sum.class)
                         .reduce(Sum.class)
                         .groupBy(sum -> sum == 3)
                         .count()));
@@ -187,7 +188,7 @@ class MapperContractTest {
             (words, resource) -> words.reduce(resource),
             (words, resource) -> words.byKey().sortedBy(n -> n).reduce(resource),
             (words, resource) -> words.fold(Long::sum).reduce(resource),
-            (words, resource) -> words.combine((Reducer<String, Long, String, Long>) resource)
+            (words, resource) -> words.combineWith((Reducer<String, Long, String, Long>) resource)
                     .reduce(Sum.class));
 
     @Test

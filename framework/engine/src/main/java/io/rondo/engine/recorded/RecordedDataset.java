@@ -503,13 +503,13 @@ final class RecordedDataset<K, V> implements Dataset<K, V>, ShuffleGetters<K, V>
     }
 
     @Override
-    public Grouped<K, V> combine(Class<? extends Reducer<? super K, V, K, V>> type) {
-        return choosing().combine(type);
+    public Grouped<K, V> combineWith(Class<? extends Reducer<? super K, V, K, V>> type) {
+        return choosing().combineWith(type);
     }
 
     @Override
-    public Grouped<K, V> combine(Reducer<? super K, V, K, V> reducer, Void... none) {
-        return choosing().combine(reducer, none);
+    public Grouped<K, V> combineWith(Reducer<? super K, V, K, V> reducer) {
+        return choosing().combineWith(reducer);
     }
 
     @Override

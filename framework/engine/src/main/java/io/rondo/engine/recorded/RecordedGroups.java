@@ -112,14 +112,14 @@ final class RecordedGroups<K, V> implements Grouped<K, V>, ShuffleGetters<K, V> 
     }
 
     @Override
-    public Grouped<K, V> combine(Class<? extends Reducer<? super K, V, K, V>> type) {
-        Refusals.requireArgument(type, "combine");
+    public Grouped<K, V> combineWith(Class<? extends Reducer<? super K, V, K, V>> type) {
+        Refusals.requireArgument(type, "combineWith");
         return combined(Instances.of(type)::make, type, type);
     }
 
     @Override
-    public Grouped<K, V> combine(Reducer<? super K, V, K, V> reducer, Void... none) {
-        Refusals.requireArgument(reducer, "combine");
+    public Grouped<K, V> combineWith(Reducer<? super K, V, K, V> reducer) {
+        Refusals.requireArgument(reducer, "combineWith");
         return combined(() -> reducer, reducer.getClass(), reducer);
     }
 

@@ -197,7 +197,7 @@ class JobDriverTest {
     static final class MeanAsCombiner extends OfSales {
         @Override
         Dataset<?, ?> steps(Dataset<String, Double> sales, Plan plan) {
-            return sales.combine(Mean.class).reduce(Mean.class);
+            return sales.combineWith(Mean.class).reduce(Mean.class);
         }
     }
 
@@ -215,7 +215,7 @@ class JobDriverTest {
 
         @Override
         Dataset<?, ?> steps(Dataset<String, Double> sales, Plan plan) {
-            return sales.combine(Count.class).reduce(Count.class);
+            return sales.combineWith(Count.class).reduce(Count.class);
         }
     }
 
