@@ -85,6 +85,8 @@ final class PreparedDirectory {
         try (OutputFile file = storage.create(success)) {
             length = SuccessFile.write(owner.job(), owner.submission(), parts, counters, file::write);
         }
+        // Closing _SUCCESS has synced the directory to which the files were moved. This is the one that they have left.
+        storage.syncDirectory(attempts());
         check(files, length);
     }
 
@@ -104,7 +106,7 @@ final class PreparedDirectory {
         if (there.isEmpty() && file.name().contains("/")) {
             storage.moveUnsynced(file.uri(), target);
         } else if (there.isEmpty()) {
-            storage.move(file.uri(), target);
+            storage.moveIntoExisting(file.uri(), target);
         }
         FaultPoint.OUTPUT_GATHERED.reached();
     }
@@ -145,8 +147,6 @@ final class PreparedDirectory {
             }
             syncs.await();
         }
-        storage.syncDirectory(uri);
-        storage.syncDirectory(attempts());
     }
 
     static boolean staysInside(String path) {
