@@ -91,7 +91,8 @@ public final class LostJobs {
 
     private static String adviceOnAny(Optional<Owner> holder, String destination) {
         return holder.isEmpty() || holder.get().run().isEmpty()
-                ? advice(holder.orElse(new Owner(UNKNOWN, "?")), destination)
+                ? "Wait for its end, or stop it with bin/jobs kill. "
+                        + advice(holder.orElse(new Owner(UNKNOWN, "?")), destination)
                 : "Wait for its end. It runs without a cluster; if it dies, the next such run or bin/rondo recover"
                         + " cleans up after it, on HDFS or from another machine after two minutes.";
     }
