@@ -26,6 +26,9 @@ public final class LeaderWait {
 
     private boolean told;
 
+    /** Who listened at the last failure. A wait that an earlier command has given up is not told to the next one. */
+    private Optional<Consumer<String>> waiting = Optional.empty();
+
     /** @param leader begins the lines: "The jobmaster" */
     LeaderWait(String leader) {
         this(
@@ -47,18 +50,20 @@ public final class LeaderWait {
     }
 
     synchronized void failed(String why) {
-        if (listener.get().isEmpty()) {
+        Optional<Consumer<String>> present = listener.get();
+        if (present.isEmpty()) {
             return;
         }
-        if (reason == null) {
+        if (reason == null || (!told && !present.equals(waiting))) {
             long wait = ++waits;
             later.execute(() -> notice(wait));
         }
         reason = why;
+        waiting = present;
     }
 
     private synchronized void notice(long wait) {
-        if (reason != null && wait == waits) {
+        if (reason != null && wait == waits && waiting.equals(listener.get())) {
             told = true;
             say(leader + " does not answer, so this command waits: " + reason);
         }

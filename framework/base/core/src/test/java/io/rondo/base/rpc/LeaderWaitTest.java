@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class LeaderWaitTest {
     private final List<String> lines = new ArrayList<>();
     private final List<Runnable> afterGrace = new ArrayList<>();
-    private final LeaderWait wait = new LeaderWait("The master", () -> Optional.of(lines::add), afterGrace::add);
+    private Consumer<String> command = lines::add;
+    private final LeaderWait wait = new LeaderWait("The master", () -> Optional.of(command), afterGrace::add);
 
     @Test
     void aLongWaitIsToldOnceWithItsLastReasonAndItsEnd() {
@@ -36,5 +38,17 @@ class LeaderWaitTest {
         wait.answered();
         afterGrace.get(1).run();
         assertEquals(List.of(), lines);
+    }
+
+    @Test
+    void aLaterCommandIsToldOnlyOfAWaitThatGoesOn() {
+        wait.failed("closing");
+        command = line -> lines.add("later: " + line);
+        afterGrace.get(0).run();
+        assertEquals(List.of(), lines);
+
+        wait.failed("silent");
+        afterGrace.get(1).run();
+        assertEquals(List.of("later: The master does not answer, so this command waits: silent"), lines);
     }
 }
