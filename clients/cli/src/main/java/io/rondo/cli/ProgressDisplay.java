@@ -69,6 +69,11 @@ final class ProgressDisplay {
         LeaderWait.tell(line -> Terminal.rawErrors().println(clear + ControlCharacters.escaped(line)));
     }
 
+    /** Ends the notices that an earlier command in this process has asked for. */
+    static void keepQuietOfLeaders() {
+        LeaderWait.tell(line -> {});
+    }
+
     void show(JobStatus status) {
         show(status, System.nanoTime());
     }
