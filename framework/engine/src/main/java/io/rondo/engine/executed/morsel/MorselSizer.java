@@ -12,7 +12,7 @@ final class MorselSizer {
 
     private static final int MAX_RECORDS = 1 << 15;
 
-    /** The idle cores' time that a step leaves to the JIT compiler first. A shorter step would only lose by lending. */
+    /** The idle cores' time that a step leaves to the JIT compiler first. */
     private static final long WARM_UP_NANOS = 800_000_000;
 
     /** About so many cores can compile at once. */
