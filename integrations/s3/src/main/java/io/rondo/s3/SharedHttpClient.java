@@ -1,5 +1,9 @@
 package io.rondo.s3;
 
+import java.security.GeneralSecurityException;
+import javax.net.ssl.SSLContext;
+import software.amazon.awssdk.core.exception.SdkClientException;
+
 import io.rondo.base.lifecycle.BetweenJobs;
 import io.rondo.base.lifecycle.DaemonThreads;
 import java.net.URI;
@@ -12,52 +16,58 @@ import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.SystemPropertyTlsKeyManagersProvider;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.utils.Lazy;
 
 /** The connections of the SDK's clients. They are set up while the caller prepares its first request. */
 final class SharedHttpClient implements SdkHttpClient {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+    static final int MAX_CONNECTIONS = 512;
+ static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
     /** Servers close idle connections, and firewalls forget them without a word. */
-    private static final Duration LONGEST_IDLE = Duration.ofSeconds(4);
+    static final Duration LONGEST_IDLE = Duration.ofSeconds(4);
 
-    private static final SharedHttpClient INSTANCE = new SharedHttpClient();
+    private static final Map<Route, Lazy<SdkHttpClient>> BY_ROUTE = new ConcurrentHashMap<>();
 
     static {
         BetweenJobs.add(SharedHttpClient::disconnect);
     }
 
-    private final Map<Route, Lazy<SdkHttpClient>> byRoute = new ConcurrentHashMap<>();
+    private final boolean toAmazon;
 
-    private record Route(boolean tls, Optional<Proxies.Proxy> proxy) {}
+    private record Route(boolean tls, Optional<Proxies.Proxy> proxy, boolean lenient) {}
 
-    private SharedHttpClient() {}
+    private SharedHttpClient(boolean toAmazon) { this.toAmazon = toAmazon; }
 
     static SdkHttpClient to(Access access) {
-        Lazy<SdkHttpClient> likely = INSTANCE.client(new Route(usesTls(access), Optional.empty()));
+        Lazy<SdkHttpClient> likely = client(likelyRoute(access));
         if (!likely.hasValue()) {
             new DaemonThreads("bucket-start").newThread(() -> makeEarly(likely)).start();
         }
-        return INSTANCE;
+        return new SharedHttpClient(access.isAmazon());
     }
 
     /** Loads the classes. It keeps no client, since a program may yet set the properties for certificates. */
     static void warmUp(Access access) {
-        newClient(new Route(usesTls(access), Optional.empty())).close();
+        newClient(likelyRoute(access)).close();
     }
 
-    private Lazy<SdkHttpClient> client(Route route) {
-        return byRoute.computeIfAbsent(route, any -> new Lazy<>(() -> newClient(route)));
+    private static Lazy<SdkHttpClient> client(Route route) {
+        return BY_ROUTE.computeIfAbsent(route, any -> new Lazy<>(() -> newClient(route)));
     }
 
-    private static boolean usesTls(Access access) {
-        return access.endpoint().map(URI::getScheme).orElse("https").equalsIgnoreCase("https");
+    private static Route likelyRoute(Access access) {
+        boolean tls = access.endpoint().map(URI::getScheme).orElse("https").equalsIgnoreCase("https");
+        return new Route(tls, Optional.empty(), !access.isAmazon());
     }
 
     private static SdkHttpClient newClient(Route route) {
+ if (route.lenient) { return new LenientHttpClient(tlsOnFirstUse()); }
         ProxyConfiguration.Builder proxy =
                 ProxyConfiguration.builder().useSystemPropertyValues(false).useEnvironmentVariableValues(false);
         route.proxy.ifPresent(chosen -> proxy.endpoint(chosen.address())
@@ -66,15 +76,29 @@ final class SharedHttpClient implements SdkHttpClient {
                 .preemptiveBasicAuthenticationEnabled(chosen.password() != null));
         Apache5HttpClient.Builder builder = Apache5HttpClient.builder()
                 .proxyConfiguration(proxy.build())
-                .maxConnections(512)
+                .maxConnections(MAX_CONNECTIONS)
                 .connectionMaxIdleTime(LONGEST_IDLE)
                 .connectionTimeout(CONNECT_TIMEOUT)
                 .socketTimeout(READ_TIMEOUT);
-        if (!route.tls) { // setting it up takes a tenth of a second, so that waits until a proxy needs it
-            builder.tlsSocketStrategy((socket, host, port, attachment, context) ->
-                    DefaultClientTlsStrategy.createSystemDefault().upgrade(socket, host, port, attachment, context));
+        if (!route.tls) { // only a proxy may need it
+ builder.tlsSocketStrategy(tlsOnFirstUse()); }
+ return builder.build(); }
+
+    /** Setting TLS up takes a tenth of a second. */
+    private static TlsSocketStrategy tlsOnFirstUse() {
+        Lazy<TlsSocketStrategy> tls = new Lazy<>(SharedHttpClient::newTls);
+        return (socket, host, port, attachment, context) -> tls.getValue().upgrade(socket, host, port, attachment, context);
+    }
+
+    /** Reads the properties for certificates as the SDK does. The JDK's default context would keep those of an earlier job. */
+    private static TlsSocketStrategy newTls() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(SystemPropertyTlsKeyManagersProvider.create().keyManagers(), null, null);
+            return new DefaultClientTlsStrategy(context);
+        } catch (GeneralSecurityException e) {
+            throw SdkClientException.create("TLS cannot be set up", e);
         }
-        return builder.build();
     }
 
     private static void makeEarly(Lazy<SdkHttpClient> client) {
@@ -88,8 +112,9 @@ final class SharedHttpClient implements SdkHttpClient {
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
         SdkHttpRequest http = request.httpRequest();
-        Route route = new Route(
-                http.protocol().equals("https"), Proxies.OF_THIS_PROCESS.to(http.protocol(), http.host(), http.port()));
+        Optional<Proxies.Proxy> proxy = Proxies.OF_THIS_PROCESS.to(http.protocol(), http.host(), http.port());
+ boolean reads = http.method() == SdkHttpMethod.GET || http.method() == SdkHttpMethod.HEAD;
+ Route route = new Route(http.protocol().equals("https"), proxy, reads && !toAmazon && proxy.isEmpty());
         return client(route).getValue().prepareRequest(request);
     }
 
@@ -100,8 +125,8 @@ final class SharedHttpClient implements SdkHttpClient {
 
     /** Closes all connections. The next request reads the properties for certificates again. */
     static void disconnect() {
-        INSTANCE.byRoute.values().stream().filter(Lazy::hasValue).forEach(Lazy::close);
-        INSTANCE.byRoute.clear();
+        BY_ROUTE.values().stream().filter(Lazy::hasValue).forEach(Lazy::close);
+        BY_ROUTE.clear();
     }
 
     /** It outlasts each of the SDK's clients. */

@@ -1,5 +1,10 @@
 package io.rondo.s3;
 
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import java.util.stream.IntStream;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,6 +22,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.List;
+import static org.junit.jupiter.api.Assertions.fail;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Queue;
@@ -49,7 +55,8 @@ class ConnectionsTest {
     private final ThreadFactory threads = new DaemonThreads("server");
     private final Queue<String> answers = new ConcurrentLinkedQueue<>();
     private final List<Socket> accepted = new CopyOnWriteArrayList<>();
-    private ServerSocket listener;
+    private final List<String> received = new CopyOnWriteArrayList<>();
+private ServerSocket listener;
 
     private URI serve(String scheme, ServerSocketFactory sockets) throws IOException {
         ServerSocket own = sockets.createServerSocket(0, 0, InetAddress.getByName(HOST));
@@ -87,7 +94,8 @@ class ConnectionsTest {
         try (socket) {
             var lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (line.isEmpty()) {
+                received.add(line);
+if (line.isEmpty()) {
                     String answer = answers.isEmpty() ? WHOLE : answers.remove();
                     socket.getOutputStream().write(answer.getBytes(US_ASCII));
                     if (answer.endsWith(CUT)) {
@@ -117,18 +125,27 @@ class ConnectionsTest {
             strings = {
                 OK + "Transfer-Encoding: chunked\r\n\r\n2\r\nbo\r\n2\r\ndy\r\n0\r\n\r\n",
                 "HTTP/1.1 100 Continue\r\n\r\n" + OK + "Content-Length: 4\r\n\r\nbody",
-                OK + "Folded: a\r\n Content-Length: 1\r\n \r\nContent-Length: 4\r\n\r\nbody"
-            })
-    void unusualHeadsAreUnderstood(String answer) throws IOException {
+                OK + "Folded: a\r\n Content-Length: 1\r\n \r\nContent-Length: 4\r\n\r\nbody",
+"\r\nHTTP/1.1 200\nETag: e\nCONTENT-LENGTH:4\n\nbody",
+OK + "Transfer-Encoding : chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n",
+OK + "Content-Length:\r\n\t4\r\n\r\nbody",
+"HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Hints\r\nContent-Length: 1\r\n\r\n" + OK + "Content-Length: 4\r\n\r\nbody",
+OK + "Content-Length: 4\r\ncontent-length: \t4 \r\n\r\nbody",
+OK + "Content-Length: x\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n",
+OK + "Content-Length: 1\r\nTransfer-Encoding: Chunked\r\n\r\n4;a=b\r\nbody\r\n0\r\nTrailer: c\r\n\r\n",
+"HTTP/1.0 200 OK\r\nETag: e\r\nConnection: Keep-Alive\r\nContent-Length: 4\r\n\r\nbody"
+}) void unusualHeadsAreUnderstood(String answer) throws IOException {
         S3Storage storage = plain(answer);
         assertEquals("body", get(storage));
         assertEquals("whole", get(storage));
+        assertEquals(1, accepted.size());
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "HTTP/1.1 2000 OK\r\n\r\n" + CUT,
+                "HTTP/1.1 \r\n\r\n", "HTTP/1.1 2000 OK\r\n\r\n", "HTTP/1.1 -20 OK\r\n\r\n", "HTTP/2.0 200 OK\r\n\r\n",
+OK + "Content-Length:\r\n\r\n", OK + "Content-Length: 99999999999999999999\r\n\r\n",
                 OK + "Content-Length: " + CUT,
                 OK + "Content-Length: -1\r\n\r\n",
                 OK + "Content-Length: 9\r\n\r\n" + CUT,
@@ -142,8 +159,8 @@ class ConnectionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {OK + "\r\n" + CUT, "HTTP/1.0 200 OK\r\nETag: e\r\nContent-Length: 3\r\n\r\ncutting"})
-    void anOldVersionOrNoLengthEndsTheConnection(String answer) throws IOException {
+    @ValueSource(strings = {OK + "\r\n" + CUT, "HTTP/1.0 200 OK\r\nETag: e\r\nContent-Length: 3\r\n\r\ncutting", OK + "Content-Length: 3\r\n\r\ncut" + OK + "Content-Length: 5\r\n\r\nstale"})
+    void anOldVersionNoLengthOrBytesBeyondItEndTheConnection(String answer) throws IOException {
         S3Storage storage = plain(answer);
         assertEquals("cut", get(storage));
         assertEquals("whole", get(storage));
@@ -151,6 +168,52 @@ class ConnectionsTest {
     }
 
     @Test
+    void aHeadMayEndAnywhereInABufferButNotGrowWithoutEnd() throws IOException {
+        S3Storage storage = plain();
+        for (int length : IntStream.concat(IntStream.range(8130, 8200), IntStream.of(60_000)).toArray()) {
+            answers.add(OK + "Long: " + "x".repeat(length) + "\r\nContent-Length: 4\r\n\r\nbody");
+            assertEquals("body", get(storage));
+        }
+        for (String headers : List.of(
+                "Long: " + "x".repeat(80_000) + "\r\n",
+                "Many: x\r\n".repeat(1001),
+                "A: x\r\n" + " x\r\n".repeat(40_000))) {
+            answers.add(OK + headers + "Content-Length: 0\r\n\r\n");
+            assertEquals("whole", get(storage));
+        }
+    }
+
+    @Test
+    void aRepeatedHeaderHasItsFirstValue() throws IOException {
+        S3Storage storage = plain(OK + "ETag: other\r\nContent-Length: 0\r\n\r\n");
+        assertEquals("e", storage.get("s3://bucket/a").orElseThrow().identity());
+    }
+
+    @Test
+    void aValueStaysInItsHeader() throws IOException {
+        sendOnce("x\r\n\r\nDELETE /");
+        assertEquals("GET /a/../b?c HTTP/1.1", received.get(0));
+        assertTrue(received.contains("If-Match: x    DELETE /"), received::toString);
+    }
+
+    @Test
+    void anotherProtocolsTextIsNotShown() {
+        answers.add("SSH-2.0-secret\r\n\r\n");
+        assertEquals("an answer that is not HTTP", Refusals.reason(assertThrows(IOException.class, () -> sendOnce("e"))));
+    }
+
+    private void sendOnce(String ifMatch) throws IOException {
+        SdkHttpRequest request = SdkHttpRequest.builder()
+                .method(SdkHttpMethod.GET)
+                .uri(URI.create(serve("http", ServerSocketFactory.getDefault()) + "/a/../b?c"))
+                .putHeader("If-Match", ifMatch)
+                .build();
+        try (LenientHttpClient client = new LenientHttpClient((socket, host, port, attachment, context) -> fail("TLS"))) {
+            client.prepareRequest(HttpExecuteRequest.builder().request(request).build()).call();
+        }
+    }
+
+@Test
     @Tag("process")
     void aCertificateMustBeTrustedAndNameTheHost(@TempDir Path directory) throws Exception {
         Path right = directory.resolve("right.p12");
