@@ -13,5 +13,11 @@
  * the clean-up. It first syncs the removal of the job's hidden files, so that they cannot return after a power failure,
  * when the marker no longer names its job. The empty file is created in the job's hidden directory and renamed into
  * place, so a late call cannot touch the output of a later job.
+ *
+ * <h2>A directory on a disk is set aside while a job adds to it</h2>
+ *
+ * <p>One rename cannot add many files. So the job renames the directory away, moves its files in, and renames the
+ * directory back. Readers find the directory either whole or missing. The alternative is to swap in a second directory
+ * of hard links. That would not work on HDFS, and could lose a file that someone else adds meanwhile.
  */
 package io.rondo.commit.output;

@@ -47,6 +47,9 @@ public interface Grouped<K, V> extends Shuffled<K, V> {
      *
      * <p>A {@link Combiner} such as {@code Long::sum} is faster.
      *
+     * <p>This step is not an overload of {@code combine}, because Scala takes a method for a function only where a step has
+     * no overload. Released programs with {@code combine(plus)} would not compile.
+     *
      * @param type a class with a constructor without parameters; each attempt of a task creates its own instance
      */
     default Grouped<K, V> combineWith(Class<? extends Reducer<? super K, V, K, V>> type) {

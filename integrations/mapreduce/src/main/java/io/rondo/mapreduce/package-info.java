@@ -32,11 +32,16 @@
  *   <li>File system counters leave out what your own threads read and write apart from the job's reader and writer.
  * </ul>
  *
+ * <p>For 950 counters to fit into a task's report, a counter's name and group may together take 38 bytes on average.
+ *
  * <h2>Combiners</h2>
  *
  * <p>With many distinct records, combining takes up to about 130 MB of heap for each running map, in addition to the
  * sort. It takes less, and the combiner runs more often, if the worker that runs the job's first map has less than 300
  * MB of {@code rondo.worker-memory} per slot.
+ *
+ * <p>A combiner runs at about the points where Hadoop would spill with the job's {@code mapreduce.task.io.sort.mb}. Its
+ * output is sorted again.
  *
  * <h2>Committers of your own</h2>
  *
@@ -57,6 +62,22 @@
  * {@code stream.minRecWrittenToEnableSkip_=N}, a mapper or reducer may stop anywhere once it has printed N records.
  *
  * <p>{@code -mapdebug} and {@code -reducedebug} do not run their script, and a warning says so.
+ *
+ * <h2>Submissions</h2>
+ *
+ * <p>If the master's answer to a submission is lost, the job may be running nevertheless. Rondo prints an error that
+ * says so, and waiting for the job throws that error. The command then fails, unless the program calls
+ * {@code System.exit(0)}.
+ *
+ * <h2>How mapred job differs</h2>
+ *
+ * <p>{@code -list} shows only Hadoop's jobs. {@code bin/jobs list} shows all jobs, with Hadoop's id after the name.
+ *
+ * <p>{@code -logs} works while a job runs. If you name no attempt, it prints the logs of all attempts.
+ *
+ * <p>There are no history files for {@code -history}, and a job's {@code job.xml} is removed when the job ends.
+ *
+ * <p>A task's report shows a progress of 0 until the task is done.
  */
 @IntegrationRoot(callers = {"program", "shuffle", "task"})
 package io.rondo.mapreduce;

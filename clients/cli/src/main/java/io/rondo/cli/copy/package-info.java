@@ -10,7 +10,6 @@
  * readers. If a name exceeds PostgreSQL's 63 bytes, a column is refused, and a table's name is cut with a notice.
  *
  * <ul>
- *   <li>To advance a sequence in PostgreSQL, the user needs {@code SELECT} and {@code UPDATE} on it.
  *   <li>A sequence or generated column of the source gives a new table only its values.
  *   <li>An invisible column is copied, and is visible in a new table. The key {@code my_row_id} that MySQL adds by
  *       itself is neither copied nor dropped.
@@ -42,6 +41,10 @@
  *
  * <p>Only the values show whether a database's column must be longer or allow nulls, so a dry run and a run on a
  * cluster list the columns to which that may happen.
+ *
+ * <p>Between databases of one kind, these columns get the widest type for their Java class instead of their source's
+ * type: PostgreSQL's enums and composite types, the types of extensions that the target lacks, the spatial types of
+ * MariaDB and MySQL, and a column of SQLite whose values do not fit its type. A domain becomes its base type.
  *
  * <h2>Comparisons</h2>
  *

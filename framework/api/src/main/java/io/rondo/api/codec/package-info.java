@@ -43,5 +43,26 @@
  * must only get and set, and their constructor must assign only constants and empty collections. Beans stay in batches
  * for as long as filters, key functions, maps, joins and aggregates only read them. The first step that changes, keeps
  * or shuffles a bean gets an object of its own, and the bean remains an object from there on.
+ *
+ * <p>A row is written with the columns of its declared class. An instance of a subclass with further fields fails the
+ * job, even if it is nested in a row.
+ *
+ * <p>A {@code Date} is stored as an {@code Instant}. A {@code Date} property does not accept a value that is finer than
+ * a millisecond.
+ *
+ * <h2>Records with code in a constructor or accessor</h2>
+ *
+ * <p>If a record's constructor changes its arguments, Rondo undoes the second change when it rebuilds the record. This
+ * needs the JDK's module {@code jdk.unsupported}, and without the module such a job fails.
+ *
+ * <p>If the constructor and the accessor both change a component, and the two changes do not cancel out, the job fails
+ * when the record is moved.
+ *
+ * <p>If the class file has changed since the class was loaded, all components are read through their accessors.
+ *
+ * <h2>Sets and maps</h2>
+ *
+ * <p>Shuffling an identity map fails the job. A collection class with rules of its own, such as an LRU cache, fails the
+ * job even when it is only copied within a task.
  */
 package io.rondo.api.codec;

@@ -47,6 +47,10 @@ import org.objectweb.asm.tree.MethodInsnNode;
  * <p>Released programs rely on what this class recognises, and that list is closed. A place that is reset before it is
  * read is no memory, nor is a cache. A field counts only if it is computed from itself, since one that is merely
  * assigned is mostly initialised late. Each object interprets one method.
+ *
+ * <p>{@link StateUse} cannot replace this class, because programs of 0.4.0 rely on idioms that only this class
+ * recognises: a dictionary such as {@code ids.computeIfAbsent(word, w -> ids.size())}, and state that decides only an
+ * exception, as in a limit on bad lines or a check of the order.
  */
 public final class RunningCounts implements Walker.FlowRules<Mark> {
     private static final Pattern REPORTING = Pattern.compile("print.*|log|trace|debug|info|warn.*|fine.*");
