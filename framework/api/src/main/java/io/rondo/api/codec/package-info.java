@@ -52,7 +52,7 @@
  *
  * <h2>Records with code in a constructor or accessor</h2>
  *
- * <p>If a record's constructor changes its arguments, Rondo undoes the second change when it rebuilds the record. This
+ * <p>If a record's constructor changes its arguments, rebuilding the record changes them again, which Rondo undoes. This
  * needs the JDK's module {@code jdk.unsupported}, and without the module such a job fails.
  *
  * <p>If the constructor and the accessor both change a component, and the two changes do not cancel out, the job fails

@@ -166,12 +166,12 @@ public enum SettingKey {
             "rondo.rejects",
             "",
             SettingRule.TEXT,
-            "The directory in which a job sets bad rows aside, as with --rejects; if empty, a bad row fails the job."),
+            "The directory in which a job saves the bad rows that it skips, as with --rejects; if empty, a bad row fails the job."),
     MAX_REJECTS(
             "rondo.max-rejects",
             "",
             SettingRule.COUNT_OR_SHARE,
-            "How many rows a job may set aside before it fails, such as 100 or 0.5%; empty for no limit."),
+            "How many bad rows a job may skip before it fails, such as 100 or 0.5%; empty for no limit."),
     INCREMENTAL(
             "rondo.incremental",
             "",
