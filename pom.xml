@@ -115,7 +115,7 @@
     <fastcsv.version>4.1.0</fastcsv.version>
     <aalto.version>1.4.0</aalto.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <grpc.version>1.82.4</grpc.version> <!-- later ones need Netty 4.2, and ZooKeeper is built for 4.1 -->
+    <grpc.version>1.86.0</grpc.version> <!-- its client must also run on Netty 4.1: see EventLoops -->
     <guava.version>33.8.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
     <hadoop-tools.version>3.4.2</hadoop-tools.version> <!-- the last Streaming and examples on Maven Central -->
@@ -130,7 +130,7 @@
     <mariadb.version>3.5.6</mariadb.version>
     <mysql.version>9.4.0</mysql.version>
     <metrics.version>4.2.30</metrics.version>
-    <netty.version>4.1.142.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <orc.version>2.3.1</orc.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
     <parquet.version>1.18.2</parquet.version>

@@ -19,7 +19,9 @@ public final class EventLoops implements AutoCloseable {
     private EventLoopGroup group;
     private boolean closed;
 
-    public synchronized EventLoopGroup get() {
+    /** The group's class is one that Netty 4.1 has too, since Spring Boot 3 forces that version on applications that embed Rondo. */
+@SuppressWarnings("deprecation")
+public synchronized EventLoopGroup get() {
         if (closed) {
             throw RondoException.retryable(ErrorCode.UNREACHABLE, "This process is closing its connections.");
         }
