@@ -228,6 +228,7 @@ run() { # main class, arguments
   shift
   same_locale
   archive_flags
+  if [[ $archive == *.jsa ]]; then add_flags before-25; fi # the archive tells the version, for which Java would have to start
   flags=("${common_flags[@]}" "${flags[@]}" -Djava.util.logging.config.file="$root/bin/lib/logging.properties")
   yield_to_user_options
   export RONDO_ROOT=$root RONDO_CLASS_ARCHIVE=$archive

@@ -1,5 +1,10 @@
 package io.rondo.plan.compress;
 
+import java.nio.ByteBuffer;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Objects;
+import java.util.Queue;
+
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import java.io.IOException;
@@ -21,6 +26,12 @@ final class GzipBlocks implements BlockSource {
     private static final int NAME = 8;
     private static final int COMMENT = 16;
     private static final int RESERVED = 0xe0;
+
+    private static final int INPUT_BYTES = 32 << 10;
+    private static final int OUTPUT_BYTES = 64 << 10;
+
+    /** Buffers outside the heap. A thread takes one for a single call of the inflater. */
+    private static final Queue<ByteBuffer> SPARE = new ConcurrentLinkedQueue<>();
 
     private final CompressedBytes in;
     private final Inflater inflater = new Inflater(true);
@@ -146,19 +157,25 @@ final class GzipBlocks implements BlockSource {
         return -1;
     }
 
-    /** Passes the buffered bytes to the inflater and moves past those that it used. */
+    /**
+     * Passes buffered bytes to the inflater and moves past those that it used. The inflater gets no array: while native code
+     * holds one, Java before 25 cannot collect, and soon fails another thread's large allocation (JDK-8192647).
+     */
     private int inflate(byte[] target, int offset, int length) throws IOException {
         if (in.atEnd()) {
             throw in.corrupt("it ends inside a member; it was cut short");
         }
+        ByteBuffer buffer = Objects.requireNonNullElseGet(SPARE.poll(), () -> ByteBuffer.allocateDirect(INPUT_BYTES + OUTPUT_BYTES));
         try {
-            inflater.setInput(in.array(), in.offset(), in.available());
-            int read = inflater.inflate(target, offset, length);
-            in.skip(in.available() - inflater.getRemaining());
+            int given = Math.min(in.available(), INPUT_BYTES);
+            inflater.setInput(buffer.put(0, in.array(), in.offset(), given).slice(0, given));
+            int read = inflater.inflate(buffer.slice(INPUT_BYTES, Math.min(length, OUTPUT_BYTES)));
+            buffer.get(INPUT_BYTES, target, offset, read);
+            in.skip(given - inflater.getRemaining());
             return read;
         } catch (DataFormatException e) {
             throw in.corrupt("the data is damaged (" + e.getMessage() + ")", e);
-        }
+        } finally { SPARE.add(buffer); }
     }
 
     private void trailer() throws IOException {
