@@ -36,7 +36,8 @@ final class CheckCommand extends ClusterCommand {
         if (!line.getArgList().isEmpty()) {
             throw new UsageException("It takes no arguments. Name the cluster with --cluster.", null);
         }
-        Settings settings = withCluster(line);
+        // A monitor that has lost its settings must not report the health of a minicluster.
+Settings settings = withCluster(line);
         PeerRole role = roleOf(settings);
         try (RemoteStore remote = RemoteStore.open(role, settings.text(SettingKey.CLUSTER), settings)) {
             ClusterCheck check =

@@ -18,7 +18,7 @@ import org.apache.commons.cli.Options;
 /** A command for a running cluster. */
 abstract class ClusterCommand extends Command {
     /** The help of a command that uses {@link #withClusterOrMinicluster}. */
-    static final String MINICLUSTER_HELP = "; by default rondo.cluster, or else your running minicluster";
+    static final String MINICLUSTER_HELP = "host:port of a master, or several with commas; by default rondo.cluster, or else your running minicluster";
 
     ClusterCommand(String name, Actions<?> actions, String purpose) {
         super(name, actions, purpose);
@@ -33,14 +33,14 @@ abstract class ClusterCommand extends Command {
     protected Options options() {
         Options options = new Options();
         options.addOption(
-                option("cluster", "ADDRESS", "host:port of a master, or several with commas" + clusterDefaultHelp()));
+                option("cluster", "ADDRESS", clusterHelp()));
         options.addOption(SettingOptions.option());
         return options;
     }
 
-    String clusterDefaultHelp() {
-        return "";
-    }
+    String clusterHelp() {
+return "host:port of a master, several with commas, or mini for your running minicluster";
+}
 
     static ClusterEngine connect(CommandLine line) {
         return ClusterEngine.connect(withCluster(line));
@@ -74,7 +74,8 @@ abstract class ClusterCommand extends Command {
         if (!settings.has(SettingKey.CLUSTER)) {
             throw RondoException.retryable(
                     ErrorCode.NO_CLUSTER,
-                    "Name the cluster with --cluster host:port, or set rondo.cluster. To try Rondo, start bin/minicluster.");
+                    "Name the cluster with --cluster host:port, or set rondo.cluster. "
++ (RunningMiniclusters.all().isEmpty() ? "To try Rondo, start bin/minicluster." : "For your running minicluster, give --cluster mini."));
         }
         return settings;
     }

@@ -100,7 +100,7 @@ final class JobsCommand extends ClusterCommand {
     }
 
     @Override
-    String clusterDefaultHelp() {
+    String clusterHelp() {
         return MINICLUSTER_HELP;
     }
 

@@ -88,7 +88,7 @@ final class RingCommand extends ClusterCommand {
     }
 
     @Override
-    String clusterDefaultHelp() {
+    String clusterHelp() {
         return MINICLUSTER_HELP;
     }
 
