@@ -1,5 +1,7 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.engine.executed.operator.EmittedInCleanup;
+
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -83,7 +85,11 @@ final class FailureReports {
             kind = ErrorKind.USER;
             code = ErrorCode.DIRECTORY_REFUSED.text();
             message = shortened(cause.getMessage());
-        } else if (RecordLimit.hasRefused(cause)) {
+        } else if (cause instanceof EmittedInCleanup) {
+kind = ErrorKind.USER;
+code = ErrorCode.EMITTED_IN_CLEANUP.text();
+message = cause.getMessage();
+} else if (RecordLimit.hasRefused(cause)) {
             kind = ErrorKind.USER;
             code = ErrorCode.INPUT_RECORD_TOO_LARGE.text();
             message = shortened(cause.getMessage());

@@ -54,6 +54,8 @@ public enum ErrorCode {
     LOOKUP_TOO_LARGE,
     /** A task names too many directories, or one with too long a name, so it is not repeated. */
     DIRECTORY_REFUSED,
+    /** A class that is declared stateless has emitted in its cleanup, so the task is not repeated. */
+    EMITTED_IN_CLEANUP,
     /** A warning is a failure, as the user has asked, so the task is not repeated. */
     WARNING,
     /** Another process has recovered a run without a cluster, so the run's steps are not repeated. */

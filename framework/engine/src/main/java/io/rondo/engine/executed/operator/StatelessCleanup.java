@@ -31,11 +31,7 @@ final class StatelessCleanup {
         cleanup.run((key, value) -> emitted.set(true));
         if (emitted.get() || host.namedRecords() > named) {
             Object given = step.functions().get(0);
-            throw new IllegalPlan(
-                    "The cleanup of " + (given instanceof Class<?> type ? type : given.getClass()).getName()
-                            + " emits a record, but its step is declared stateless(). Each thread has its own instance, so the"
-                            + " result would depend on the number of cores. Remove the declaration, or emit from "
-                            + step.verb() + ".");
+            throw new EmittedInCleanup(given instanceof Class<?> type ? type : given.getClass(), step.verb());
         }
     }
 }

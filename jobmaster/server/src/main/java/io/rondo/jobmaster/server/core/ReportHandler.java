@@ -257,8 +257,7 @@ final class ReportHandler {
                         job.submission().settings(), failed.attempt().kind() == StageKind.MAP)
                 .ofTask(failed.kind(), failed.code(), task.failures(), same);
         // The limits of records and lookups follow the heap, so only a refusal in the full heap is final.
-        // User code and connectors may give it any code, except that of a warning.
-        boolean mayPass = task.failures() == 0 && !failed.code().equals(ErrorCode.WARNING.text());
+        boolean mayPass = task.failures() == 0 && RetryPolicy.mayDependOnHeap(failed.code());
         return verdict == Verdict.FAIL_JOB && mayPass && mayHaveSmallHeap(job) ? Verdict.RETRY : verdict;
     }
 
