@@ -1,5 +1,7 @@
 package io.rondo.cli;
 
+import io.rondo.formats.row.BadValue;
+
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
 import io.rondo.cli.copy.Copy;
@@ -20,12 +22,12 @@ import java.util.stream.IntStream;
 
 /** What {@code bin/copy} prints. */
 record CopyReport(List<Transfer> transfers) {
-    /** The codes with which readers and writers refuse a value. */
+    /** The codes with which readers and writers refuse a value. Short rows, damaged files and missing rights have them too. */
     private static final Set<String> OF_VALUES = Set.of("file-corrupt", "not-serialisable", "connector-refused");
 
     static String of(JobFailed failure, CopyArguments given) {
-        return CopyAdvice.reworded(failure.getMessage())
-                + (OF_VALUES.contains(failure.code()) ? "\n" + CopyAdvice.forValues(given) : "");
+        boolean ofValue = OF_VALUES.contains(failure.code()) && BadValue.namesColumn(failure.getMessage());
+return CopyAdvice.reworded(failure.getMessage()) + (ofValue ? "\n" + CopyAdvice.forValues(given) : "");
     }
 
     Printout ofDryRun() {

@@ -1,5 +1,9 @@
 package io.rondo.cli;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.rondo.api.Args;
 import io.rondo.api.Emitter;
 import io.rondo.command.ExitCode;
@@ -41,5 +45,16 @@ String printed = submit(ExitCode.FAILED, "--json", WithFooter.class, "@/in.txt @
 
 assertSays("emitted-in-cleanup", printed);
 assertSays("Remove the declaration, or emit from map.", printed);
+}
+
+@ParameterizedTest
+@CsvSource(delimiter = '|', value = {"3 | the row has 1 field | false", "3,many | cannot be read as | true", "3,1.2345 | does not fit | true"})
+void aCopyAdvisesOnTypesOnlyAfterABadValue(String row, String cause, boolean advises) throws IOException {
+put("in.csv", "id,n\n" + "1,2\n".repeat(50) + row + "\n4,5\n");
+
+String printed = run(new CopyCommand(), ExitCode.BAD_USE, "@/in.csv", "@/out.parquet", "--sample", "10", "--type", "n=BigDecimal(5,2)");
+
+assertSays(cause, printed);
+assertEquals(advises, printed.contains("--type COLUMN="), printed);
 }
 }

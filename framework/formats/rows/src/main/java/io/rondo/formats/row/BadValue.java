@@ -7,6 +7,7 @@ import java.util.List;
 public final class BadValue extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
     private static final int QUOTED_CHARS = 80;
+private static final String IN_COLUMN = "in column ";
 
     private final String column;
     private final String problem;
@@ -25,7 +26,7 @@ public final class BadValue extends IllegalArgumentException {
     }
 
     private BadValue(String column, String problem, Throwable cause, boolean ambiguous) {
-        super(column.isEmpty() ? problem : "in column " + column + ", " + problem, cause);
+        super(column.isEmpty() ? problem : IN_COLUMN + column + ", " + problem, cause);
         this.column = column;
         this.problem = problem;
         this.ambiguous = ambiguous;
@@ -64,7 +65,12 @@ public final class BadValue extends IllegalArgumentException {
         return column;
     }
 
-    /** The message without the column. */
+    /** Whether a job's failure, of which only the text is stored, quotes a problem in a column. It is only fit to choose advice. */
+public static boolean namesColumn(String failure) {
+return failure.contains(": " + IN_COLUMN);
+}
+
+/** The message without the column. */
     public String problem() {
         return problem;
     }
