@@ -6,12 +6,30 @@ import java.io.IOException;
 public class UnreadableInput extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** @param message a sentence that names the file, or says "the file" where its name is added later */
-    public UnreadableInput(String message) {
-        super(message);
-    }
+    private final boolean namesFile;
 
-    UnreadableInput(String message, Throwable cause) {
-        super(message, cause);
-    }
+/** @param message a sentence that names the file */
+public UnreadableInput(String message) {
+this(message, true);
+}
+
+protected UnreadableInput(String message, boolean namesFile) {
+super(message);
+this.namesFile = namesFile;
+}
+
+UnreadableInput(String message, Throwable cause) {
+super(message, cause);
+this.namesFile = true;
+}
+
+/** @param problem a clause, to which a caller adds the file's name */
+public static UnreadableInput ofUnnamedFile(String problem) {
+return new UnreadableInput(problem, false);
+}
+
+/** Whether the message is complete. */
+public final boolean namesFile() {
+return namesFile;
+}
 }

@@ -28,13 +28,13 @@ public record RecordLimit(int bytes) {
     public static final class Exceeded extends UnreadableInput {
         private static final long serialVersionUID = 1L;
 
-        private Exceeded(String problem) {
-            super(problem);
+        private Exceeded(String message, boolean namesFile) {
+super(message, namesFile);
         }
 
         /** Completes the message with the file's name. */
         Exceeded in(String uri) {
-            return new Exceeded("The file " + uri + " cannot be read: " + getMessage() + ".");
+            return new Exceeded("The file " + uri + " cannot be read: " + getMessage() + ".", true);
         }
     }
 
@@ -85,7 +85,7 @@ public record RecordLimit(int bytes) {
                 + ", the limit of rondo.max-record-size. "
                 + (bytes == MAX_BYTES
                         ? "No record can be longer: split it, or check that the file has the format that is read"
-                        : "If it is meant to be that long, raise the setting and the heap"));
+                        : "If it is meant to be that long, raise the setting and the heap"), false);
     }
 
     /** Whether a failure is such a refusal. Formats wrap it in exceptions of their own, and keep it as the cause. */

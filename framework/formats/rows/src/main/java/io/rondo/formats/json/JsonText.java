@@ -152,7 +152,7 @@ final class JsonText implements Closeable {
                 chars[count++] = (char) wide.read();
             }
         } catch (CharacterCodingException e) {
-            throw new UnreadableInput("it begins as UTF-16 does, but is damaged or in another character set");
+            throw UnreadableInput.ofUnnamedFile("it begins as UTF-16 does, but is damaged or in another character set");
         }
         in = new ByteArrayInputStream(new String(chars, 0, count).getBytes(StandardCharsets.UTF_8));
         return true;
