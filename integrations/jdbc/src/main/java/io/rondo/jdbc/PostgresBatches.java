@@ -113,7 +113,6 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, Re
     /** Returns false at the end. */
     private boolean fill() throws Exception {
         while (pending == null && fetch()) {
-
             decode();
             if (pending != null && rejects != null) {
                 pending = null;
@@ -164,7 +163,6 @@ final class PostgresBatches<R> implements RecordReader<Long, R>, BatchReader, Re
                 places[count] = row;
                 tuples[count++] = tuples[row];
             } catch (BadValue e) {
-
                 rejects.add(textOf(row), e.column(), e.problem());
             }
         }
