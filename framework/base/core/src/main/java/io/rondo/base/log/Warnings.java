@@ -1,5 +1,7 @@
 package io.rondo.base.log;
 
+import java.util.TreeSet;
+
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import java.util.LinkedHashSet;
@@ -85,7 +87,16 @@ public final class Warnings {
 
     /** @param fails the value of {@code rondo.fail-on-warning} */
     public static Watch watch(boolean fails) {
-        Watch watch = new Watch(fails, WATCH.get());
+        return watch(fails, new LinkedHashSet<>());
+}
+
+/** The watch of a task. It sorts the warnings by their texts, since lent threads give them in any order. */
+public static Watch watchTask(boolean fails) {
+return watch(fails, new TreeSet<>());
+}
+
+private static Watch watch(boolean fails, Set<String> given) {
+Watch watch = new Watch(fails, given, WATCH.get());
         WATCH.set(watch);
         return watch;
     }
@@ -96,10 +107,11 @@ public final class Warnings {
         private final Watch outer;
 
         /** Guarded by this watch. */
-        private final Set<String> given = new LinkedHashSet<>();
+        private final Set<String> given;
 
-        private Watch(boolean fails, Watch outer) {
-            this.fails = fails;
+        private Watch(boolean fails, Set<String> given, Watch outer) {
+this.fails = fails;
+this.given = given;
             this.outer = outer;
         }
 
@@ -114,7 +126,7 @@ public final class Warnings {
             }
         }
 
-        /** The different warnings so far, in their order. */
+        /** The different warnings so far. They are in the order in which they came, unless a task is watched. */
         public synchronized List<String> given() {
             return List.copyOf(given);
         }

@@ -94,7 +94,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
         boolean fails =
                 Settings.ofJob(SettingKey.FAIL_ON_WARNING, job.settings()).flag(SettingKey.FAIL_ON_WARNING);
         this.limit = RecordLimits.use(job.settings());
-        this.warnings = Warnings.watch(fails);
+        this.warnings = Warnings.watchTask(fails);
         this.connectors = ConnectorMemory.use(host.memory(), attempt::checkCancelled);
     }
 
@@ -301,10 +301,14 @@ public final class TaskAttempt implements TaskHost, Closeable {
         return obstacles;
     }
 
-    @Override
-    public JobPlan defineAgain() {
-        return host.defineAgain();
-    }
+    /** The warnings of {@code define} are the submitter's, and must not count again for a task that has borrowed a core. */
+@Override
+public JobPlan defineAgain() {
+Warnings.Watch ignored = Warnings.watch(false);
+try (ignored) {
+return host.defineAgain();
+}
+}
 
     /** A lent thread ends with the attempt, so nothing needs to be undone. */
     @Override
