@@ -1,5 +1,10 @@
 package io.rondo.engine.executed.attempt;
 
+import java.util.ArrayList;
+import java.util.Optional;
+import io.rondo.engine.planned.physical.PlanNode;
+import io.rondo.engine.planned.physical.StageGraph;
+
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.planned.physical.Pipeline;
 import io.rondo.engine.recorded.CounterLimits;
@@ -15,9 +20,10 @@ import java.util.function.IntToLongFunction;
 /**
  * Counts how long an attempt has used lent cores, and how long a step has left them idle. For the attempt's thread.
  *
+ * @param repeated whether the task has had an earlier attempt, so that this one lends no steps
  * @param rows gives the rows that a node's operator has taken
  */
-record IdleTime(AttemptState attempt, List<Pipeline.Obstacle> obstacles, IntToLongFunction rows) {
+record IdleTime(AttemptState attempt, StageGraph graph, boolean repeated, IntToLongFunction rows) {
     private static final long MIN_MILLIS = 5_000;
 
     void count(Map<String, Long> counters) {
@@ -31,13 +37,23 @@ record IdleTime(AttemptState attempt, List<Pipeline.Obstacle> obstacles, IntToLo
         if (idle >= MIN_MILLIS
                 && processorMillis() >= MIN_MILLIS
                 && CounterLimits.roomOfEngine(counters.keySet()) > 0) {
-            obstacles.stream()
-                    .filter(obstacle -> rows.applyAsLong(obstacle.node()) > 1)
-                    .findFirst()
-                    .ifPresent(obstacle ->
-                            counters.put(new IdleStep(obstacle.text(), obstacle.undeclared(), idle).counter(), idle));
-        }
-    }
+            stepOnOneThread(idle).ifPresent(step -> counters.put(step.counter(), idle));
+}
+}
+
+/** The step to name for so much idle time. One that always runs on one thread comes before one that did so only this time. */
+Optional<IdleStep> stepOnOneThread(long millis) {
+List<Pipeline.Obstacle> obstacles = new ArrayList<>(graph.physical().obstacles());
+for (PlanNode node : graph.physical().nodes()) {
+if (repeated && graph.physical().pipelineAt(node.id()).isPresent()) {
+obstacles.add(new Pipeline.Obstacle(node.id(), graph.step(node).shown() + ", since its task was repeated", false));
+}
+}
+return obstacles.stream()
+.filter(obstacle -> rows.applyAsLong(obstacle.node()) > 1)
+.findFirst()
+.map(obstacle -> new IdleStep(obstacle.text(), obstacle.undeclared(), millis));
+}
 
     /** The thread's time may include that of earlier attempts. */
     private static long processorMillis() {

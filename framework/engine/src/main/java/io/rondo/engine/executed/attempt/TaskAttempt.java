@@ -111,7 +111,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
         try (MapOutputBuilder output = mapOutput;
                 Driver driver = new Driver(graph, stage, task.index(), this)) {
             host.running(driver);
-            idle = new IdleTime(attempt, obstacles(), driver::rowsOf);
+            idle = new IdleTime(attempt, graph, !lendsSteps(), driver::rowsOf);
             UserCode.call(this::check, driver::open);
             runRecords(driver);
             if (LOG.isDebugEnabled()) {
@@ -289,17 +289,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
         return task.attempt() == 0;
     }
 
-    /** The steps that run on one thread in this attempt. */
-    private List<Pipeline.Obstacle> obstacles() {
-        List<Pipeline.Obstacle> obstacles = new ArrayList<>(graph.physical().obstacles());
-        for (PlanNode node : graph.physical().nodes()) {
-            if (!lendsSteps() && graph.physical().pipelineAt(node.id()).isPresent()) {
-                obstacles.add(new Pipeline.Obstacle(
-                        node.id(), graph.step(node).shown() + ", since its task was repeated", false));
-            }
-        }
-        return obstacles;
-    }
+    
 
     /** The warnings of {@code define} are the submitter's, and must not count again for a task that has borrowed a core. */
 @Override
