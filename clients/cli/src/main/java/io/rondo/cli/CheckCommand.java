@@ -37,7 +37,7 @@ final class CheckCommand extends ClusterCommand {
             throw new UsageException("It takes no arguments. Name the cluster with --cluster.", null);
         }
         // A monitor that has lost its settings must not report the health of a minicluster.
-Settings settings = withCluster(line);
+        Settings settings = withCluster(line);
         PeerRole role = roleOf(settings);
         try (RemoteStore remote = RemoteStore.open(role, settings.text(SettingKey.CLUSTER), settings)) {
             ClusterCheck check =

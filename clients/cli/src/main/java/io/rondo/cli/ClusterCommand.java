@@ -18,7 +18,8 @@ import org.apache.commons.cli.Options;
 /** A command for a running cluster. */
 abstract class ClusterCommand extends Command {
     /** The help of a command that uses {@link #withClusterOrMinicluster}. */
-    static final String MINICLUSTER_HELP = "host:port of a master, or several with commas; by default rondo.cluster, or else your running minicluster";
+    static final String MINICLUSTER_HELP =
+            "host:port of a master, or several with commas; by default rondo.cluster, or else your running minicluster";
 
     ClusterCommand(String name, Actions<?> actions, String purpose) {
         super(name, actions, purpose);
@@ -32,15 +33,14 @@ abstract class ClusterCommand extends Command {
     @Override
     protected Options options() {
         Options options = new Options();
-        options.addOption(
-                option("cluster", "ADDRESS", clusterHelp()));
+        options.addOption(option("cluster", "ADDRESS", clusterHelp()));
         options.addOption(SettingOptions.option());
         return options;
     }
 
     String clusterHelp() {
-return "host:port of a master, several with commas, or mini for your running minicluster";
-}
+        return "host:port of a master, several with commas, or mini for your running minicluster";
+    }
 
     static ClusterEngine connect(CommandLine line) {
         return ClusterEngine.connect(withCluster(line));
@@ -75,7 +75,9 @@ return "host:port of a master, several with commas, or mini for your running min
             throw RondoException.retryable(
                     ErrorCode.NO_CLUSTER,
                     "Name the cluster with --cluster host:port, or set rondo.cluster. "
-+ (RunningMiniclusters.all().isEmpty() ? "To try Rondo, start bin/minicluster." : "For your running minicluster, give --cluster mini."));
+                            + (RunningMiniclusters.all().isEmpty()
+                                    ? "To try Rondo, start bin/minicluster."
+                                    : "For your running minicluster, give --cluster mini."));
         }
         return settings;
     }

@@ -1,7 +1,5 @@
 package io.rondo.cli;
 
-import io.rondo.formats.row.BadValue;
-
 import io.rondo.base.text.JsonObject;
 import io.rondo.base.text.Quantities;
 import io.rondo.cli.copy.Copy;
@@ -12,6 +10,7 @@ import io.rondo.client.JobFailed;
 import io.rondo.client.engine.IdleRuns;
 import io.rondo.command.Printout;
 import io.rondo.engine.recorded.CounterNames;
+import io.rondo.formats.row.BadValue;
 import io.rondo.formats.table.Table;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -27,7 +26,7 @@ record CopyReport(List<Transfer> transfers) {
 
     static String of(JobFailed failure, CopyArguments given) {
         boolean ofValue = OF_VALUES.contains(failure.code()) && BadValue.namesColumn(failure.getMessage());
-return CopyAdvice.reworded(failure.getMessage()) + (ofValue ? "\n" + CopyAdvice.forValues(given) : "");
+        return CopyAdvice.reworded(failure.getMessage()) + (ofValue ? "\n" + CopyAdvice.forValues(given) : "");
     }
 
     Printout ofDryRun() {

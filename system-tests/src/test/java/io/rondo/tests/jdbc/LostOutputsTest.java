@@ -170,23 +170,23 @@ class LostOutputsTest {
         assertSettled(cluster, 0, 0);
     }
 
-@Test
-void aTableWithoutRowsIsNoEvidenceThatTheJobHasPrepared(MiniCluster cluster) throws Exception {
-prepare(1);
+    @Test
+    void aTableWithoutRowsIsNoEvidenceThatTheJobHasPrepared(MiniCluster cluster) throws Exception {
+        prepare(1);
 
-recover(2, "--commit", database(), lake());
-recover(0, "--abort", database(), lake());
+        recover(2, "--commit", database(), lake());
+        recover(0, "--abort", database(), lake());
 
-assertSettled(cluster, 0, 0);
-}
+        assertSettled(cluster, 0, 0);
+    }
 
-@Test
-void aJobThatCannotBeAbortedIsCommittedDespiteATableWithoutRows(MiniCluster cluster) throws Exception {
-prepare(1, new OutputTarget("", "rondo:/out", false));
+    @Test
+    void aJobThatCannotBeAbortedIsCommittedDespiteATableWithoutRows(MiniCluster cluster) throws Exception {
+        prepare(1, new OutputTarget("", "rondo:/out", false));
 
-recover(2, "--abort", database(), lake());
-recover(0, "--commit", database(), lake());
+        recover(2, "--abort", database(), lake());
+        recover(0, "--commit", database(), lake());
 
-assertSettled(cluster, 1, 0);
-}
+        assertSettled(cluster, 1, 0);
+    }
 }

@@ -1,7 +1,5 @@
 package io.rondo.tests.jdbc;
 
-import io.rondo.engine.recorded.reject.RejectingSource;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +9,7 @@ import io.rondo.api.io.RecordReader;
 import io.rondo.api.io.Source;
 import io.rondo.api.io.Split;
 import io.rondo.engine.data.batch.BatchReader;
+import io.rondo.engine.recorded.reject.RejectingSource;
 import io.rondo.formats.table.Row;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.tests.jdbc.Databases.Kind;
@@ -81,33 +80,33 @@ class ReadLargeTablesTest extends ReadDatabases {
     }
 
     private record Rejected(List<Object> found) implements RejectingSource.Rejects {
-@Override
-public void add(String text, String column, String reason) {
-found.add(text);
-}
+        @Override
+        public void add(String text, String column, String reason) {
+            found.add(text);
+        }
 
-@Override
-public void end(long rows) {
-found.add(rows);
-}
-}
+        @Override
+        public void end(long rows) {
+            found.add(rows);
+        }
+    }
 
-/** The keys and values, then the texts of the rejects, and at the end the number of rows. */
-private static List<Object> outcomeWithRejects(String table, String key, Class<?> type) throws Exception {
-List<Object> all = new ArrayList<>();
-Rejected rejected = new Rejected(new ArrayList<>());
-try (var reader = open(jdbc(Kind.POSTGRES).rows(table, key, type))) {
-assertEquals(table.equals("large"), reader instanceof BatchReader);
-((RejectingSource.Reader) reader).setAside(rejected);
-while (reader.next()) {
-all.add(List.of(reader.key(), reader.value()));
-}
-}
-all.addAll(rejected.found());
-return all;
-}
+    /** The keys and values, then the texts of the rejects, and at the end the number of rows. */
+    private static List<Object> outcomeWithRejects(String table, String key, Class<?> type) throws Exception {
+        List<Object> all = new ArrayList<>();
+        Rejected rejected = new Rejected(new ArrayList<>());
+        try (var reader = open(jdbc(Kind.POSTGRES).rows(table, key, type))) {
+            assertEquals(table.equals("large"), reader instanceof BatchReader);
+            ((RejectingSource.Reader) reader).setAside(rejected);
+            while (reader.next()) {
+                all.add(List.of(reader.key(), reader.value()));
+            }
+        }
+        all.addAll(rejected.found());
+        return all;
+    }
 
-/** The keys and values, and at the end the failure. */
+    /** The keys and values, and at the end the failure. */
     private static List<Object> outcome(String table, String key, Class<?> type) throws Exception {
         List<Object> all = new ArrayList<>();
         try (var reader = open(jdbc(Kind.POSTGRES).rows(table, key, type))) {
@@ -133,16 +132,16 @@ return all;
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"\"n\"", "small, n"})
-void theKeysAfterARejectAreThoseOfAQuery(String key) throws Exception {
-for (Class<?> type : List.of(Gap.class, Vast.class)) {
-List<Object> copied = outcomeWithRejects("large", key, type);
-assertIterableEquals(outcomeWithRejects("(TABLE large) q", key, type), copied);
-assertEquals(List.of(14_003L), copied.subList(14_003, copied.size()));
-}
-}
+    @ValueSource(strings = {"\"n\"", "small, n"})
+    void theKeysAfterARejectAreThoseOfAQuery(String key) throws Exception {
+        for (Class<?> type : List.of(Gap.class, Vast.class)) {
+            List<Object> copied = outcomeWithRejects("large", key, type);
+            assertIterableEquals(outcomeWithRejects("(TABLE large) q", key, type), copied);
+            assertEquals(List.of(14_003L), copied.subList(14_003, copied.size()));
+        }
+    }
 
-@Test
+    @Test
     void rangesFromASampleHaveEachRowOnce() throws Exception {
         List<List<Row>> splits = Databases.bySplit(jdbc(Kind.POSTGRES).rows("large", "gap", Row.class), 4000);
         assertEquals(upTo(14_003), sorted(splits));

@@ -140,7 +140,11 @@ class OwnMiniclusterTest {
                 "<configuration><property><name>rondo.cluster</name><value>127.0.0.1:1</value></property></configuration>");
 
         assertPrints(3, "Name the cluster", FsCommand.class, "-conf site.xml -moveFromLocal in /");
-        assertPrints(3, "Name the cluster with --cluster host:port, or set rondo.cluster. For your running minicluster, give --cluster mini.", Class.forName("io.rondo.cli.CheckCommand"), "--json");
+        assertPrints(
+                3,
+                "Name the cluster with --cluster host:port, or set rondo.cluster. For your running minicluster, give --cluster mini.",
+                Class.forName("io.rondo.cli.CheckCommand"),
+                "--json");
         assertPrints(0, "", FsCommand.class, "-mkdir /user");
         assertPrints(0, "", FsCommand.class, "-put in");
     }

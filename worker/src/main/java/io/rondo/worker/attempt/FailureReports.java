@@ -1,7 +1,5 @@
 package io.rondo.worker.attempt;
 
-import io.rondo.engine.executed.operator.EmittedInCleanup;
-
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -9,6 +7,7 @@ import io.rondo.base.integration.Integrations;
 import io.rondo.base.text.Excerpt;
 import io.rondo.engine.executed.attempt.UserCode;
 import io.rondo.engine.executed.io.RefusedDirectory;
+import io.rondo.engine.executed.operator.EmittedInCleanup;
 import io.rondo.engine.planned.io.ConnectorFailure;
 import io.rondo.engine.planned.job.MissingClass;
 import io.rondo.engine.planned.loading.Organisations;
@@ -86,10 +85,10 @@ final class FailureReports {
             code = ErrorCode.DIRECTORY_REFUSED.text();
             message = shortened(cause.getMessage());
         } else if (cause instanceof EmittedInCleanup) {
-kind = ErrorKind.USER;
-code = ErrorCode.EMITTED_IN_CLEANUP.text();
-message = cause.getMessage();
-} else if (RecordLimit.hasRefused(cause)) {
+            kind = ErrorKind.USER;
+            code = ErrorCode.EMITTED_IN_CLEANUP.text();
+            message = cause.getMessage();
+        } else if (RecordLimit.hasRefused(cause)) {
             kind = ErrorKind.USER;
             code = ErrorCode.INPUT_RECORD_TOO_LARGE.text();
             message = shortened(cause.getMessage());

@@ -8,28 +8,28 @@ public class UnreadableInput extends IOException {
 
     private final boolean namesFile;
 
-/** @param message a sentence that names the file */
-public UnreadableInput(String message) {
-this(message, true);
-}
+    /** @param message a sentence that names the file */
+    public UnreadableInput(String message) {
+        this(message, true);
+    }
 
-protected UnreadableInput(String message, boolean namesFile) {
-super(message);
-this.namesFile = namesFile;
-}
+    protected UnreadableInput(String message, boolean namesFile) {
+        super(message);
+        this.namesFile = namesFile;
+    }
 
-UnreadableInput(String message, Throwable cause) {
-super(message, cause);
-this.namesFile = true;
-}
+    UnreadableInput(String message, Throwable cause) {
+        super(message, cause);
+        this.namesFile = true;
+    }
 
-/** @param problem a clause, to which a caller adds the file's name */
-public static UnreadableInput ofUnnamedFile(String problem) {
-return new UnreadableInput(problem, false);
-}
+    /** @param problem a clause, to which a caller adds the file's name */
+    public static UnreadableInput ofUnnamedFile(String problem) {
+        return new UnreadableInput(problem, false);
+    }
 
-/** Whether the message is complete. */
-public final boolean namesFile() {
-return namesFile;
-}
+    /** Whether the message is complete. */
+    public final boolean namesFile() {
+        return namesFile;
+    }
 }

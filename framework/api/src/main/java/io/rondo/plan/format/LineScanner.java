@@ -179,7 +179,8 @@ final class LineScanner {
             lineStart += 3;
         } else if (first == 0xFFFE && lineStart + 3 < filled && buffer[lineStart + 3] == 0
                 || first == 0xFEFF && buffer[lineStart + 2] == 0) {
-            throw UnreadableInput.ofUnnamedFile("the file is text in UTF-16, and lines are read in UTF-8 or as bytes: convert it, with"
+            throw UnreadableInput.ofUnnamedFile(
+                    "the file is text in UTF-16, and lines are read in UTF-8 or as bytes: convert it, with"
                             + " iconv -f UTF-16 -t UTF-8 for example");
         }
     }

@@ -29,7 +29,7 @@ public record RecordLimit(int bytes) {
         private static final long serialVersionUID = 1L;
 
         private Exceeded(String message, boolean namesFile) {
-super(message, namesFile);
+            super(message, namesFile);
         }
 
         /** Completes the message with the file's name. */
@@ -81,11 +81,13 @@ super(message, namesFile);
      * @param what such as "the row"
      */
     public Exceeded exceededBy(String what) {
-        return new Exceeded(what + " is longer than " + (bytes % MIB == 0 ? bytes / MIB + " MiB" : bytes + " bytes")
-                + ", the limit of rondo.max-record-size. "
-                + (bytes == MAX_BYTES
-                        ? "No record can be longer: split it, or check that the file has the format that is read"
-                        : "If it is meant to be that long, raise the setting and the heap"), false);
+        return new Exceeded(
+                what + " is longer than " + (bytes % MIB == 0 ? bytes / MIB + " MiB" : bytes + " bytes")
+                        + ", the limit of rondo.max-record-size. "
+                        + (bytes == MAX_BYTES
+                                ? "No record can be longer: split it, or check that the file has the format that is read"
+                                : "If it is meant to be that long, raise the setting and the heap"),
+                false);
     }
 
     /** Whether a failure is such a refusal. Formats wrap it in exceptions of their own, and keep it as the cause. */

@@ -1,13 +1,12 @@
 package io.rondo.base.log;
 
-import java.util.TreeSet;
-
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -88,15 +87,15 @@ public final class Warnings {
     /** @param fails the value of {@code rondo.fail-on-warning} */
     public static Watch watch(boolean fails) {
         return watch(fails, new LinkedHashSet<>());
-}
+    }
 
-/** The watch of a task. It sorts the warnings by their texts, since lent threads give them in any order. */
-public static Watch watchTask(boolean fails) {
-return watch(fails, new TreeSet<>());
-}
+    /** The watch of a task. It sorts the warnings by their texts, since lent threads give them in any order. */
+    public static Watch watchTask(boolean fails) {
+        return watch(fails, new TreeSet<>());
+    }
 
-private static Watch watch(boolean fails, Set<String> given) {
-Watch watch = new Watch(fails, given, WATCH.get());
+    private static Watch watch(boolean fails, Set<String> given) {
+        Watch watch = new Watch(fails, given, WATCH.get());
         WATCH.set(watch);
         return watch;
     }
@@ -110,8 +109,8 @@ Watch watch = new Watch(fails, given, WATCH.get());
         private final Set<String> given;
 
         private Watch(boolean fails, Set<String> given, Watch outer) {
-this.fails = fails;
-this.given = given;
+            this.fails = fails;
+            this.given = given;
             this.outer = outer;
         }
 

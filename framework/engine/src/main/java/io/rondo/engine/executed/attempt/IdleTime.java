@@ -1,19 +1,18 @@
 package io.rondo.engine.executed.attempt;
 
-import java.util.ArrayList;
-import java.util.Optional;
-import io.rondo.engine.planned.physical.PlanNode;
-import io.rondo.engine.planned.physical.StageGraph;
-
 import io.rondo.engine.executed.resources.AttemptTimer;
 import io.rondo.engine.planned.physical.Pipeline;
+import io.rondo.engine.planned.physical.PlanNode;
+import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.engine.recorded.CounterLimits;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.IdleStep;
 import io.rondo.plan.cores.IdleCores;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntToLongFunction;
 
@@ -38,22 +37,23 @@ record IdleTime(AttemptState attempt, StageGraph graph, boolean repeated, IntToL
                 && processorMillis() >= MIN_MILLIS
                 && CounterLimits.roomOfEngine(counters.keySet()) > 0) {
             stepOnOneThread(idle).ifPresent(step -> counters.put(step.counter(), idle));
-}
-}
+        }
+    }
 
-/** The step to name for so much idle time. One that always runs on one thread comes before one that did so only this time. */
-Optional<IdleStep> stepOnOneThread(long millis) {
-List<Pipeline.Obstacle> obstacles = new ArrayList<>(graph.physical().obstacles());
-for (PlanNode node : graph.physical().nodes()) {
-if (repeated && graph.physical().pipelineAt(node.id()).isPresent()) {
-obstacles.add(new Pipeline.Obstacle(node.id(), graph.step(node).shown() + ", since its task was repeated", false));
-}
-}
-return obstacles.stream()
-.filter(obstacle -> rows.applyAsLong(obstacle.node()) > 1)
-.findFirst()
-.map(obstacle -> new IdleStep(obstacle.text(), obstacle.undeclared(), millis));
-}
+    /** The step to name for so much idle time. One that always runs on one thread comes before one that did so only this time. */
+    Optional<IdleStep> stepOnOneThread(long millis) {
+        List<Pipeline.Obstacle> obstacles = new ArrayList<>(graph.physical().obstacles());
+        for (PlanNode node : graph.physical().nodes()) {
+            if (repeated && graph.physical().pipelineAt(node.id()).isPresent()) {
+                obstacles.add(new Pipeline.Obstacle(
+                        node.id(), graph.step(node).shown() + ", since its task was repeated", false));
+            }
+        }
+        return obstacles.stream()
+                .filter(obstacle -> rows.applyAsLong(obstacle.node()) > 1)
+                .findFirst()
+                .map(obstacle -> new IdleStep(obstacle.text(), obstacle.undeclared(), millis));
+    }
 
     /** The thread's time may include that of earlier attempts. */
     private static long processorMillis() {

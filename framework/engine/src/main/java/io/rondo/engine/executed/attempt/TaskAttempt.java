@@ -18,7 +18,6 @@ import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.RecordLimits;
-import io.rondo.engine.planned.physical.Pipeline;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
@@ -289,16 +288,14 @@ public final class TaskAttempt implements TaskHost, Closeable {
         return task.attempt() == 0;
     }
 
-    
-
     /** The warnings of {@code define} are the submitter's, and must not count again for a task that has borrowed a core. */
-@Override
-public JobPlan defineAgain() {
-Warnings.Watch ignored = Warnings.watch(false);
-try (ignored) {
-return host.defineAgain();
-}
-}
+    @Override
+    public JobPlan defineAgain() {
+        Warnings.Watch ignored = Warnings.watch(false);
+        try (ignored) {
+            return host.defineAgain();
+        }
+    }
 
     /** A lent thread ends with the attempt, so nothing needs to be undone. */
     @Override

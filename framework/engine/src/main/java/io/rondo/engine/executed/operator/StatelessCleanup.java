@@ -1,7 +1,6 @@
 package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Emitter;
-import io.rondo.api.IllegalPlan;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.StateScope;
 import io.rondo.engine.recorded.graph.Step;

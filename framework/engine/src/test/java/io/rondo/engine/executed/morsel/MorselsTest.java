@@ -1,17 +1,12 @@
 package io.rondo.engine.executed.morsel;
 
-import io.rondo.api.Args;
-import java.util.Optional;
-import io.rondo.base.error.RondoException;
-import io.rondo.api.local.TestJob;
-import io.rondo.base.log.Warnings;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.api.Args;
 import io.rondo.api.Counter;
 import io.rondo.api.Dataset;
 import io.rondo.api.Emitter;
@@ -23,6 +18,9 @@ import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.api.codec.ByteView;
 import io.rondo.api.local.LocalJobRunner;
+import io.rondo.api.local.TestJob;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.engine.recorded.FailedAt;
 import io.rondo.plan.cores.IdleCores;
 import java.io.IOException;
@@ -36,6 +34,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -252,32 +251,36 @@ class MorselsTest {
     }
 
     public static final class Warning implements Program {
-@Override
-public void define(Plan plan, Args args) {
-if (Thread.currentThread().getName().startsWith("lent-core")) {
-Warnings.give("Of define.");
-}
-plan.read(Text.lines(args.get(0))).map(line -> {
-if (line.endsWith("999")) {
-Warnings.give("Of " + line + ".");
-}
-return line;
-}).stateless().write(Text.table(args.get(1)));
-}
-}
+        @Override
+        public void define(Plan plan, Args args) {
+            if (Thread.currentThread().getName().startsWith("lent-core")) {
+                Warnings.give("Of define.");
+            }
+            plan.read(Text.lines(args.get(0)))
+                    .map(line -> {
+                        if (line.endsWith("999")) {
+                            Warnings.give("Of " + line + ".");
+                        }
+                        return line;
+                    })
+                    .stateless()
+                    .write(Text.table(args.get(1)));
+        }
+    }
 
-@ParameterizedTest
-@ValueSource(ints = {0, 1, 7})
-void theWarningsAreThoseOfOneThread(int count) {
-TestJob job = TestJob.of(Warning.class, input, directory + "/out").setting("rondo.fail-on-warning", true);
-IdleCores cores = lend(count);
-try (cores) {
-RondoException stopped = assertThrows(RondoException.class, () -> LocalJobRunner.run(job));
-assertEquals(Optional.of("Of 1999. Of 2999. Of 999."), Warnings.inFailure(stopped.code(), stopped.getMessage()));
-}
-}
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 7})
+    void theWarningsAreThoseOfOneThread(int count) {
+        TestJob job = TestJob.of(Warning.class, input, directory + "/out").setting("rondo.fail-on-warning", true);
+        IdleCores cores = lend(count);
+        try (cores) {
+            RondoException stopped = assertThrows(RondoException.class, () -> LocalJobRunner.run(job));
+            assertEquals(
+                    Optional.of("Of 1999. Of 2999. Of 999."), Warnings.inFailure(stopped.code(), stopped.getMessage()));
+        }
+    }
 
-private static String failFrom(int first, String line) {
+    private static String failFrom(int first, String line) {
         if (Integer.parseInt(line) >= first) {
             throw new IllegalArgumentException("line " + line);
         }

@@ -7,7 +7,7 @@ import java.util.List;
 public final class BadValue extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
     private static final int QUOTED_CHARS = 80;
-private static final String IN_COLUMN = "in column ";
+    private static final String IN_COLUMN = "in column ";
 
     private final String column;
     private final String problem;
@@ -66,11 +66,11 @@ private static final String IN_COLUMN = "in column ";
     }
 
     /** Whether a job's failure, of which only the text is stored, quotes a problem in a column. It is only fit to choose advice. */
-public static boolean namesColumn(String failure) {
-return failure.contains(": " + IN_COLUMN);
-}
+    public static boolean namesColumn(String failure) {
+        return failure.contains(": " + IN_COLUMN);
+    }
 
-/** The message without the column. */
+    /** The message without the column. */
     public String problem() {
         return problem;
     }

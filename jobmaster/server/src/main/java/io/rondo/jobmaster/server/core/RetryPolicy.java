@@ -32,7 +32,7 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
     private static final Set<String> REFUSAL_CODES = Set.of(
             ErrorCode.CONNECTOR_REFUSED.text(),
             ErrorCode.DIRECTORY_REFUSED.text(),
-ErrorCode.EMITTED_IN_CLEANUP.text(),
+            ErrorCode.EMITTED_IN_CLEANUP.text(),
             ErrorCode.INPUT_RECORD_TOO_LARGE.text(),
             ErrorCode.LOOKUP_TOO_LARGE.text(),
             ErrorCode.WARNING.text());
@@ -62,11 +62,11 @@ ErrorCode.EMITTED_IN_CLEANUP.text(),
     }
 
     /** Whether a failure may be due to a small heap. User code and connectors may give such a failure almost any code. */
-static boolean mayDependOnHeap(String code) {
-return !code.equals(ErrorCode.WARNING.text()) && !code.equals(ErrorCode.EMITTED_IN_CLEANUP.text());
-}
+    static boolean mayDependOnHeap(String code) {
+        return !code.equals(ErrorCode.WARNING.text()) && !code.equals(ErrorCode.EMITTED_IN_CLEANUP.text());
+    }
 
-enum Verdict {
+    enum Verdict {
         /** Retry, on another worker if there is one. */
         RETRY,
         /** Retry, and do not count the failure, as the attempt did not cause it. */

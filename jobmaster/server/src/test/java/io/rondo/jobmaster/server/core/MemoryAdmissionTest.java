@@ -1,8 +1,5 @@
 package io.rondo.jobmaster.server.core;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Workers have two slots, and give a job a heap of 2 GiB unless it asks for more. */
 class MemoryAdmissionTest {
@@ -234,15 +233,16 @@ class MemoryAdmissionTest {
                         .toList());
     }
 
-@ParameterizedTest
-@CsvSource({"lookup-too-large, true", "warning, false", "emitted-in-cleanup, false"})
-void aRefusalIsRepeatedOnlyIfTheFullHeapMayHelp(String code, boolean repeated) {
-driver.memory.put("w", new TaskMemory(6 * GIB, 4 * GIB, 2 * GIB, GIB, GIB));
-String job = submit("ann", 1, 0, "0");
-AttemptId first = driver.work("w", 16, true, List.of(), List.of()).start().get(0).attempt();
+    @ParameterizedTest
+    @CsvSource({"lookup-too-large, true", "warning, false", "emitted-in-cleanup, false"})
+    void aRefusalIsRepeatedOnlyIfTheFullHeapMayHelp(String code, boolean repeated) {
+        driver.memory.put("w", new TaskMemory(6 * GIB, 4 * GIB, 2 * GIB, GIB, GIB));
+        String job = submit("ann", 1, 0, "0");
+        AttemptId first =
+                driver.work("w", 16, true, List.of(), List.of()).start().get(0).attempt();
 
-driver.report("w", new WorkerProtocol.Report.Failed(first, ErrorKind.USER, code, "No.", "", ""));
+        driver.report("w", new WorkerProtocol.Report.Failed(first, ErrorKind.USER, code, "No.", "", ""));
 
-assertEquals(repeated, driver.status(job).failure() == null);
-}
+        assertEquals(repeated, driver.status(job).failure() == null);
+    }
 }

@@ -50,7 +50,7 @@ class RetryPolicyTest {
                         new Row(USER, "input-record-too-large", 0, 0, FAIL_JOB), // every attempt meets a limit
                         new Row(USER, "file-not-on-worker", 2, 2, RETRY),
                         new Row(USER, "directory-refused", 0, 0, FAIL_JOB),
-new Row(USER, "emitted-in-cleanup", 0, 0, FAIL_JOB),
+                        new Row(USER, "emitted-in-cleanup", 0, 0, FAIL_JOB),
                         new Row(RESOURCE, "lookup-too-large", 0, 0, FAIL_JOB),
                         new Row(RESOURCE, "disk-full", 3, 3, FAIL_JOB),
                         new Row(INTERNAL, "internal", 2, 2, RETRY),
