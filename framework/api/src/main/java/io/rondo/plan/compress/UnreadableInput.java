@@ -28,8 +28,8 @@ public class UnreadableInput extends IOException {
         return new UnreadableInput(problem, false);
     }
 
-    /** Whether the message is complete. */
-    public final boolean namesFile() {
-        return namesFile;
+    /** Whether the message is complete. The method is static, so that no subclass in the public API gains it. */
+    public static boolean namesFile(UnreadableInput failure) {
+        return failure.namesFile;
     }
 }

@@ -66,7 +66,7 @@ public final class WatchedFile implements InputFile {
         String problem = "it is damaged or in another format ("
                 + failure.toString().lines().findFirst().orElse("") + ")";
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof UnreadableInput known && known.namesFile()) {
+            if (cause instanceof UnreadableInput known && UnreadableInput.namesFile(known)) {
                 return known;
             } else if (cause instanceof BadValue || cause instanceof UnreadableInput) {
                 problem = cause.getMessage();
