@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -85,7 +86,16 @@ public final class Warnings {
 
     /** @param fails the value of {@code rondo.fail-on-warning} */
     public static Watch watch(boolean fails) {
-        Watch watch = new Watch(fails, WATCH.get());
+        return watch(fails, new LinkedHashSet<>());
+    }
+
+    /** The watch of a task. It sorts the warnings by their texts, since lent threads give them in any order. */
+    public static Watch watchTask(boolean fails) {
+        return watch(fails, new TreeSet<>());
+    }
+
+    private static Watch watch(boolean fails, Set<String> given) {
+        Watch watch = new Watch(fails, given, WATCH.get());
         WATCH.set(watch);
         return watch;
     }
@@ -96,10 +106,11 @@ public final class Warnings {
         private final Watch outer;
 
         /** Guarded by this watch. */
-        private final Set<String> given = new LinkedHashSet<>();
+        private final Set<String> given;
 
-        private Watch(boolean fails, Watch outer) {
+        private Watch(boolean fails, Set<String> given, Watch outer) {
             this.fails = fails;
+            this.given = given;
             this.outer = outer;
         }
 
@@ -114,7 +125,7 @@ public final class Warnings {
             }
         }
 
-        /** The different warnings so far, in their order. */
+        /** The different warnings so far. They are in the order in which they came, unless a task is watched. */
         public synchronized List<String> given() {
             return List.copyOf(given);
         }

@@ -18,7 +18,6 @@ import io.rondo.engine.executed.shuffle.Partition;
 import io.rondo.engine.executed.table.Scatter;
 import io.rondo.engine.executed.task.Driver;
 import io.rondo.engine.planned.io.RecordLimits;
-import io.rondo.engine.planned.physical.Pipeline;
 import io.rondo.engine.planned.physical.PlanNode;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.planned.physical.Stage;
@@ -94,7 +93,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
         boolean fails =
                 Settings.ofJob(SettingKey.FAIL_ON_WARNING, job.settings()).flag(SettingKey.FAIL_ON_WARNING);
         this.limit = RecordLimits.use(job.settings());
-        this.warnings = Warnings.watch(fails);
+        this.warnings = Warnings.watchTask(fails);
         this.connectors = ConnectorMemory.use(host.memory(), attempt::checkCancelled);
     }
 
@@ -111,7 +110,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
         try (MapOutputBuilder output = mapOutput;
                 Driver driver = new Driver(graph, stage, task.index(), this)) {
             host.running(driver);
-            idle = new IdleTime(attempt, obstacles(), driver::rowsOf);
+            idle = new IdleTime(attempt, graph, !lendsSteps(), driver::rowsOf);
             UserCode.call(this::check, driver::open);
             runRecords(driver);
             if (LOG.isDebugEnabled()) {
@@ -289,21 +288,13 @@ public final class TaskAttempt implements TaskHost, Closeable {
         return task.attempt() == 0;
     }
 
-    /** The steps that run on one thread in this attempt. */
-    private List<Pipeline.Obstacle> obstacles() {
-        List<Pipeline.Obstacle> obstacles = new ArrayList<>(graph.physical().obstacles());
-        for (PlanNode node : graph.physical().nodes()) {
-            if (!lendsSteps() && graph.physical().pipelineAt(node.id()).isPresent()) {
-                obstacles.add(new Pipeline.Obstacle(
-                        node.id(), graph.step(node).shown() + ", since its task was repeated", false));
-            }
-        }
-        return obstacles;
-    }
-
+    /** The warnings of {@code define} are the submitter's, and must not count again for a task that has borrowed a core. */
     @Override
     public JobPlan defineAgain() {
-        return host.defineAgain();
+        Warnings.Watch ignored = Warnings.watch(false);
+        try (ignored) {
+            return host.defineAgain();
+        }
     }
 
     /** A lent thread ends with the attempt, so nothing needs to be undone. */

@@ -1,7 +1,6 @@
 package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Emitter;
-import io.rondo.api.IllegalPlan;
 import io.rondo.engine.recorded.graph.Form;
 import io.rondo.engine.recorded.graph.StateScope;
 import io.rondo.engine.recorded.graph.Step;
@@ -31,11 +30,7 @@ final class StatelessCleanup {
         cleanup.run((key, value) -> emitted.set(true));
         if (emitted.get() || host.namedRecords() > named) {
             Object given = step.functions().get(0);
-            throw new IllegalPlan(
-                    "The cleanup of " + (given instanceof Class<?> type ? type : given.getClass()).getName()
-                            + " emits a record, but its step is declared stateless(). Each thread has its own instance, so the"
-                            + " result would depend on the number of cores. Remove the declaration, or emit from "
-                            + step.verb() + ".");
+            throw new EmittedInCleanup(given instanceof Class<?> type ? type : given.getClass(), step.verb());
         }
     }
 }
