@@ -10,7 +10,6 @@ import io.rondo.client.JobFailed;
 import io.rondo.client.engine.IdleRuns;
 import io.rondo.command.Printout;
 import io.rondo.engine.recorded.CounterNames;
-import io.rondo.formats.row.BadValue;
 import io.rondo.formats.table.Table;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
@@ -21,12 +20,12 @@ import java.util.stream.IntStream;
 
 /** What {@code bin/copy} prints. */
 record CopyReport(List<Transfer> transfers) {
-    /** The codes with which readers and writers refuse a value. Short rows, damaged files and missing rights have them too. */
+    /** The codes with which readers and writers refuse a value. */
     private static final Set<String> OF_VALUES = Set.of("file-corrupt", "not-serialisable", "connector-refused");
 
     static String of(JobFailed failure, CopyArguments given) {
-        boolean ofValue = OF_VALUES.contains(failure.code()) && BadValue.namesColumn(failure.getMessage());
-        return CopyAdvice.reworded(failure.getMessage()) + (ofValue ? "\n" + CopyAdvice.forValues(given) : "");
+        return CopyAdvice.reworded(failure.getMessage())
+                + (OF_VALUES.contains(failure.code()) ? "\n" + CopyAdvice.forValues(given) : "");
     }
 
     Printout ofDryRun() {

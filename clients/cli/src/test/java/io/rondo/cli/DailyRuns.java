@@ -77,7 +77,7 @@ abstract class DailyRuns {
     }
 
     /** All that the command prints. */
-    String run(Command command, ExitCode expected, String... words) {
+    private String run(Command command, ExitCode expected, String... words) {
         PrintStream out = System.out;
         PrintStream err = System.err;
         var bytes = new ByteArrayOutputStream();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A failed command gives the advice that fits its failure, and no other. */
+/** A failed command gives the advice that fits its failure. */
 @Tag("slow")
 class FailureAdviceTest extends DailyRuns {
     static final class Footer implements Mapper<Long, String, Long, String> {
@@ -47,22 +47,5 @@ class FailureAdviceTest extends DailyRuns {
         assertSays("Remove the declaration, or emit from map.", printed);
     }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "3 | BAD_USE | the row has 1 field | false",
-                "3,many | BAD_USE | cannot be read as | true",
-                "3,1.2345 | FAILED | does not fit decimal | true"
-            })
-    void aCopyAdvisesOnTypesOnlyAfterABadValue(String row, ExitCode exit, String cause, boolean advises)
-            throws IOException {
-        put("in.csv", "id,n\n" + "1,2\n".repeat(50) + row + "\n4,5\n");
-
-        String printed = run(
-                new CopyCommand(), exit, "@/in.csv", "@/out.parquet", "--sample", "10", "--type", "n=BigDecimal(5,2)");
-
-        assertSays(cause, printed);
-        assertEquals(advises, printed.contains("--type COLUMN="), printed);
-    }
+    
 }

@@ -7,7 +7,6 @@ import java.util.List;
 public final class BadValue extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
     private static final int QUOTED_CHARS = 80;
-    private static final String IN_COLUMN = "in column ";
 
     private final String column;
     private final String problem;
@@ -26,7 +25,7 @@ public final class BadValue extends IllegalArgumentException {
     }
 
     private BadValue(String column, String problem, Throwable cause, boolean ambiguous) {
-        super(column.isEmpty() ? problem : IN_COLUMN + column + ", " + problem, cause);
+        super(column.isEmpty() ? problem : "in column " + column + ", " + problem, cause);
         this.column = column;
         this.problem = problem;
         this.ambiguous = ambiguous;
@@ -63,11 +62,6 @@ public final class BadValue extends IllegalArgumentException {
     /** The path of the column; empty if the problem is not in one. */
     public String column() {
         return column;
-    }
-
-    /** Whether a job's failure, of which only the text is stored, quotes a problem in a column. It is only fit to choose advice. */
-    public static boolean namesColumn(String failure) {
-        return failure.contains(": " + IN_COLUMN);
     }
 
     /** The message without the column. */
