@@ -115,7 +115,7 @@
     <fastcsv.version>4.1.0</fastcsv.version>
     <aalto.version>1.4.0</aalto.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <grpc.version>1.86.0</grpc.version> <!-- its client must also run on Netty 4.1: see EventLoops -->
+    <grpc.version>1.85.1</grpc.version> <!-- later ones fail on Netty 4.1, which Spring Boot 3 forces on users of the client -->
     <guava.version>33.8.0-jre</guava.version>
     <hadoop.version>3.5.0</hadoop.version>
     <hadoop-tools.version>3.4.2</hadoop-tools.version> <!-- the last Streaming and examples on Maven Central -->
