@@ -1,7 +1,5 @@
 package io.rondo.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import io.rondo.api.Args;
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
@@ -12,8 +10,6 @@ import io.rondo.command.ExitCode;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A failed command gives the advice that fits its failure. */
 @Tag("slow")
@@ -46,6 +42,4 @@ class FailureAdviceTest extends DailyRuns {
         assertSays("emitted-in-cleanup", printed);
         assertSays("Remove the declaration, or emit from map.", printed);
     }
-
-    
 }

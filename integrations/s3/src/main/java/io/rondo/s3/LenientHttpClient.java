@@ -132,7 +132,9 @@ final class LenientHttpClient implements SdkHttpClient {
         ClassicHttpResponse answer;
         try {
             answer = client.executeOpen(null, request, null);
-        } catch (ClientProtocolException e) { // it quotes the answer, which may be that of a service that the user must not read
+        } catch (
+                ClientProtocolException
+                        e) { // it quotes the answer, which may be that of a service that the user must not read
             throw new IOException("an answer that is not HTTP");
         }
         SdkHttpResponse.Builder head =

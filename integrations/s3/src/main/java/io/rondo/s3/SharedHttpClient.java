@@ -1,24 +1,23 @@
 package io.rondo.s3;
 
-import java.security.GeneralSecurityException;
-import javax.net.ssl.SSLContext;
-import software.amazon.awssdk.core.exception.SdkClientException;
-
 import io.rondo.base.lifecycle.BetweenJobs;
 import io.rondo.base.lifecycle.DaemonThreads;
 import java.net.URI;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SystemPropertyTlsKeyManagersProvider;
-import software.amazon.awssdk.http.SdkHttpMethod;
-import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.utils.Lazy;
@@ -26,7 +25,7 @@ import software.amazon.awssdk.utils.Lazy;
 /** The connections of the SDK's clients. They are set up while the caller prepares its first request. */
 final class SharedHttpClient implements SdkHttpClient {
     static final int MAX_CONNECTIONS = 512;
- static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
     /** Servers close idle connections, and firewalls forget them without a word. */
@@ -42,7 +41,9 @@ final class SharedHttpClient implements SdkHttpClient {
 
     private record Route(boolean tls, Optional<Proxies.Proxy> proxy, boolean lenient) {}
 
-    private SharedHttpClient(boolean toAmazon) { this.toAmazon = toAmazon; }
+    private SharedHttpClient(boolean toAmazon) {
+        this.toAmazon = toAmazon;
+    }
 
     static SdkHttpClient to(Access access) {
         Lazy<SdkHttpClient> likely = client(likelyRoute(access));
@@ -67,7 +68,9 @@ final class SharedHttpClient implements SdkHttpClient {
     }
 
     private static SdkHttpClient newClient(Route route) {
- if (route.lenient) { return new LenientHttpClient(tlsOnFirstUse()); }
+        if (route.lenient) {
+            return new LenientHttpClient(tlsOnFirstUse());
+        }
         ProxyConfiguration.Builder proxy =
                 ProxyConfiguration.builder().useSystemPropertyValues(false).useEnvironmentVariableValues(false);
         route.proxy.ifPresent(chosen -> proxy.endpoint(chosen.address())
@@ -81,13 +84,16 @@ final class SharedHttpClient implements SdkHttpClient {
                 .connectionTimeout(CONNECT_TIMEOUT)
                 .socketTimeout(READ_TIMEOUT);
         if (!route.tls) { // only a proxy may need it
- builder.tlsSocketStrategy(tlsOnFirstUse()); }
- return builder.build(); }
+            builder.tlsSocketStrategy(tlsOnFirstUse());
+        }
+        return builder.build();
+    }
 
     /** Setting TLS up takes a tenth of a second. */
     private static TlsSocketStrategy tlsOnFirstUse() {
         Lazy<TlsSocketStrategy> tls = new Lazy<>(SharedHttpClient::newTls);
-        return (socket, host, port, attachment, context) -> tls.getValue().upgrade(socket, host, port, attachment, context);
+        return (socket, host, port, attachment, context) ->
+                tls.getValue().upgrade(socket, host, port, attachment, context);
     }
 
     /** Reads the properties for certificates as the SDK does. The JDK's default context would keep those of an earlier job. */
@@ -113,8 +119,8 @@ final class SharedHttpClient implements SdkHttpClient {
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
         SdkHttpRequest http = request.httpRequest();
         Optional<Proxies.Proxy> proxy = Proxies.OF_THIS_PROCESS.to(http.protocol(), http.host(), http.port());
- boolean reads = http.method() == SdkHttpMethod.GET || http.method() == SdkHttpMethod.HEAD;
- Route route = new Route(http.protocol().equals("https"), proxy, reads && !toAmazon && proxy.isEmpty());
+        boolean reads = http.method() == SdkHttpMethod.GET || http.method() == SdkHttpMethod.HEAD;
+        Route route = new Route(http.protocol().equals("https"), proxy, reads && !toAmazon && proxy.isEmpty());
         return client(route).getValue().prepareRequest(request);
     }
 

@@ -1,14 +1,10 @@
 package io.rondo.s3;
 
-import software.amazon.awssdk.http.HttpExecuteRequest;
-import java.util.stream.IntStream;
-import software.amazon.awssdk.http.SdkHttpMethod;
-import software.amazon.awssdk.http.SdkHttpRequest;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
@@ -22,13 +18,13 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.List;
-import static org.junit.jupiter.api.Assertions.fail;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
+import java.util.stream.IntStream;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -41,6 +37,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
 
 /** Reads from a server whose HTTP is unusual or broken, or whose certificate is wrong. */
 class ConnectionsTest {
@@ -56,7 +55,7 @@ class ConnectionsTest {
     private final Queue<String> answers = new ConcurrentLinkedQueue<>();
     private final List<Socket> accepted = new CopyOnWriteArrayList<>();
     private final List<String> received = new CopyOnWriteArrayList<>();
-private ServerSocket listener;
+    private ServerSocket listener;
 
     private URI serve(String scheme, ServerSocketFactory sockets) throws IOException {
         ServerSocket own = sockets.createServerSocket(0, 0, InetAddress.getByName(HOST));
@@ -95,7 +94,7 @@ private ServerSocket listener;
             var lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 received.add(line);
-if (line.isEmpty()) {
+                if (line.isEmpty()) {
                     String answer = answers.isEmpty() ? WHOLE : answers.remove();
                     socket.getOutputStream().write(answer.getBytes(US_ASCII));
                     if (answer.endsWith(CUT)) {
@@ -126,15 +125,17 @@ if (line.isEmpty()) {
                 OK + "Transfer-Encoding: chunked\r\n\r\n2\r\nbo\r\n2\r\ndy\r\n0\r\n\r\n",
                 "HTTP/1.1 100 Continue\r\n\r\n" + OK + "Content-Length: 4\r\n\r\nbody",
                 OK + "Folded: a\r\n Content-Length: 1\r\n \r\nContent-Length: 4\r\n\r\nbody",
-"\r\nHTTP/1.1 200\nETag: e\nCONTENT-LENGTH:4\n\nbody",
-OK + "Transfer-Encoding : chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n",
-OK + "Content-Length:\r\n\t4\r\n\r\nbody",
-"HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Hints\r\nContent-Length: 1\r\n\r\n" + OK + "Content-Length: 4\r\n\r\nbody",
-OK + "Content-Length: 4\r\ncontent-length: \t4 \r\n\r\nbody",
-OK + "Content-Length: x\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n",
-OK + "Content-Length: 1\r\nTransfer-Encoding: Chunked\r\n\r\n4;a=b\r\nbody\r\n0\r\nTrailer: c\r\n\r\n",
-"HTTP/1.0 200 OK\r\nETag: e\r\nConnection: Keep-Alive\r\nContent-Length: 4\r\n\r\nbody"
-}) void unusualHeadsAreUnderstood(String answer) throws IOException {
+                "\r\nHTTP/1.1 200\nETag: e\nCONTENT-LENGTH:4\n\nbody",
+                OK + "Transfer-Encoding : chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n",
+                OK + "Content-Length:\r\n\t4\r\n\r\nbody",
+                "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Hints\r\nContent-Length: 1\r\n\r\n" + OK
+                        + "Content-Length: 4\r\n\r\nbody",
+                OK + "Content-Length: 4\r\ncontent-length: \t4 \r\n\r\nbody",
+                OK + "Content-Length: x\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nbody\r\n0\r\n\r\n",
+                OK + "Content-Length: 1\r\nTransfer-Encoding: Chunked\r\n\r\n4;a=b\r\nbody\r\n0\r\nTrailer: c\r\n\r\n",
+                "HTTP/1.0 200 OK\r\nETag: e\r\nConnection: Keep-Alive\r\nContent-Length: 4\r\n\r\nbody"
+            })
+    void unusualHeadsAreUnderstood(String answer) throws IOException {
         S3Storage storage = plain(answer);
         assertEquals("body", get(storage));
         assertEquals("whole", get(storage));
@@ -144,8 +145,12 @@ OK + "Content-Length: 1\r\nTransfer-Encoding: Chunked\r\n\r\n4;a=b\r\nbody\r\n0\
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "HTTP/1.1 \r\n\r\n", "HTTP/1.1 2000 OK\r\n\r\n", "HTTP/1.1 -20 OK\r\n\r\n", "HTTP/2.0 200 OK\r\n\r\n",
-OK + "Content-Length:\r\n\r\n", OK + "Content-Length: 99999999999999999999\r\n\r\n",
+                "HTTP/1.1 \r\n\r\n",
+                "HTTP/1.1 2000 OK\r\n\r\n",
+                "HTTP/1.1 -20 OK\r\n\r\n",
+                "HTTP/2.0 200 OK\r\n\r\n",
+                OK + "Content-Length:\r\n\r\n",
+                OK + "Content-Length: 99999999999999999999\r\n\r\n",
                 OK + "Content-Length: " + CUT,
                 OK + "Content-Length: -1\r\n\r\n",
                 OK + "Content-Length: 9\r\n\r\n" + CUT,
@@ -159,7 +164,12 @@ OK + "Content-Length:\r\n\r\n", OK + "Content-Length: 99999999999999999999\r\n\r
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {OK + "\r\n" + CUT, "HTTP/1.0 200 OK\r\nETag: e\r\nContent-Length: 3\r\n\r\ncutting", OK + "Content-Length: 3\r\n\r\ncut" + OK + "Content-Length: 5\r\n\r\nstale"})
+    @ValueSource(
+            strings = {
+                OK + "\r\n" + CUT,
+                "HTTP/1.0 200 OK\r\nETag: e\r\nContent-Length: 3\r\n\r\ncutting",
+                OK + "Content-Length: 3\r\n\r\ncut" + OK + "Content-Length: 5\r\n\r\nstale"
+            })
     void anOldVersionNoLengthOrBytesBeyondItEndTheConnection(String answer) throws IOException {
         S3Storage storage = plain(answer);
         assertEquals("cut", get(storage));
@@ -170,7 +180,8 @@ OK + "Content-Length:\r\n\r\n", OK + "Content-Length: 99999999999999999999\r\n\r
     @Test
     void aHeadMayEndAnywhereInABufferButNotGrowWithoutEnd() throws IOException {
         S3Storage storage = plain();
-        for (int length : IntStream.concat(IntStream.range(8130, 8200), IntStream.of(60_000)).toArray()) {
+        for (int length : IntStream.concat(IntStream.range(8130, 8200), IntStream.of(60_000))
+                .toArray()) {
             answers.add(OK + "Long: " + "x".repeat(length) + "\r\nContent-Length: 4\r\n\r\nbody");
             assertEquals("body", get(storage));
         }
@@ -199,7 +210,8 @@ OK + "Content-Length:\r\n\r\n", OK + "Content-Length: 99999999999999999999\r\n\r
     @Test
     void anotherProtocolsTextIsNotShown() {
         answers.add("SSH-2.0-secret\r\n\r\n");
-        assertEquals("an answer that is not HTTP", Refusals.reason(assertThrows(IOException.class, () -> sendOnce("e"))));
+        assertEquals(
+                "an answer that is not HTTP", Refusals.reason(assertThrows(IOException.class, () -> sendOnce("e"))));
     }
 
     private void sendOnce(String ifMatch) throws IOException {
@@ -208,12 +220,14 @@ OK + "Content-Length:\r\n\r\n", OK + "Content-Length: 99999999999999999999\r\n\r
                 .uri(URI.create(serve("http", ServerSocketFactory.getDefault()) + "/a/../b?c"))
                 .putHeader("If-Match", ifMatch)
                 .build();
-        try (LenientHttpClient client = new LenientHttpClient((socket, host, port, attachment, context) -> fail("TLS"))) {
-            client.prepareRequest(HttpExecuteRequest.builder().request(request).build()).call();
+        try (LenientHttpClient client =
+                new LenientHttpClient((socket, host, port, attachment, context) -> fail("TLS"))) {
+            client.prepareRequest(HttpExecuteRequest.builder().request(request).build())
+                    .call();
         }
     }
 
-@Test
+    @Test
     @Tag("process")
     void aCertificateMustBeTrustedAndNameTheHost(@TempDir Path directory) throws Exception {
         Path right = directory.resolve("right.p12");

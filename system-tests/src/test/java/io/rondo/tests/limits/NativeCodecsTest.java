@@ -1,29 +1,29 @@
 package io.rondo.tests.limits;
 
-import io.rondo.tests.processes.ChildJvm;
-import java.util.concurrent.CountDownLatch;
-import io.rondo.base.lifecycle.DaemonThreads;
-import java.time.Duration;
-import io.rondo.api.io.FileSlice;
-import io.rondo.formats.file.FileStreams;
-import java.nio.file.Files;
-import java.util.concurrent.FutureTask;
-import java.util.zip.GZIPOutputStream;
-import java.io.IOException;
-import io.rondo.api.io.InputFile;
-import java.io.InputStream;
-import java.util.List;
-import io.rondo.engine.data.disk.LocalStorage;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.rondo.plan.compress.DecompressedSlice;
+import io.rondo.api.io.FileSlice;
+import io.rondo.api.io.InputFile;
+import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.engine.data.disk.LocalStorage;
+import io.rondo.formats.file.FileStreams;
 import io.rondo.plan.compress.Compressions;
+import io.rondo.plan.compress.DecompressedSlice;
+import io.rondo.tests.processes.ChildJvm;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A thread that decompresses must not make the large allocations of another thread fail (JDK-8192647). */
 @Tag("process")
@@ -34,9 +34,10 @@ class NativeCodecsTest {
     }
 
     @Test
-    void gzipInputsNeedNoFlag(@TempDir Path directory) throws Exception {
-        List<String> command = ChildJvm.command("-XX:+UseParallelGC", "-Xmx256m", "-Xmn64m", Allocations.class.getName(), "rondo");
-        command.removeIf(flag -> flag.contains("GCLocker"));
+    void aGzipInputNeverBlocksACollection(@TempDir Path directory) throws Exception {
+        List<String> command =
+                ChildJvm.command("-XX:+UseParallelGC", "-Xmx256m", "-Xmn64m", Allocations.class.getName(), "rondo");
+        command.replaceAll(flag -> flag.replaceFirst("(?<=GCLockerRetryAllocationCount=)\\d+", "0"));
         SmallJvm.run(directory, Duration.ofMinutes(5), command);
     }
 
@@ -61,7 +62,7 @@ class NativeCodecsTest {
             });
             new DaemonThreads("decompress").newThread(reading).start();
             begun.await();
-            for (int i = 0; i < 30; i++) {
+            for (int i = 0; i < 60; i++) {
                 latest = new byte[80 << 20];
             }
             if (reading.isDone()) {
@@ -70,18 +71,23 @@ class NativeCodecsTest {
         }
 
         private static void decompress(String reader, Path packed) throws IOException {
- if (reader.equals("jdk")) {
-   drain(new GZIPInputStream(Files.newInputStream(packed)));
-   return;
- }
- FileSlice slice = new FileSlice(packed.toUri().toString(), "", 0, Files.size(packed), Files.size(packed), List.of());
- try (InputFile file = new LocalStorage().open(slice); InputFile text = new DecompressedSlice(Compressions.ofName(slice.uri()).orElseThrow(), file, slice)) {
-   drain(FileStreams.range(text, 0, Long.MAX_VALUE));
- }
-}
+            if (reader.equals("jdk")) {
+                drain(new GZIPInputStream(Files.newInputStream(packed)));
+                return;
+            }
+            FileSlice slice =
+                    new FileSlice(packed.toUri().toString(), "", 0, Files.size(packed), Files.size(packed), List.of());
+            try (InputFile file = new LocalStorage().open(slice);
+                    InputFile text = new DecompressedSlice(
+                            Compressions.ofName(slice.uri()).orElseThrow(), file, slice)) {
+                drain(FileStreams.range(text, 0, Long.MAX_VALUE));
+            }
+        }
 
-private static void drain(InputStream in) throws IOException {
- try (in) { assertEquals(16 << 20, in.transferTo(OutputStream.nullOutputStream())); }
-}
+        private static void drain(InputStream in) throws IOException {
+            try (in) {
+                assertEquals(16 << 20, in.transferTo(OutputStream.nullOutputStream()));
+            }
+        }
     }
 }

@@ -66,7 +66,9 @@ public final class JvmFlags {
     public static List<String> ofEveryChild() {
         List<String> flags = new ArrayList<>(common(System.getProperty("os.name")));
         flags.addAll(ClassArchive.flags());
- if (Runtime.version().feature() < 25) { flags.addAll(group("before-25")); }
+        if (Runtime.version().feature() < 25) {
+            flags.addAll(group("before-25"));
+        }
         String logging = System.getProperty(LOGGING); // the same log level as in this process
         if (logging != null) {
             flags.add("-D" + LOGGING + "=" + logging);

@@ -1,13 +1,12 @@
 package io.rondo.plan.compress;
 
-import java.nio.ByteBuffer;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Objects;
-import java.util.Queue;
-
 import io.rondo.api.io.FileSlice;
 import io.rondo.api.io.InputFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.zip.CRC32;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
@@ -165,7 +164,8 @@ final class GzipBlocks implements BlockSource {
         if (in.atEnd()) {
             throw in.corrupt("it ends inside a member; it was cut short");
         }
-        ByteBuffer buffer = Objects.requireNonNullElseGet(SPARE.poll(), () -> ByteBuffer.allocateDirect(INPUT_BYTES + OUTPUT_BYTES));
+        ByteBuffer buffer = Objects.requireNonNullElseGet(
+                SPARE.poll(), () -> ByteBuffer.allocateDirect(INPUT_BYTES + OUTPUT_BYTES));
         try {
             int given = Math.min(in.available(), INPUT_BYTES);
             inflater.setInput(buffer.put(0, in.array(), in.offset(), given).slice(0, given));
@@ -175,7 +175,9 @@ final class GzipBlocks implements BlockSource {
             return read;
         } catch (DataFormatException e) {
             throw in.corrupt("the data is damaged (" + e.getMessage() + ")", e);
-        } finally { SPARE.add(buffer); }
+        } finally {
+            SPARE.add(buffer);
+        }
     }
 
     private void trailer() throws IOException {

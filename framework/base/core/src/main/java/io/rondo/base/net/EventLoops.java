@@ -20,8 +20,8 @@ public final class EventLoops implements AutoCloseable {
     private boolean closed;
 
     /** The group's class is one that Netty 4.1 has too, since Spring Boot 3 forces that version on applications that embed Rondo. */
-@SuppressWarnings("deprecation")
-public synchronized EventLoopGroup get() {
+    @SuppressWarnings("deprecation")
+    public synchronized EventLoopGroup get() {
         if (closed) {
             throw RondoException.retryable(ErrorCode.UNREACHABLE, "This process is closing its connections.");
         }
