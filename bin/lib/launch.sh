@@ -223,12 +223,24 @@ find_terminal() {
   fi
 }
 
+# Does not start Java to ask it. A shim has no release file, and there the kind of class archive shows the version.
+is_before_java_25() {
+  local home
+  home=$(readlink -f "$java") || true
+  home=${home%/bin/java}
+  if [[ -r $home/release && $(<"$home/release") =~ JAVA_VERSION=\"([0-9]+) ]]; then
+    [ "${BASH_REMATCH[1]}" -lt 25 ]
+  else
+    [[ $archive == *.jsa ]]
+  fi
+}
+
 run() { # main class, arguments
   local main=$1
   shift
   same_locale
   archive_flags
-  if [[ $archive == *.jsa ]]; then add_flags before-25; fi # the archive tells the version, for which Java would have to start
+  if is_before_java_25; then add_flags before-25; fi
   flags=("${common_flags[@]}" "${flags[@]}" -Djava.util.logging.config.file="$root/bin/lib/logging.properties")
   yield_to_user_options
   export RONDO_ROOT=$root RONDO_CLASS_ARCHIVE=$archive

@@ -9,15 +9,20 @@ import java.util.stream.Collectors;
 /** The README's table: the times of other systems as multiples of Rondo's, in the rows that this command ran. */
 final class Headlines {
     private static final List<String> ROWS = List.of(
+            "wordcount",
             "wordcount-groups",
             "hadoop-wordcount",
             "join-reduce",
+            "sort",
+            "simhash",
+            "trigrams",
             "tpch",
             "tpch-decimals",
             "groupings",
             "csv-to-parquet");
     private static final String RONDO = "Rondo";
-    private static final List<String> PEERS = List.of("Hadoop", "Spark", PeerProgram.DUCKDB.system);
+    private static final List<String> PEERS =
+            List.of("Hadoop", "Spark", PeerProgram.DUCKDB.system, PeerProgram.CLICKHOUSE.system, "Parallel streams");
 
     private final Map<String, String> lines = new LinkedHashMap<>();
 

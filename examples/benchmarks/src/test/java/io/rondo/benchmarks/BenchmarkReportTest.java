@@ -88,9 +88,16 @@ class BenchmarkReportTest {
     @Test
     void aHeadlineIsThePeersQuickestTimeAsAMultipleOfRondos() {
         Headlines headlines = new Headlines();
-        headlines.add(doubling("hadoop-wordcount", "Rondo", "Hadoop local", "Hadoop yarn", "DuckDB"));
+        headlines.add(doubling(
+                "hadoop-wordcount",
+                "Rondo",
+                "Hadoop local",
+                "Hadoop yarn",
+                "DuckDB",
+                "ClickHouse",
+                "Parallel streams"));
 
-        assertTrue(headlines.table().endsWith("#hadoop-wordcount) | 2.0 |  | 8.0 |\n"), headlines.table());
+        assertTrue(headlines.table().endsWith("#hadoop-wordcount) | 2.0 |  | 8.0 | 16 | 32 |\n"), headlines.table());
     }
 
     @Test

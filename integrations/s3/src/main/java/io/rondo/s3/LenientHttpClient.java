@@ -2,6 +2,8 @@ package io.rondo.s3;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.apache.hc.client5.http.ClientProtocolException;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -9,6 +11,7 @@ import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
 import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
@@ -48,23 +51,27 @@ final class LenientHttpClient implements SdkHttpClient {
             .build();
 
     private final CloseableHttpClient client;
+    private final Future<?> eviction;
 
     LenientHttpClient(TlsSocketStrategy tls) {
-        client = HttpClients.custom()
-                .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
-                        .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
-                                .http1Config(HEADS)
-                                .responseParserFactory(new DefaultHttpResponseParserFactory(HEADS))
-                                .incomingContentLengthStrategy(LenientHttpClient::length)
-                                .build())
-                        .setDefaultConnectionConfig(ConnectionConfig.custom()
-                                .setConnectTimeout(Timeout.of(SharedHttpClient.CONNECT_TIMEOUT))
-                                .setSocketTimeout(Timeout.of(SharedHttpClient.READ_TIMEOUT))
-                                .build())
-                        .setTlsSocketStrategy(tls)
-                        .setMaxConnTotal(SharedHttpClient.MAX_CONNECTIONS)
-                        .setMaxConnPerRoute(SharedHttpClient.MAX_CONNECTIONS)
+        PoolingHttpClientConnectionManager pool = PoolingHttpClientConnectionManagerBuilder.create()
+                .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
+                        .http1Config(HEADS)
+                        .responseParserFactory(new DefaultHttpResponseParserFactory(HEADS))
+                        .incomingContentLengthStrategy(LenientHttpClient::length)
                         .build())
+                .setDefaultConnectionConfig(ConnectionConfig.custom()
+                        .setConnectTimeout(Timeout.of(SharedHttpClient.CONNECT_TIMEOUT))
+                        .setSocketTimeout(Timeout.of(SharedHttpClient.READ_TIMEOUT))
+                        .build())
+                .setTlsSocketStrategy(tls)
+                .setMaxConnTotal(SharedHttpClient.MAX_CONNECTIONS)
+                .setMaxConnPerRoute(SharedHttpClient.MAX_CONNECTIONS)
+                .build();
+        long idle = SharedHttpClient.LONGEST_IDLE.toMillis();
+        eviction = Clients.TIMER.scheduleWithFixedDelay(pool::closeExpired, idle, idle, TimeUnit.MILLISECONDS);
+        client = HttpClients.custom()
+                .setConnectionManager(pool)
                 .setRoutePlanner(new DefaultRoutePlanner(null))
                 .setRequestExecutor(new SurplusCheck())
                 .setKeepAliveStrategy((answer, context) -> TimeValue.of(SharedHttpClient.LONGEST_IDLE))
@@ -92,7 +99,11 @@ final class LenientHttpClient implements SdkHttpClient {
         return DefaultContentLengthStrategy.INSTANCE.determineLength(answer);
     }
 
-    /** Fails a try on a connection that has bytes left from its last answer. HttpClient then closes the connection. */
+    private static final class SpoiledConnection extends IOException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** Sends nothing on a connection that has bytes left from its last answer. HttpClient then closes the connection. */
     private static final class SurplusCheck extends HttpRequestExecutor {
         @Override
         public ClassicHttpResponse execute(
@@ -103,7 +114,7 @@ final class LenientHttpClient implements SdkHttpClient {
                 throws IOException, HttpException {
             if (connection.getEndpointDetails().getResponseCount() > 0
                     && connection.isDataAvailable(Timeout.ONE_MILLISECOND)) {
-                throw new IOException("an answer that was longer than its Content-Length");
+                throw new SpoiledConnection();
             }
             return super.execute(request, connection, informed, context);
         }
@@ -132,9 +143,10 @@ final class LenientHttpClient implements SdkHttpClient {
         ClassicHttpResponse answer;
         try {
             answer = client.executeOpen(null, request, null);
-        } catch (
-                ClientProtocolException
-                        e) { // it quotes the answer, which may be that of a service that the user must not read
+        } catch (SpoiledConnection e) {
+            return send(request); // at the latest, a new connection ends this
+        } catch (ClientProtocolException e) {
+            // Its message quotes the answer, which may come from a service that the user must not read.
             throw new IOException("an answer that is not HTTP");
         }
         SdkHttpResponse.Builder head =
@@ -151,6 +163,7 @@ final class LenientHttpClient implements SdkHttpClient {
 
     @Override
     public void close() {
+        eviction.cancel(false);
         client.close(CloseMode.IMMEDIATE);
     }
 }

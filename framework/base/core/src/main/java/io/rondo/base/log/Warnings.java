@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -122,6 +123,8 @@ public final class Warnings {
         private synchronized void add(String message) {
             if (given.size() < MAX_KEPT) {
                 given.add(message);
+            } else if (given instanceof NavigableSet<String> sorted && sorted.add(message)) {
+                sorted.pollLast();
             }
         }
 
