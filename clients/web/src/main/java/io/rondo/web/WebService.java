@@ -10,6 +10,7 @@ import io.rondo.base.security.AccessControl;
 import io.rondo.base.time.Clock;
 import io.rondo.command.AnnouncedHost;
 import io.rondo.command.DaemonCommand;
+import io.rondo.dfs.client.AddressProbe;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.dfs.client.SettingsAnnouncer;
@@ -62,7 +63,12 @@ public final class WebService {
             server = closer.add(WebServer.start(bind, host, token, own, health::isGood));
         }
         closer.add(new SettingsAnnouncer(
-                PeerRole.WEB, server.address().toString(), settings, remote.rpc(), remote::addresses));
+                PeerRole.WEB,
+                server.address().toString(),
+                settings,
+                remote.rpc(),
+                remote::addresses,
+                new AddressProbe(role, remote.secrets(), remote.rpc(), settings)));
     }
 
     private ClusterClients clientsOf(String person) {

@@ -145,6 +145,7 @@ class OwnMiniclusterTest {
                 "Name the cluster with --cluster host:port, or set rondo.cluster. For your running minicluster, give --cluster mini.",
                 Class.forName("io.rondo.cli.CheckCommand"),
                 "--json");
+        assertPrints(0, "", Class.forName("io.rondo.cli.CheckCommand"), "--cluster mini");
         assertPrints(0, "", FsCommand.class, "-mkdir /user");
         assertPrints(0, "", FsCommand.class, "-put in");
     }

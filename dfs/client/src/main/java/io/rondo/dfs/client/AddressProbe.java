@@ -67,13 +67,12 @@ public final class AddressProbe {
                 .toList();
     }
 
-    /** With the credentials that the settings name. Without certificates, the web server calls as a client. */
+    /** With the credentials that the settings name. */
     static AddressProbe of(PeerRole role, Settings settings, RpcNetwork rpc) {
         Secrets secrets = settings.has(SettingKey.SECRETS)
                 ? Secrets.load(Path.of(settings.text(SettingKey.SECRETS)))
                 : Secrets.none();
-        return new AddressProbe(
-                role == PeerRole.WEB && !secrets.hasBundle() ? PeerRole.CLIENT : role, secrets, rpc, settings);
+        return new AddressProbe(role, secrets, rpc, settings);
     }
 
     /** Tries those of the order's addresses, and of its own ZooKeeper servers, that this role uses. Blocks. */

@@ -89,8 +89,7 @@ public final class RunIds {
             noteMissingTargets();
             throw NothingNew.committed(
                     plan.name(),
-                    "A run with the id " + plan.runId()
-                            + " has committed already, so no job has run and no output has changed.");
+                    "A run with the id " + plan.runId() + " has committed already, so the job does not run again.");
         } else if (targets.containsValue(true)) {
             throw RondoException.user(
                     "output-exists",
