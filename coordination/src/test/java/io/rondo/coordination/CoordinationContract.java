@@ -455,6 +455,14 @@ public abstract class CoordinationContract {
     }
 
     @Test
+    void aRoleThatNeverHadALeaderHasNoEpoch() throws Exception {
+        Journal namespace =
+                campaign(session(), Role.NAMESPACE, "leader:1").awaitGranted().journal();
+        namespace.recover();
+        assertEquals(Outcome.REFUSED, append(namespace, "early", epochIs(Role.JOBMASTER, 0)));
+    }
+
+    @Test
     void aCommitOfAFormerJobmasterIsRefused() throws Exception {
         RecordingCandidate masters = campaign(session(), Role.JOBMASTER, "master:1");
         Term old = masters.awaitGranted();

@@ -112,9 +112,10 @@ public final class MemoryService {
         return true;
     }
 
+    /** Returns -1 for a role that has never had a leader, since ZooKeeper has no node for its epoch. */
     private long epochOf(String label) {
         for (Role role : Role.values()) {
-            if (role.label().equals(label)) {
+            if (role.label().equals(label) && state(role).epoch > 0) {
                 return state(role).epoch;
             }
         }
