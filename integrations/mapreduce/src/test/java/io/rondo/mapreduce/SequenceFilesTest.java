@@ -59,6 +59,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SequenceFilesTest {
     private static final Configuration CONF = new Configuration();
     private static final int SYNC_BYTES = 20;
+    /** An awkward marker: its first byte prolongs the escape that stands before it. */
+    private static final String SYNC_MARKER = "\u00ff123456789abcdef";
+
     private static final Input<String, Long> WORDS = HadoopFormats.sequenceFile("in", String.class, Long.class);
 
     static {
@@ -344,6 +347,7 @@ class SequenceFilesTest {
                     && IntStream.range(0, at - 15)
                             .anyMatch(i -> Arrays.equals(file, i, i + 16, file, from + 4, from + SYNC_BYTES))) {
                 marks.add(at);
+                at += SYNC_BYTES - 1; // a marker may itself begin as the escape does
             }
         }
         return marks;
@@ -355,6 +359,7 @@ class SequenceFilesTest {
         Class<?> codecClass = Class.forName("org.apache.hadoop.io.compress." + codec + "Codec");
         SequenceFile.Metadata metadata = new SequenceFile.Metadata();
         metadata.set(new Text("made by"), new Text("Hadoop"));
+        int headerBytes;
         try (var out = new FSDataOutputStream(bytes, null);
                 var writer = SequenceFile.createWriter(
                         CONF,
@@ -365,11 +370,15 @@ class SequenceFilesTest {
                         SequenceFile.Writer.syncInterval(200),
                         SequenceFile.Writer.compression(
                                 type, (CompressionCodec) ReflectionUtils.newInstance(codecClass, CONF)))) {
+            headerBytes = (int) writer.getLength();
             for (Pair<Writable, Writable> pair : records) {
                 writer.append(pair.key, pair.value);
             }
         }
-        return bytes.toByteArray();
+        // Hadoop derives the sync marker, which ends the header, from the time. A failure must be repeatable.
+        String file = bytes.toString(StandardCharsets.ISO_8859_1);
+        return file.replace(file.substring(headerBytes - SYNC_MARKER.length(), headerBytes), SYNC_MARKER)
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private List<Pair<Writable, Writable>> readByHadoop(byte[] bytes) throws IOException {
