@@ -15,6 +15,8 @@ import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.api.local.LocalJobRunner;
+import java.io.IOException;
+import java.io.Writer;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -241,5 +243,32 @@ class MapperContractTest {
         calls.clear();
         assertRefused("work has failed", () -> lines(plan -> words(plan).map(new SelfClosing(calls, "work"))));
         assertEquals(List.of("setup", "close"), calls);
+    }
+
+    /** All instances write to one log, which stands for a shared connection. */
+    static final class Sharing implements Mapper<String, Long, String, Long>, AutoCloseable {
+        private static final Writer LOG = Writer.nullWriter();
+
+        @Override
+        public void map(String word, Long count, Emitter<String, Long> out) throws IOException {
+            LOG.write(word);
+            out.emit(word, count);
+        }
+
+        @Override
+        public void close() throws IOException {
+            release();
+        }
+
+        private static void release() throws IOException {
+            LOG.close();
+        }
+    }
+
+    @Test
+    void anInstanceThatWouldCloseAStaticFieldIsLeftOpen() throws Exception {
+        assertEquals(
+                List.of("cat 2", "dog 1", "the 3"),
+                lines(plan -> words(plan).map(Sharing.class).reduce(Sum.class).map(Sharing.class)));
     }
 }

@@ -3,7 +3,7 @@ package io.rondo.engine.data.bytecode;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +27,9 @@ public final class FieldCode {
     /** Calls, as {@code owner.name}, whose results have another order than the texts that they take. */
     private static final Pattern REORDERING = Pattern.compile(
             "java/lang/(\\w+\\.parse\\w+|String\\.(length|split|substring|compareToIgnoreCase|to\\w+Case))");
+
+    /** The usual names of methods after which a connection, a pool or a table is of no more use. */
+    private static final Set<String> RELEASES = Set.of("close", "shutdown", "shutdownNow", "clear");
 
     private FieldCode() {}
 
@@ -122,34 +125,55 @@ public final class FieldCode {
 
     /** Whether the {@code cleanup} of a mapper or reducer calls its {@code close}, perhaps through its other methods. */
     public static boolean closesInCleanup(Class<?> type) {
-        Set<String> owners = new HashSet<>();
-        for (Class<?> level = type; level != Object.class; level = level.getSuperclass()) {
-            owners.add(Type.getInternalName(level));
-        }
-        return closes(type, owners, "cleanup", "(Lio/rondo/api/Emitter;)V", new HashSet<>());
+        return callsFrom(type, "cleanup", "(Lio/rondo/api/Emitter;)V", new HashSet<>()).stream()
+                .anyMatch(call -> isOwn(type, call) && call.name.equals("close") && call.desc.equals("()V"));
     }
 
-    private static boolean closes(Class<?> type, Set<String> owners, String name, String descriptor, Set<String> seen) {
-        if (name.equals("close") && descriptor.equals("()V")) {
-            return true;
-        }
-        AbstractInsnNode[] code = {};
-        for (Class<?> level = type; code.length == 0 && level != Object.class; level = level.getSuperclass()) {
-            code = code(level, name, descriptor);
-        }
-        return seen.add(name + descriptor)
-                && Arrays.stream(code)
-                        .anyMatch(instruction -> instruction instanceof MethodInsnNode call
-                                && owners.contains(call.owner)
-                                && closes(type, owners, call.name, call.desc, seen));
+    /** Whether {@code close} releases the object in a static field, perhaps through the other methods of its class. */
+    public static boolean closesStaticField(Class<?> type) {
+        return callsFrom(type, "close", "()V", new HashSet<>()).stream()
+                .anyMatch(call -> RELEASES.contains(call.name)
+                        && call.desc.startsWith("()")
+                        && call.getOpcode() != Opcodes.INVOKESTATIC
+                        && operationBefore(call).getOpcode() == Opcodes.GETSTATIC);
     }
 
-    private static boolean followsEmptyCollection(AbstractInsnNode assignment) {
-        AbstractInsnNode before = assignment.getPrevious();
+    /** The calls in a method, and in the methods of its class and its superclasses that it reaches. */
+    private static List<MethodInsnNode> callsFrom(Class<?> type, String name, String descriptor, Set<String> seen) {
+        List<MethodInsnNode> calls = new ArrayList<>();
+        if (seen.add(name + descriptor)) {
+            AbstractInsnNode[] code = {};
+            for (Class<?> level = type; code.length == 0 && level != Object.class; level = level.getSuperclass()) {
+                code = code(level, name, descriptor);
+            }
+            for (AbstractInsnNode instruction : code) {
+                if (instruction instanceof MethodInsnNode call) {
+                    calls.add(call);
+                    if (isOwn(type, call)) {
+                        calls.addAll(callsFrom(type, call.name, call.desc, seen));
+                    }
+                }
+            }
+        }
+        return calls;
+    }
+
+    private static boolean isOwn(Class<?> type, MethodInsnNode call) {
+        return type != Object.class
+                && (call.owner.equals(Type.getInternalName(type)) || isOwn(type.getSuperclass(), call));
+    }
+
+    /** Passes over labels, line numbers and casts. */
+    private static AbstractInsnNode operationBefore(AbstractInsnNode instruction) {
+        AbstractInsnNode before = instruction.getPrevious();
         while (before.getOpcode() <= Opcodes.NOP || before.getOpcode() == Opcodes.CHECKCAST) {
             before = before.getPrevious();
         }
-        return before instanceof MethodInsnNode call
+        return before;
+    }
+
+    private static boolean followsEmptyCollection(AbstractInsnNode assignment) {
+        return operationBefore(assignment) instanceof MethodInsnNode call
                 && call.owner.startsWith("java/util/")
                 && call.name.equals("<init>")
                 && call.desc.equals("()V");

@@ -46,9 +46,12 @@ public final class TaskBinding {
         tables.putAll(ofTask.tables);
     }
 
-    /** Notes a mapper, reducer or combiner for {@link #end}. One that serves several steps is closed once. */
+    /**
+     * Notes a mapper, reducer or combiner for {@link #end}. One that serves several steps is closed once. One that would close
+     * a static field is left open, since other tasks may need that field.
+     */
     public synchronized void closeAtEnd(AutoCloseable code) {
-        if (open.stream().noneMatch(other -> other == code)) {
+        if (open.stream().noneMatch(other -> other == code) && !FieldCode.closesStaticField(code.getClass())) {
             open.add(code);
         }
     }
