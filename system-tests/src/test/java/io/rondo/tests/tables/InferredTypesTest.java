@@ -68,6 +68,20 @@ class InferredTypesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            Long   | 1 500
+            Long   | -1\u00a0234\u00a0567
+            Long   | 1\u202f500
+            Double | 1 500.5
+            String | 1 50
+            """)
+    void spacesThatGroupDigitsMakeNoFraction(String type, String text) throws Exception {
+        Files.writeString(directory.resolve(name), "id,v\n1,12\n2," + text + "\n");
+
+        assertEquals(type, describe(100).schema().typeOf("v").getSimpleName());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             id,v/1,2 | id,v/1,007       | 007
             id,v/1,2 | id,v/1,NA        | NA
             id,v/1,2 | id,v,extra/1,2,3 | extra

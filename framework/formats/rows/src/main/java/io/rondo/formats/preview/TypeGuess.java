@@ -59,7 +59,7 @@ final class TypeGuess {
     /** The usual texts of the candidates whose parsers take more. */
     private static final Map<String, String> USUAL = Map.of(
             "whole",
-            "-?\\d+",
+            Losses.WHOLE,
             "real",
             "(?!\\d+e\\d+$).*",
             "grouped",

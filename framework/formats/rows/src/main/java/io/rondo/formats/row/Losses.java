@@ -15,8 +15,10 @@ public final class Losses {
     /** As likely a score, a ratio or a length in minutes. */
     private static final Pattern SHORT_TIME = Pattern.compile("\\d:\\d\\d");
 
-    /** Elsewhere, 1,234 has a fraction. */
-    private static final Pattern UNGROUPED = Pattern.compile("-?\\d+(\\.0*|(\\.\\d+)?E\\+\\d+)?");
+    /** The expression for a number that is whole in every country, as 1 234 is. In some countries, 1,234 has a fraction. */
+    public static final String WHOLE = "-?\\d[\\d" + NumberTexts.SPACERS + "]*";
+
+    private static final Pattern NO_FRACTION = Pattern.compile(WHOLE + "(\\.0*|(\\.\\d+)?E\\+\\d+)?");
 
     private Losses() {}
 
@@ -28,7 +30,7 @@ public final class Losses {
         } else if (value instanceof Boolean) {
             return !bare.equalsIgnoreCase(value.toString());
         } else if (value instanceof Long) {
-            return !UNGROUPED.matcher(bare).matches();
+            return !NO_FRACTION.matcher(bare).matches();
         } else if (value instanceof Double real) {
             return Double.isFinite(real) && rounds(new BigDecimal(NumberTexts.plain(bare, style, false)), real);
         } else if (value instanceof BigDecimal number) {
