@@ -22,6 +22,7 @@ final class Replacements {
     /** Begins the line with the job's beginning among its stored receipts. */
     private static final String BEGAN = "began ";
 
+    private static final int CLOCK_READINGS = 3;
     private static final int MAX_LINES = 1_000;
     private static final String ALL_ROWS = RunLedger.digest(WriteMode.ALL_ROWS);
 
@@ -40,13 +41,22 @@ final class Replacements {
 
     /** The line to store. It has the database's time, so the clocks of two runs without a cluster need not agree. */
     static String line(Server server, Instant began) throws SQLException {
+        long best = Long.MIN_VALUE;
+        for (int reading = 0; reading < CLOCK_READINGS; reading++) {
+            best = Math.max(best, onDatabaseClock(server, began));
+        }
+        return BEGAN + best;
+    }
+
+    /** The result is too early by the time that the database's reply takes, so the latest of several is the best. */
+    private static long onDatabaseClock(Server server, Instant began) throws SQLException {
         long now = server.number(
                 switch (server.session.dialect()) {
                     case POSTGRES -> "SELECT (extract(epoch FROM clock_timestamp()) * 1000)::bigint";
                     case MARIADB -> "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)) DIV 1000";
                     default -> "SELECT " + System.currentTimeMillis();
                 });
-        return BEGAN + (now - Math.max(0, System.currentTimeMillis() - began.toEpochMilli()));
+        return now - Math.max(0, System.currentTimeMillis() - began.toEpochMilli());
     }
 
     /** Renews the notes in a transaction of their own, so that no cleaning waits to remove one that a load has locked. */
