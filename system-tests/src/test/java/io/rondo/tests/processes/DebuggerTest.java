@@ -53,6 +53,8 @@ class DebuggerTest {
                     .redirectErrorStream(true)
                     .start();
             try {
+                // A prompt can come before jdb has handled the start, which ends with these words.
+                await(debugger.inputReader(), "No frames on the current call stack");
                 await(debugger.inputReader(), "main[1]");
                 ask(debugger, "stop at Words$Split:6", "Deferring breakpoint");
                 ask(debugger, "cont", "Breakpoint hit");

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Compares jobs with plain Java: groups are those of a HashMap, and the order is that of compareTo. Keys and values
  * have random types. {@code -Drondo.programs} sets the number of programs, and {@code -Drondo.seed} the first seed.
+ *
+ * <p>RandomTablesTest cannot stand in for this test. Its oracle is the local runner, which encodes keys as a cluster does.
  */
 @MiniClusterTest(shared = true)
 class RandomProgramsTest {
