@@ -15,6 +15,9 @@ final class RecordedText extends InputStream {
     private static final int BLOCK = 1 << 13;
     private static final int NOT_RECORDING = -1;
 
+    /** From this size on, the buffer grows in small steps: the parser's copies of a long string leave little room. */
+    private static final int LARGE = 4 << 20;
+
     private final JsonText text;
     private final RecordLimit limit = RecordLimit.current();
     private final byte[] block = new byte[BLOCK];
@@ -89,7 +92,8 @@ final class RecordedText extends InputStream {
             throw limit.exceededBy("the object");
         } else if (count > kept.length - keptLength) {
             long most = Math.min(Integer.MAX_VALUE - Long.BYTES, (long) rowStart + limit.bytes());
-            kept = Arrays.copyOf(kept, (int) Math.min(most, 2L * (keptLength + count)));
+            long needed = (long) keptLength + count;
+            kept = Arrays.copyOf(kept, (int) Math.min(most, needed + (needed < LARGE ? needed : needed / 8)));
         }
         System.arraycopy(block, from, kept, keptLength, count);
         keptLength += count;
