@@ -20,6 +20,7 @@ import java.io.Writer;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -270,5 +271,45 @@ class MapperContractTest {
         assertEquals(
                 List.of("cat 2", "dog 1", "the 3"),
                 lines(plan -> words(plan).map(Sharing.class).reduce(Sum.class).map(Sharing.class)));
+    }
+
+    static final class SharingPool implements Mapper<String, Long, String, Long>, AutoCloseable {
+        private static final ForkJoinPool POOL = new ForkJoinPool(1);
+
+        @Override
+        public void map(String word, Long count, Emitter<String, Long> out) {
+            out.emit(word, POOL.submit(() -> count).join());
+        }
+
+        @Override
+        public void close() {
+            POOL.shutdown();
+        }
+    }
+
+    /** Negates the count of a stop word, so that a second pass with the same list restores it. */
+    static final class SharingStopWords implements Mapper<String, Long, String, Long>, AutoCloseable {
+        private static final List<String> STOP_WORDS = new CopyOnWriteArrayList<>(List.of("the"));
+
+        @Override
+        public void map(String word, Long count, Emitter<String, Long> out) {
+            out.emit(word, STOP_WORDS.contains(word) ? -count : count);
+        }
+
+        @Override
+        public void close() {
+            STOP_WORDS.clear();
+        }
+    }
+
+    @Test
+    void anInstanceThatWouldShutDownOrClearAStaticFieldIsLeftOpen() throws Exception {
+        List<Class<? extends Mapper<String, Long, String, Long>>> mappers =
+                List.of(SharingPool.class, SharingStopWords.class);
+        for (var mapper : mappers) {
+            assertEquals(
+                    List.of("cat 2", "dog 1", "the 3"),
+                    lines(plan -> words(plan).map(mapper).reduce(Sum.class).map(mapper)));
+        }
     }
 }
