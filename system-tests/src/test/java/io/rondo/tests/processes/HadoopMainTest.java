@@ -71,8 +71,10 @@ class HadoopMainTest {
                     if (job.getConfiguration().getBoolean("copy", false)) {
                         job.getConfiguration().forEach(one -> job.getConfiguration().set(one.getKey(), one.getValue()));
                     }
-                    job.setMapperClass(Upper.class);
-                    job.setNumReduceTasks(0);
+                    if (!job.getConfiguration().getBoolean("identity", false)) {
+                        job.setMapperClass(Upper.class);
+                        job.setNumReduceTasks(0);
+                    }
                     org.apache.hadoop.mapreduce.lib.input.FileInputFormat.addInputPath(job, new Path(in));
                     org.apache.hadoop.mapreduce.lib.output.FileOutputFormat.setOutputPath(job, new Path(out));
                     return new ControlledJob(job, null);
@@ -194,6 +196,16 @@ class HadoopMainTest {
         assertEquals("2 jobs\n", ended.out(), ended.errors());
         assertEquals(0, ended.exit());
         assertEquals("WORDXx\n", Files.readString(directory.resolve("second/part-m-00000")));
+        assertFalse(ended.errors().contains("Notice:"), ended.errors());
+    }
+
+    @Test
+    void aJobWithAReducerGetsNoNoticeAboutRondosOwnState() throws Exception {
+        Ended ended = driver(List.of("-D", "identity=true"), input(), "out");
+
+        assertEquals(0, ended.exit(), ended.errors());
+        assertEquals("0\tword\n", Files.readString(directory.resolve("out/part-r-00000")));
+        assertFalse(ended.errors().contains("Notice:"), ended.errors());
     }
 
     @Test

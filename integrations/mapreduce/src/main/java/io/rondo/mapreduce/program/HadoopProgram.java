@@ -51,10 +51,9 @@ public final class HadoopProgram implements Program {
     }
 
     private static Dataset<Void, Void> mapped(StagedJob job, Dataset<Void, Integer> splits) {
-        return splits.map(
-                new WholeTask<Void, Integer, Void, Void>((index, task, out) -> HadoopTask.map(job, index, task, null)),
-                Void.class,
-                Void.class);
+        Mapper<Void, Integer, Void, Void> map =
+                new WholeTask<>((index, task, out) -> HadoopTask.map(job, index, task, null));
+        return splits.map(map, Void.class, Void.class).perTask();
     }
 
     private static Dataset<Void, Void> reduced(
@@ -64,11 +63,12 @@ public final class HadoopProgram implements Program {
                 (index, task, out) -> HadoopTask.map(job, index, task, shuffle.collector(out, memory(job, task))));
         Mapper<Integer, RawPartition, Void, Void> reduce =
                 new WholeTask<>((partition, task, out) -> HadoopTask.reduce(job, task, shuffle.records(partition)));
-        Dataset<RawKey, ByteView> records =
-                RawSteps.shownAs(names.ofMap(), splits.map(map, RawKey.class, ByteView.class));
+        Dataset<RawKey, ByteView> records = RawSteps.shownAs(
+                names.ofMap(), splits.map(map, RawKey.class, ByteView.class).perTask());
         Dataset<Integer, RawPartition> partitions =
                 RawSteps.shownAs(names.ofReduce(), RawSteps.shuffle(records, shuffle.keys(), reducers));
-        return RawSteps.shownAs(names.ofReduce(), partitions.map(reduce, Void.class, Void.class));
+        return RawSteps.shownAs(
+                names.ofReduce(), partitions.map(reduce, Void.class, Void.class).perTask());
     }
 
     /** Workers may differ, and a map that runs again must give the same bytes. So the job's first map decides. */
@@ -80,7 +80,7 @@ public final class HadoopProgram implements Program {
         void run(I input, TaskContext task, Emitter<K, V> out) throws Exception;
     }
 
-    /** Does all the work of a task for its only record. */
+    /** Does all the work of a task for its only record. Its step is {@code perTask}, since each task of Hadoop has its own state. */
     private static final class WholeTask<N, I, K, V> implements Mapper<N, I, K, V> {
         private final Work<I, K, V> work;
         private TaskContext task;
