@@ -63,15 +63,10 @@ final class ProgressDisplay {
         return columns.matches("[1-9][0-9]{1,3}") ? Integer.parseInt(columns) : USUAL_COLUMNS;
     }
 
-    /** Has this process say when it waits for a cluster's leader. On a terminal, the line replaces the bars. */
+    /** Has this command say when it waits for a cluster's leader. On a terminal, the line replaces the bars. */
     static void tellOfLeaders() {
         String clear = terminalColumns() == 0 ? "" : "\r\u001b[K";
         LeaderWait.tell(line -> Terminal.rawErrors().println(clear + ControlCharacters.escaped(line)));
-    }
-
-    /** Ends the notices that an earlier command in this process has asked for. */
-    static void keepQuietOfLeaders() {
-        LeaderWait.tell(line -> {});
     }
 
     void show(JobStatus status) {

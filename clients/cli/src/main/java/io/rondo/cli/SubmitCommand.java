@@ -200,8 +200,6 @@ public final class SubmitCommand extends Command {
             }
             if (!line.hasOption("quiet")) {
                 ProgressDisplay.tellOfLeaders();
-            } else {
-                ProgressDisplay.keepQuietOfLeaders();
             }
         } else if (line.hasOption("detach")) {
             throw new UsageException("A job in this process ends with it: --detach needs --cluster.", null);

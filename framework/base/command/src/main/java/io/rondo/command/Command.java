@@ -4,6 +4,7 @@ import io.rondo.api.IllegalPlan;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.log.Warnings;
+import io.rondo.base.rpc.LeaderWait;
 import io.rondo.base.text.CommandFailure;
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
@@ -139,6 +140,7 @@ public abstract class Command {
         } finally {
             System.setOut(out);
             Warnings.endCommand();
+            LeaderWait.endCommand();
         }
     }
 

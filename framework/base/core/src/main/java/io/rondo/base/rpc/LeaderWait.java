@@ -33,7 +33,7 @@ public final class LeaderWait {
     LeaderWait(String leader) {
         this(
                 leader,
-                () -> user,
+                LeaderWait::user,
                 work -> CompletableFuture.delayedExecutor(GRACE_SECONDS, TimeUnit.SECONDS, Runnable::run)
                         .execute(work));
     }
@@ -44,9 +44,18 @@ public final class LeaderWait {
         this.later = later;
     }
 
-    /** From now on, the waits of this process are told as lines. */
+    /** Until {@link #endCommand}, the waits of this process are told as lines. */
     public static void tell(Consumer<String> lines) {
         user = Optional.of(lines);
+    }
+
+    /** Ends the notices, since the process may go on to run another command. */
+    public static void endCommand() {
+        user = Optional.empty();
+    }
+
+    static Optional<Consumer<String>> user() {
+        return user;
     }
 
     synchronized void failed(String why) {
@@ -54,7 +63,8 @@ public final class LeaderWait {
         if (present.isEmpty()) {
             return;
         }
-        if (reason == null || (!told && !present.equals(waiting))) {
+        if (reason == null || !present.equals(waiting)) {
+            told = false;
             long wait = ++waits;
             later.execute(() -> notice(wait));
         }
@@ -76,7 +86,7 @@ public final class LeaderWait {
     }
 
     private synchronized void end() {
-        if (told) {
+        if (told && waiting.equals(listener.get())) {
             say(leader + " answers again.");
         }
         reason = null;

@@ -30,6 +30,15 @@ class LeaderWaitTest {
     }
 
     @Test
+    void aLaterCommandIsNotToldOfTheEndOfAnEarlierOnesWait() {
+        wait.failed("silent");
+        afterGrace.get(0).run();
+        command = line -> lines.add("later: " + line);
+        wait.answered();
+        assertEquals(List.of("The master does not answer, so this command waits: silent"), lines);
+    }
+
+    @Test
     void shortWaitsAreNotTold() {
         wait.failed("a:1 does not lead");
         wait.answered();
