@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '0 2 * * 0' # with the profile long
 
 permissions:
   contents: read
@@ -11,7 +13,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 90 }}
     container:
       image: debian:12 # .ci/run installs Debian's packages
       options: --init # reaps the processes that tests kill
@@ -31,7 +33,7 @@ jobs:
         with:
           init-shell: none
           generate-run-shell: false
-      - run: .ci/run
+      - run: .ci/run ${{ github.event_name == 'schedule' && '-Plong' || '' }}
 
   macos:
     runs-on: macos-latest

@@ -103,6 +103,7 @@ class DailyLoadTest {
 
     @Test
     @Tag("process")
+    @Tag("long")
     void threeDays() throws Exception {
         live(3, new Engine.Local(installation, work), inOneDirectory());
     }

@@ -141,6 +141,7 @@ class FreshCloneTest {
 
     /** Runs the commands that {@code bin/new-job} prints. */
     @Test
+    @Tag("long")
     void aNewProjectBuildsRunsAndTests() throws Exception {
         String output = succeed(clone, "bin/new-job '../my first-job'");
         List<String> commands = output.lines()

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
  * and PyIceberg must read the rows of the {@link Shop}'s model. {@code -Drondo.days=365} makes it a whole year.
  */
 @Tag("process")
+@Tag("long")
 @EnabledIfEnvironmentVariable(named = "RONDO_SPARK_LAKE", matches = ".+")
 class YearTest extends KilledRuns {
     private static final int DAYS = Integer.getInteger("rondo.days", 12);
