@@ -163,8 +163,13 @@ public final class IdleCores implements AutoCloseable {
         notify();
     }
 
+    /** Whether a free thread may begin this work. Wakes that thread, since nothing tells it when a core is lent again. */
     synchronized boolean hasThreadFor(Fork<?> fork) {
-        return busy <= count() && busy < threads.size() && queue.contains(fork);
+        boolean free = busy <= count() && busy < threads.size() && queue.contains(fork);
+        if (free) {
+            notifyAll();
+        }
+        return free;
     }
 
     synchronized void dequeue(Fork<?> fork) {
