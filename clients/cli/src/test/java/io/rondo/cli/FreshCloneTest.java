@@ -179,7 +179,10 @@ class FreshCloneTest {
                             .filter(entry -> entry.getName().matches("io/rondo/(plan|engine)/.*"))
                             .count());
         }
+    }
 
+    @Test
+    void aNewProjectsPackageIsValidWhateverItsDirectoryIsCalled() throws Exception {
         for (String[] name : new String[][] {{"42 Wörter", "job42wrter"}, {"new", "jobnew"}, {"日本", "job"}}) {
             succeed(directory, "'a clone/bin/new-job' '" + name[0] + "'");
             Path source = directory.resolve(name[0]).resolve("src/main/java/" + name[1] + "/WordCount.java");
