@@ -4,6 +4,7 @@ import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.storage.Storages;
 import io.rondo.engine.executed.resources.WorkerMemory;
+import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.TaskManifest;
 import io.rondo.worker.shuffle.JobLocations;
 import io.rondo.worker.shuffle.MapOutputRegistry;
@@ -29,6 +30,11 @@ public interface AttemptServices {
 
     /** What to raise when memory runs out, as a clause: "give more with …" */
     String memoryAdvice();
+
+    /** Whether the attempt's task has had an earlier attempt. */
+    default boolean isRepeated(AttemptId id) {
+        return id.attempt() > 0;
+    }
 
     /** Opens the reader of one attempt, which keeps segments in this memory and directory. */
     ShuffleReader openShuffles(Path directory, WorkerMemory.Share share, JobLocations locations);

@@ -80,10 +80,10 @@ final class WorkerAttempt implements AttemptHost {
     }
 
     Report run() throws Exception {
+        AttemptTask assigned = new AttemptTask(graph, stage, id.task(), id.attempt(), services.isRepeated(id));
         try (memory;
                 shuffles;
-                TaskAttempt task =
-                        new TaskAttempt(attempt, new AttemptTask(graph, stage, id.task(), id.attempt()), job(), this);
+                TaskAttempt task = new TaskAttempt(attempt, assigned, job(), this);
                 outputs) {
             try {
                 if (id.task() == 0) { // of each stage, since some are skipped

@@ -119,6 +119,11 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
     }
 
     @Override
+    public boolean isRepeated(AttemptId id) {
+        return context.attemptNumber() > 0;
+    }
+
+    @Override
     public ShuffleReader openShuffles(Path directory, WorkerMemory.Share share, JobLocations locations) {
         return new BlockReader(inputs, work.choices(), directory, share, received::add);
     }

@@ -79,6 +79,16 @@ class OnSparkTest {
     }
 
     @Test
+    void eachTaskBorrowsTheCoresThatSparkGaveIt() throws Exception {
+        try (SparkProcess spark = new SparkProcess(
+                LAUNCHER, directory, "local[2]", List.of("-Dspark.task.cpus=2"), List.of(), Borrowing.class, "out")) {
+            spark.ends(0, "SUCCEEDED");
+        }
+        String success = Files.readString(directory.resolve("out/_SUCCESS"));
+        assertTrue(success.contains("\"test.borrowers\": 2"), success);
+    }
+
+    @Test
     void copyRunsThereByBothCommands() throws Exception {
         Files.copy(Coverage.SAMPLES.resolve("city.xlsx"), directory.resolve("city.xlsx"));
         try (SparkProcess spark =

@@ -110,7 +110,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
         try (MapOutputBuilder output = mapOutput;
                 Driver driver = new Driver(graph, stage, task.index(), this)) {
             host.running(driver);
-            idle = new IdleTime(attempt, graph, !lendsSteps(), driver::rowsOf);
+            idle = new IdleTime(attempt, graph, task.repeated(), driver::rowsOf);
             UserCode.call(this::check, driver::open);
             runRecords(driver);
             if (LOG.isDebugEnabled()) {
@@ -285,7 +285,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
     /** An earlier attempt may have run out of memory because its calls ran at the same time. */
     @Override
     public boolean lendsSteps() {
-        return task.attempt() == 0;
+        return !task.repeated();
     }
 
     /** The warnings of {@code define} are the submitter's, and must not count again for a task that has borrowed a core. */

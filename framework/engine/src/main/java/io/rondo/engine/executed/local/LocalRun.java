@@ -162,7 +162,7 @@ final class LocalRun implements AutoCloseable {
     }
 
     private AttemptTask defined(Stage stage, int task, int attempt) {
-        return new AttemptTask(new StageGraph(define(), planned.graph().physical()), stage, task, attempt);
+        return new AttemptTask(new StageGraph(define(), planned.graph().physical()), stage, task, attempt, attempt > 0);
     }
 
     /** What a test gets in place of a task's failure: the program's own exception, if there is one. */
