@@ -192,7 +192,7 @@ final class RecoverCommand extends Command {
             throw new RondoException(
                     ErrorKind.RESOURCE,
                     "recovery-failed",
-                    "The job " + id + " cannot be settled: " + e + ". Mend that and try again.",
+                    "The job " + id + " cannot be settled: " + e + ". Correct that and try again.",
                     e);
         }
     }

@@ -79,7 +79,7 @@ public final class DriverCommit implements AutoCloseable {
                     ErrorKind.RESOURCE,
                     "publication-failed",
                     "All outputs are complete, but not all are published: " + RunOutputs.reason(e)
-                            + ". Mend that, and run the job again or " + Recovery.command(run.record()) + ".",
+                            + ". Correct that, and run the job again or " + Recovery.command(run.record()) + ".",
                     e);
         }
         settled = Optional.of(committed ? prepared : Decision.ABORT);

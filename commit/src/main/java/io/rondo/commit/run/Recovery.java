@@ -223,7 +223,7 @@ public final class Recovery {
                 ErrorKind.RESOURCE,
                 "recovery-failed",
                 "The dead run " + readable(place) + " cannot be recovered: " + RunOutputs.reason(cause)
-                        + ". Mend that and try again." + advice,
+                        + ". Correct that and try again." + advice,
                 cause);
     }
 

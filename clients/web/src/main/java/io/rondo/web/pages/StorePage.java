@@ -217,12 +217,12 @@ final class StorePage {
                                                         * ring.table().replicas(),
                                                 "place") + ".")),
                 table(
-                        List.of("Node", "#Slots to hand over", "#Chunks to fetch", "#Chunks to mend"),
+                        List.of("Node", "#Slots to hand over", "#Chunks to fetch", "#Chunks to repair"),
                         busy.map(node -> row(
                                 node.node().id(),
                                 count(leaving.getOrDefault(node.node().id(), 0)),
                                 count(node.health().missing()),
                                 count(node.health().damaged()))),
-                        "No node has chunks to fetch or to mend."));
+                        "No node has chunks to fetch or to repair."));
     }
 }

@@ -63,6 +63,6 @@ public final class TooManyRejects {
                         + (example.column() == null ? "" : "in column " + example.column() + ", ")
                         + RowText.excerpt(example.reason()).replaceFirst("\\.$", "") + "."
                         + RowText.line(example.text())
-                        + "\n  Nothing was written. Mend the input, or " + otherwise + ".");
+                        + "\n  Nothing was written. Correct the input, or " + otherwise + ".");
     }
 }

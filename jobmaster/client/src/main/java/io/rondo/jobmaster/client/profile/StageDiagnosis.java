@@ -115,8 +115,8 @@ record StageDiagnosis(StageProfile stage, int tasks, double slots) {
                                 + " times as long as other workers for as much input: typically "
                                 + duration(pace.medianMillis()) + " instead of " + duration(pace.expectedMillis())
                                 + ", over " + count(pace.attempts(), "attempt") + ".",
-                        "Check the load and the disks of its machine. Until it is mended, take it out with bin/jobs drain "
-                                + ShellWords.quoted(pace.worker()) + "."));
+                        "Check the load and the disks of its machine. Until it is repaired, take it out with"
+                                + " bin/jobs drain " + ShellWords.quoted(pace.worker()) + "."));
     }
 
     private Optional<Finding> onlyPartition() {
