@@ -131,6 +131,7 @@ class HadoopPathsTest {
     }
 
     @Test
+    @Tag("long")
     void inABucketWithACommitterThatRenames() throws Exception {
         String root = "s3://" + server.newBucket() + "/a";
         Job job = job(embedded(), root);
@@ -194,6 +195,7 @@ class HadoopPathsTest {
     }
 
     @Test
+    @Tag("long")
     void reducersInABucketReadWhatMapsWriteIntoTheOutput() throws Exception {
         String bucket = server.newBucket();
         String root = "s3a://" + bucket + "/a";
@@ -207,6 +209,7 @@ class HadoopPathsTest {
     }
 
     @Test
+    @Tag("long")
     void reducersInABucketDeleteThatOnlyInPlace() throws Exception {
         String bucket = server.newBucket();
         String root = "s3a://" + bucket + "/a";

@@ -119,6 +119,7 @@ class OwnMiniclusterTest {
     }
 
     @Test
+    @Tag("long")
     void commandsFindTheOnlyLivingClusterWhichKeepsItsPort() throws Exception {
         Class<?> jobs = Class.forName("io.rondo.cli.JobsCommand");
         String first = startCluster("--threads");
@@ -132,6 +133,7 @@ class OwnMiniclusterTest {
     }
 
     @Test
+    @Tag("long")
     void theClusterAndItsHomeDirectoryAreUsedOnlyWhereTheyAreMeant() throws Exception {
         startCluster("--threads");
         Files.writeString(directory.resolve("in"), "a\n");

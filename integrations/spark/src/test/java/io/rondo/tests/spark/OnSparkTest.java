@@ -89,6 +89,7 @@ class OnSparkTest {
     }
 
     @Test
+    @Tag("long")
     void copyRunsThereByBothCommands() throws Exception {
         Files.copy(Coverage.SAMPLES.resolve("city.xlsx"), directory.resolve("city.xlsx"));
         try (SparkProcess spark =
@@ -103,6 +104,7 @@ class OnSparkTest {
     }
 
     @Test
+    @Tag("long")
     void markingAsReadHasSparksFileSystems() throws Exception {
         runWithoutOutput("--mark-read");
     }
@@ -174,6 +176,7 @@ class OnSparkTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("long")
     void anOutputThatExecutorsDoNotShareIsRefusedBeforeTheMaps() throws Exception {
         // Each process finds its own working directory there.
         try (SparkProcess spark = new SparkProcess(
@@ -204,6 +207,7 @@ class OnSparkTest {
     }
 
     @Test
+    @Tag("long")
     void optionsThatSparkCannotFollowAreRefusedBeforeATaskRuns() throws Exception {
         assertRefused("--master takes local[N]", "localhost:7077");
         assertRefused("For cluster mode, use spark-submit", "local", "-Dspark.submit.deployMode=cluster");

@@ -111,6 +111,7 @@ class MachinesTest {
     }
 
     @Test
+    @Tag("long")
     void aMasterThatGetsNoRepliesFromZooKeeperIsReplaced() throws Exception {
         assumeTrue(room.hasNetworks());
         aJobOutlives(false, job -> {
@@ -122,6 +123,7 @@ class MachinesTest {
     }
 
     @Test
+    @Tag("long")
     void aMasterThatReachesAMinorityOfZooKeeperServersIsReplaced() throws Exception {
         assumeTrue(room.hasNetworks());
         aJobOutlives(false, job -> {

@@ -80,6 +80,7 @@ class LargeTreesTest {
     /** Earlier versions had no limit for the depth of directories. */
     @Test
     @Tag("exhaustive")
+    @Tag("long")
     void aVeryDeepTreeWithSnapshotsIsRemoved() {
         String step = "/d".repeat(1_000);
         makeDirectories("/other");
@@ -177,6 +178,7 @@ class LargeTreesTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("long")
     void filesMovedOutOfADirectoryWithThousandsOfSnapshotsStaySmall() {
         int files = 2_000;
         makeDirectories("/kept");

@@ -110,6 +110,7 @@ class FinishedJobsTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("long")
     void jobsThatCannotBeWrittenAreKeptUpToALimit() {
         for (int i = 0; i < 150; i++) {
             finish(i);
