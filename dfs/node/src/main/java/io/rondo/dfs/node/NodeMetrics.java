@@ -13,7 +13,7 @@ record NodeMetrics(ChunkStore store, LastContact leader, NamespaceCopy copy) imp
     public void read(Readings out) {
         out.gauge("rondo_chunks", "Replicas on this node.", store.chunks());
         out.gauge("rondo_chunk_stored_bytes", "Size of the replicas on this node.", store.bytes());
-        out.gauge("rondo_chunks_damaged", "Damaged replicas that are yet to be mended.", store.damaged());
+        out.gauge("rondo_chunks_damaged", "Damaged replicas that are yet to be repaired.", store.damaged());
         out.gauge(
                 "rondo_namespace_copy_lag_seconds",
                 "Time since this node's copy of the namespace was current.",

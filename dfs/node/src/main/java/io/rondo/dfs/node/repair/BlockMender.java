@@ -32,7 +32,7 @@ final class BlockMender {
     private final Throttle throttle;
     private final LongAdder mended = new LongAdder();
 
-    /** For each chunk that could not be mended, the part that no node had. The next try asks for that part first. */
+    /** For each chunk that could not be repaired, the part that no node had. The next try asks for that part first. */
     private final Map<ChunkId, PeerProtocol.Salvage> lacking = new HashMap<>();
 
     BlockMender(PeerNodes peers, ChunkStore store, Throttle throttle) {
@@ -50,7 +50,7 @@ final class BlockMender {
                     mend(chunk, others.answering(chunk.slot()));
                 }
             } catch (IOException | RondoException e) {
-                LOG.debug("{} could not be mended: {}", chunk, e.toString());
+                LOG.debug("{} could not be repaired: {}", chunk, e.toString());
             }
         }
     }
@@ -83,7 +83,7 @@ final class BlockMender {
             throw e;
         }
         mended.increment();
-        LOG.info("has mended its damaged replica of {}", chunk);
+        LOG.info("has repaired its damaged replica of {}", chunk);
     }
 
     private byte[] find(PeerProtocol.Salvage part, List<NodeInfo> sources) throws IOException {
