@@ -51,7 +51,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster of processes loses one daemon after the other, and its logs are read as an operator reads them. */
 @Tag("process")
-@Tag("long")
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OutageLogsTest {

@@ -171,7 +171,6 @@ class WorkflowCommandTest {
 
     @Test
     @Tag("process")
-    @Tag("long")
     void whatIsStoredGoesAwayHoweverTheCommandEnds() throws Exception {
         try (Closer closer = new Closer()) {
             Process killed = startWaiting("killed");

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The history of an embedded engine is short, and a job that is held outlasts it. */
 @Tag("exhaustive")
-@Tag("long")
 class OutcomesTest {
     public static final class Numbers implements Program {
         @Override

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three queues take turns in the one slot of a worker that runs jobs in processes. */
 @Tag("process")
-@Tag("long")
 @Timeout(120)
 class SharedWorkerTest {
     /** One map that waits for a file, and a reduce. Arguments: the file, the output. */

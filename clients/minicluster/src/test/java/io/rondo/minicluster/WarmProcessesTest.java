@@ -204,7 +204,6 @@ class WarmProcessesTest {
     /** Each limit is less than what the short form would add if every job left its classes, a thread or a file. */
     @Test
     @Timeout(1_800)
-    @Tag("long")
     void manyJobsWithDifferingJarsLeaveTheWorkerLevel() throws Exception {
         for (int job = 0; job < 20; job++) {
             run(Trace.STATIC_FIELD);
@@ -254,7 +253,6 @@ class WarmProcessesTest {
     /** Cached pools grow to their peak of concurrent calls and stay there, while a leak adds threads in every round. */
     @Test
     @Timeout(1_800)
-    @Tag("long")
     void anEmbeddedEnginesThreadsStayLevel() throws Exception {
         try (Rondo rondo = Rondo.embedded(Map.of("rondo.slots", "2"))) {
             List<Integer> threads = new ArrayList<>(List.of(threadsAfter(20, rondo)));

@@ -96,7 +96,6 @@ class ExamplesTest {
 
     @Test
     @Tag("exhaustive")
-    @Tag("long")
     void randomRecordsAreSortedAndJoined() throws Exception {
         String bytes = made(
                         "rondo",
@@ -122,7 +121,6 @@ class ExamplesTest {
 
     @Test
     @Tag("exhaustive")
-    @Tag("long")
     void digitsOfPi() throws Exception {
         List<BigDecimal> estimates = new ArrayList<>();
         SameAsHadoop.check(directory, (conf, out) -> estimates.add(QuasiMonteCarlo.estimatePi(3, 1000, out, conf)));
@@ -138,7 +136,6 @@ class ExamplesTest {
 
     @Test
     @Tag("exhaustive")
-    @Tag("long")
     void pentomino() throws Exception {
         SameAsHadoop.tool(directory, DistributedPentomino::new, "OUT", "-depth", "1", "-width", "3", "-height", "30");
     }

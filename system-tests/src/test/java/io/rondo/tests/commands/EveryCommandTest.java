@@ -183,7 +183,6 @@ class EveryCommandTest {
 
     @Test
     @Tag("process")
-    @Tag("long")
     void eachActionWorksWithMastersThatAreKilledFrozenAndUnknown() throws Exception {
         Settings settings = Settings.of(Map.of("rondo.task-heap", "128m"));
         try (ProcessCluster cluster =

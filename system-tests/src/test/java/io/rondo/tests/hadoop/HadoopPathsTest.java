@@ -131,7 +131,6 @@ class HadoopPathsTest {
     }
 
     @Test
-    @Tag("long")
     void inABucketWithACommitterThatRenames() throws Exception {
         String root = "s3://" + server.newBucket() + "/a";
         Job job = job(embedded(), root);
@@ -195,7 +194,6 @@ class HadoopPathsTest {
     }
 
     @Test
-    @Tag("long")
     void reducersInABucketReadWhatMapsWriteIntoTheOutput() throws Exception {
         String bucket = server.newBucket();
         String root = "s3a://" + bucket + "/a";
@@ -209,7 +207,6 @@ class HadoopPathsTest {
     }
 
     @Test
-    @Tag("long")
     void reducersInABucketDeleteThatOnlyInPlace() throws Exception {
         String bucket = server.newBucket();
         String root = "s3a://" + bucket + "/a";

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 class LimitsTest {
     @Test
-    @Tag("long")
     void eachLimitAllowsWhatIsJustBelowAndRefusesWhatIsFarAbove(@TempDir Path directory) throws Exception {
         SmallJvm.run(
                 directory, Duration.ofHours(1), LimitTrials.class, System.getProperty("rondo.limits", "(?!slow).*"));

@@ -119,7 +119,6 @@ class OwnMiniclusterTest {
     }
 
     @Test
-    @Tag("long")
     void commandsFindTheOnlyLivingClusterWhichKeepsItsPort() throws Exception {
         Class<?> jobs = Class.forName("io.rondo.cli.JobsCommand");
         String first = startCluster("--threads");
@@ -133,7 +132,6 @@ class OwnMiniclusterTest {
     }
 
     @Test
-    @Tag("long")
     void theClusterAndItsHomeDirectoryAreUsedOnlyWhereTheyAreMeant() throws Exception {
         startCluster("--threads");
         Files.writeString(directory.resolve("in"), "a\n");

@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cluster whose certificates have host names and no addresses, where a reverse lookup gives another name. */
 @Tag("process")
-@Tag("long")
 class NamedHostsTest {
     private static final Closer CLOSER = new Closer();
 

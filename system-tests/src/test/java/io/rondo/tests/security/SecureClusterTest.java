@@ -606,7 +606,6 @@ class SecureClusterTest {
 
     @Test
     @Order(Integer.MAX_VALUE - 1)
-    @Tag("long")
     void bothAuthoritiesAreReplacedWhileAllDaemonsAndAJobRun() throws Exception {
         String job = cluster.jobs("ann")
                 .submit(cluster.prepare("ann", ShellJob.class, "mkfifo note; cat note", "rondo:/ann/lasting"));

@@ -141,7 +141,6 @@ class SlotChooserTest {
      */
     @Test
     @Tag("exhaustive")
-    @Tag("long")
     void aFileOf160ChunksIsSpreadByWeightWithinTwoOrThreeChunksOnAnyRing() {
         requireWithin(2, 3, 3, 3 * SPARSER * STEP);
     }
@@ -149,7 +148,6 @@ class SlotChooserTest {
     /** This history of joins and leaves keeps the racks apart, but leaves 160 neighbouring slots without some nodes. */
     @Test
     @Tag("exhaustive")
-    @Tag("long")
     void ifNeighbouringSlotsLackNodesOtherSlotsAreUsed() {
         SlotTable table = new SimulatedRing(3, 2, 3)
                 .growTo(10)
@@ -198,7 +196,6 @@ class SlotChooserTest {
     /** A short file is most even on heavy nodes, whose share grows fastest. The chooser must not prefer them. */
     @Test
     @Tag("exhaustive")
-    @Tag("long")
     void manyShortFilesFillNodesByWeight() {
         SlotTable table = new SimulatedRing(2, 1, 3).addAtOnce(3).growTo(NODES).table();
         for (int length : new int[] {2, 5, 8}) {

@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs Hadoop's older file system suites on Rondo's store; see {@link StoreContract} for running them on HDFS. */
 @ExtendWith(SuiteCounts.class)
 @Tag("contract")
-@Tag("long")
 class HadoopBaseTest {
     private static FileSystem store() throws IOException {
         return StoreContract.of(HadoopDefaults.copy()).getTestFileSystem();

@@ -89,7 +89,6 @@ class OnSparkTest {
     }
 
     @Test
-    @Tag("long")
     void copyRunsThereByBothCommands() throws Exception {
         Files.copy(Coverage.SAMPLES.resolve("city.xlsx"), directory.resolve("city.xlsx"));
         try (SparkProcess spark =
@@ -104,7 +103,6 @@ class OnSparkTest {
     }
 
     @Test
-    @Tag("long")
     void markingAsReadHasSparksFileSystems() throws Exception {
         runWithoutOutput("--mark-read");
     }
@@ -176,7 +174,6 @@ class OnSparkTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    @Tag("long")
     void anOutputThatExecutorsDoNotShareIsRefusedBeforeTheMaps() throws Exception {
         // Each process finds its own working directory there.
         try (SparkProcess spark = new SparkProcess(
@@ -207,7 +204,6 @@ class OnSparkTest {
     }
 
     @Test
-    @Tag("long")
     void optionsThatSparkCannotFollowAreRefusedBeforeATaskRuns() throws Exception {
         assertRefused("--master takes local[N]", "localhost:7077");
         assertRefused("For cluster mode, use spark-submit", "local", "-Dspark.submit.deployMode=cluster");

@@ -111,7 +111,6 @@ class MachinesTest {
     }
 
     @Test
-    @Tag("long")
     void aMasterThatGetsNoRepliesFromZooKeeperIsReplaced() throws Exception {
         assumeTrue(room.hasNetworks());
         aJobOutlives(false, job -> {
@@ -123,7 +122,6 @@ class MachinesTest {
     }
 
     @Test
-    @Tag("long")
     void aMasterThatReachesAMinorityOfZooKeeperServersIsReplaced() throws Exception {
         assumeTrue(room.hasNetworks());
         aJobOutlives(false, job -> {

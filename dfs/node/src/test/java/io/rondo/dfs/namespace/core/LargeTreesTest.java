@@ -80,7 +80,6 @@ class LargeTreesTest {
     /** Earlier versions had no limit for the depth of directories. */
     @Test
     @Tag("exhaustive")
-    @Tag("long")
     void aVeryDeepTreeWithSnapshotsIsRemoved() {
         String step = "/d".repeat(1_000);
         makeDirectories("/other");
@@ -178,7 +177,6 @@ class LargeTreesTest {
 
     @Test
     @Tag("exhaustive")
-    @Tag("long")
     void filesMovedOutOfADirectoryWithThousandsOfSnapshotsStaySmall() {
         int files = 2_000;
         makeDirectories("/kept");

@@ -38,6 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Starts the classes that Hadoop's scripts start, with Hadoop's jars and the finished jar, against a cluster of
@@ -203,18 +205,9 @@ class HadoopInstallationTest {
         }
     }
 
-    @Test
-    void jobsAreSubmittedAndManagedFromOtherProcesses() throws Exception {
-        submitAndManageJobs(Hadoop.CURRENT);
-    }
-
-    @Test
-    @Tag("long")
-    void anOlderHadoopSubmitsAndManagesJobsToo() throws Exception {
-        submitAndManageJobs(Hadoop.OLDER);
-    }
-
-    private void submitAndManageJobs(Hadoop hadoop) throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void jobsAreSubmittedAndManagedFromOtherProcesses(Hadoop hadoop) throws Exception {
         Map<String, String> ann = settingsOf("ann");
         String in = directory.resolve("in").toUri().toString();
         String out = "rondo:/user/ann/counts-" + hadoop;

@@ -121,7 +121,6 @@ class FairSharesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 6})
     @Tag("exhaustive")
-    @Tag("long")
     void aLongJobKeepsHalfTheSlotsUnderAFloodOfShortOnes(int slots) {
         start(1, slots);
         Run slow = cluster.submit("ann", "", 10 * slots, 0, 5_000);
@@ -135,7 +134,6 @@ class FairSharesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "team"})
     @Tag("exhaustive")
-    @Tag("long")
     void manyJobsBringNoMoreSlots(String queue) {
         start(3, 3);
         cluster.send(set("team"));
@@ -148,7 +146,6 @@ class FairSharesTest {
 
     @Test
     @Tag("exhaustive")
-    @Tag("long")
     void morePeopleThanSlotsTakeTurnsByTheirShares() {
         start(1, 2);
         Map<String, Integer> shares = new HashMap<>();

@@ -110,7 +110,6 @@ class FinishedJobsTest {
 
     @Test
     @Tag("exhaustive")
-    @Tag("long")
     void jobsThatCannotBeWrittenAreKeptUpToALimit() {
         for (int i = 0; i < 150; i++) {
             finish(i);
