@@ -246,7 +246,7 @@ class TaskProcessesTest {
                     List.of(input, "rondo:" + output),
                     List.of(),
                     List.of(sideFiles),
-                    type == Hangs.class ? Map.of("rondo.task-timeout", "3s") : asked, // load could end others
+                    asked,
                     SaveMode.ERROR_IF_EXISTS,
                     2 << 20,
                     new ReducerCount(1, 1),
@@ -363,10 +363,13 @@ class TaskProcessesTest {
     }
 
     @Test
+    @Timeout(120)
     void aHangingMapperIsKilledWithTheProcessesItStarted() throws Exception {
+        // The limit also covers a new process's way to its first record, which takes seconds on a busy machine.
+        asked.put("rondo.task-timeout", "12s");
         Failure failure = failureOf(Hangs.class);
         assertEquals("task-timeout", failure.code(), failure::toString);
-        assertFailure(failure, AT_LINE_2, "done nothing for 3 s", "TaskProcessesTest$Hangs", "rondo.task-timeout");
+        assertFailure(failure, AT_LINE_2, "done nothing for 12 s", "TaskProcessesTest$Hangs", "rondo.task-timeout");
         String sleeper = failure.log()
                 .lines()
                 .filter(line -> line.startsWith("sleeper "))
