@@ -227,6 +227,7 @@ class LakeMatrixTest {
 
     @Test
     @Tag("process")
+    @Tag("long")
     void afterADeathOrAStallAtSomeRequestsAllOutputsAreThereOnceOrNone() throws Exception {
         atEach(31, false);
         atEach(23, true);

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * reach their mirrors unless a run has warned, and each amount must be in the totals unless a client has taken it out.
  */
 @Tag("process")
+@Tag("long")
 @Isolated("diverts the log")
 class BusyTablesTest {
     private static final int RUNS = Integer.getInteger("rondo.runs", 12);

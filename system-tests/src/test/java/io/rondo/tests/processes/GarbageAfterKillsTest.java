@@ -63,6 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is printed.
  */
 @Tag("process")
+@Tag("long")
 class GarbageAfterKillsTest {
     private static final int ROUNDS = Integer.getInteger("rondo.rounds", Rounds.of(1, 2));
     /** No round starts later than this many minutes after the first. */

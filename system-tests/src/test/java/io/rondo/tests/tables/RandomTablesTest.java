@@ -68,6 +68,7 @@ class RandomTablesTest {
 
     @Test
     @Tag("exhaustive")
+    @Tag("long")
     @Timeout(value = 2, unit = TimeUnit.HOURS)
     void manyPrograms() throws Exception {
         run(Integer.getInteger("rondo.programs", Rounds.of(100, 300)), 24);

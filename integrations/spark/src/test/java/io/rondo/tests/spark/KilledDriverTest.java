@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stands at each step of the commit, and {@code -Drondo.kills=N} further drivers die at random moments.
  */
 @Tag("process")
+@Tag("long")
 class KilledDriverTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final int KILLS = Integer.getInteger("rondo.kills", 1);
