@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -46,6 +47,16 @@ class SnapshotSetTest {
         return numbers;
     }
 
+    /** Whether a set holds these numbers without merging their ranges. */
+    private static boolean fits(TreeSet<Integer> numbers) {
+        return numbers.stream().filter(number -> !numbers.contains(number - 1)).count() <= 64;
+    }
+
+    @Example
+    void aSmallPartOfAMergedSetLosesNoNumber() {
+        setsMatchPlainSetsOfNumbers(-43382689);
+    }
+
     @Property(tries = 500)
     void setsMatchPlainSetsOfNumbers(@ForAll long seed) {
         Random random = new Random(seed);
@@ -54,10 +65,11 @@ class SnapshotSetTest {
         int first = random.nextInt(NUMBERS);
         SnapshotSet both = SnapshotSet.of(List.copyOf(one))
                 .union(SnapshotSet.of(List.copyOf(other)).startingAt(first));
+        boolean operandsFit = fits(one) && fits(other);
         one.addAll(other.tailSet(first));
         assertTrue(numbers(both).containsAll(one));
         assertEquals(one.isEmpty(), both.isEmpty());
-        if (one.size() <= 64) {
+        if (operandsFit && fits(one)) {
             assertEquals(one, numbers(both));
         }
     }
