@@ -11,7 +11,7 @@ repository=$2 # its directory
 version=$3    # that of Rondo's poms
 time=$4       # as in 2025-01-01T00:00:00Z
 
-earlier_snapshots=(0.1.0-SNAPSHOT 0.4.0-SNAPSHOT 0.5.0-SNAPSHOT)
+earlier_snapshots=(0.1.0-SNAPSHOT 0.4.0-SNAPSHOT 0.5.0-SNAPSHOT 0.6.0-SNAPSHOT)
 
 sha1() { # file
   if command -v sha1sum >/dev/null; then sha1sum; else shasum; fi <"$1" | cut -d ' ' -f 1
