@@ -80,12 +80,12 @@
     <publish.key/>
     <!-- Of all random tests; if it is empty, each chooses its own. -->
     <rondo.seed>1</rondo.seed>
+    <!-- Whether random tests run all their rounds; see Rounds. -->
     <rondo.long>false</rondo.long>
     <rondo.test.groups/>
-    <rondo.test.postponed>long</rondo.test.postponed>
-    <rondo.test.left-out>contract | exhaustive</rondo.test.left-out>
-    <rondo.test.thorough>nothing</rondo.test.thorough>
-    <rondo.test.excludedGroups>process | faults | contract | exhaustive | slow</rondo.test.excludedGroups>
+    <rondo.test.excludedGroups>slow | smoke | full | faults</rondo.test.excludedGroups>
+    <!-- More options for the tests' JVMs, as in -DargLine=-Duser.language=tr. -->
+    <argLine/>
     <!-- JVMs with tests at once; two in modules whose tests wait much, as for clusters, or use one core. -->
     <rondo.test.forks>1</rondo.test.forks>
     <rondo.test.forksOfClusters>2</rondo.test.forksOfClusters>
@@ -940,13 +940,15 @@
           <version>3.5.4</version>
           <configuration>
             <forkCount>${rondo.test.forks}</forkCount>
-            <argLine>-Xmx1g "-Duser.home=${project.build.directory}" ${rondo.test.pages} ${rondo.test.jvm}</argLine>
+            <argLine>-Xmx1g "-Duser.home=${project.build.directory}" ${rondo.test.pages} ${rondo.test.jvm} ${argLine}</argLine>
             <systemPropertyVariables>
               <rondo.seed>${rondo.seed}</rondo.seed>
               <rondo.long>${rondo.long}</rondo.long>
               <rondo.test.servers>${rondo.test.servers}</rondo.test.servers>
             </systemPropertyVariables>
             <environmentVariables>
+              <!-- As in bin/lib/launch.sh: with another locale, Java may refuse file names beyond ASCII. -->
+              <LC_ALL>C.UTF-8</LC_ALL>
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
               <!-- Tests and the processes that they start must not find the developer's cluster, buckets or keys. -->
               <HOME>${project.build.directory}</HOME>
@@ -959,11 +961,12 @@
             <redirectTestOutputToFile>${rondo.test.quiet}</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
             <classpathDependencyExcludes>org.slf4j:slf4j-reload4j</classpathDependencyExcludes>
-            <!-- A test that hangs is to fail, with its name; a module whose JVM does not even end then is ended. -->
+            <!-- A test that hangs is to fail, with its name and a dump of the threads; a module whose JVM does not even end then is ended. -->
             <forkedProcessTimeoutInSeconds>${rondo.test.seconds}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
-                junit.jupiter.execution.timeout.testable.method.default = ${rondo.test.method.timeout}
+                junit.jupiter.execution.timeout.default = ${rondo.test.method.timeout}
+                junit.jupiter.execution.timeout.threaddump.enabled = true
               </configurationParameters>
             </properties>
             <groups>${rondo.test.groups}</groups>
@@ -1025,15 +1028,6 @@
               </palantirJavaFormat>
             </java>
           </configuration>
-          <executions>
-            <execution>
-              <id>formatting</id>
-              <phase>validate</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -1048,7 +1042,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The linters: compiler warnings and Error Prone as errors, formatting, and the rules for dependencies. -->
+      <!-- The linters: compiler warnings and Error Prone as errors, and the rules for dependencies. -->
       <id>checks</id>
       <build>
         <pluginManagement>
@@ -1125,10 +1119,6 @@
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
           </plugin>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-          </plugin>
         </plugins>
       </build>
     </profile>
@@ -1142,27 +1132,6 @@
       </activation>
       <properties>
         <rondo.test.pages>-XX:+UseTransparentHugePages</rondo.test.pages>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The tests of a plain build, and those tagged "slow", for which it has no time. -->
-      <id>slow</id>
-      <properties>
-        <rondo.test.excludedGroups>process | faults | contract | exhaustive</rondo.test.excludedGroups>
-      </properties>
-    </profile>
-    <profile>
-      <!--
-        What the profile slow leaves out, with fresh seeds: the tests against Hadoop's own code (tag "contract"), the longest
-        tests ("exhaustive"), and all tests of the modules that only a profile adds, which say so in rondo.test.left-out.
-      -->
-      <id>thorough</id>
-      <properties>
-        <rondo.test.thorough>${rondo.test.left-out}</rondo.test.thorough>
-        <rondo.test.groups>${rondo.test.thorough}</rondo.test.groups>
-        <rondo.test.excludedGroups>process | faults | ${rondo.test.postponed}</rondo.test.excludedGroups>
-        <rondo.test.seconds>2400</rondo.test.seconds>
-        <rondo.seed/>
       </properties>
     </profile>
     <profile>
@@ -1397,32 +1366,19 @@
       </build>
     </profile>
     <profile>
-      <!--
-        Runs the tests tagged "process", which start and kill JVMs, and those tagged "database" on servers. With the profile
-        thorough, it runs the tests of both.
-      -->
-      <id>processes</id>
+      <!-- Admits every test but the fault experiments. .ci/run chooses among them by tags, and .ci/full by classes. -->
+      <id>full</id>
       <properties>
-        <rondo.test.quiet>false</rondo.test.quiet>
-        <rondo.seed/>
         <!--
           These JVMs run for minutes, so the optimising compiler pays if it starts late. Without it, the digest of a job
           whose URL has a password takes three times as long.
         -->
         <rondo.test.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=200 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=2000000 -XX:InlineSmallCode=1000 -XX:ReservedCodeCacheSize=400m -XX:-OmitStackTraceInFastThrow</rondo.test.compiler>
-        <rondo.test.groups>process | database | ${rondo.test.thorough}</rondo.test.groups>
+        <rondo.test.groups>!faults</rondo.test.groups>
+        <rondo.test.excludedGroups>faults</rondo.test.excludedGroups>
         <rondo.test.servers>true</rondo.test.servers>
         <rondo.test.seconds>7200</rondo.test.seconds>
         <rondo.test.method.timeout>20 m</rondo.test.method.timeout>
-        <rondo.test.excludedGroups>${rondo.test.postponed}</rondo.test.excludedGroups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- What .ci/run has no time for: all rounds of the random tests, and the tests tagged "long". -->
-      <id>long</id>
-      <properties>
-        <rondo.long>true</rondo.long>
-        <rondo.test.postponed>nothing</rondo.test.postponed>
       </properties>
     </profile>
     <profile>

@@ -12,10 +12,9 @@
   <name>rondo-distribution</name>
   <description>The archive that runs with a JRE alone.</description>
   <properties>
-    <rondo.test.left-out>!faults</rondo.test.left-out>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- The list of libraries takes a minute, for eight checksums of each. .ci/release and the profile long make it. -->
+    <!-- The list of libraries takes a minute, for eight checksums of each. .ci/release and the profile full make it. -->
     <cyclonedx.skip>true</cyclonedx.skip>
     <rondo.staged>${project.build.directory}/staged</rondo.staged>
     <!-- The integrations share the scope provided, and these prefixes of groups tell them apart. -->
@@ -502,7 +501,7 @@
   </build>
   <profiles>
     <profile>
-      <id>long</id>
+      <id>full</id>
       <properties>
         <cyclonedx.skip>false</cyclonedx.skip>
       </properties>

@@ -228,7 +228,7 @@
 
   <profiles>
     <profile>
-      <id>processes</id>
+      <id>full</id>
       <properties>
         <!-- Much of the time goes by in waiting for sessions and leases to end. -->
         <rondo.test.forks>3</rondo.test.forks>

@@ -109,7 +109,7 @@
 
   <profiles>
     <profile>
-      <id>processes</id>
+      <id>full</id>
       <properties>
         <!-- Most later modules wait for this one, and its tests wait for processes. -->
         <rondo.test.forks>3</rondo.test.forks>

@@ -16,7 +16,6 @@
   <description>Runs Rondo's programs on Spark: one jar for spark-submit.</description>
 
   <properties>
-    <rondo.test.left-out>!faults</rondo.test.left-out>
     <maven.deploy.skip>true</maven.deploy.skip>
     <skipTests>true</skipTests>
   </properties>

@@ -119,7 +119,7 @@
   <profiles>
     <profile>
       <!-- KotlinRowsTest calls the compiler by reflection, so that no other build fetches it. -->
-      <id>thorough</id>
+      <id>full</id>
       <dependencies>
         <dependency>
           <groupId>org.jetbrains.kotlin</groupId>

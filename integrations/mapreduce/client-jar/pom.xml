@@ -16,7 +16,6 @@
   <description>The one jar with which a Hadoop installation submits its jobs to a cluster.</description>
 
   <properties>
-    <rondo.test.left-out>!faults</rondo.test.left-out>
     <maven.deploy.skip>true</maven.deploy.skip>
     <older.hadoop.version>${hadoop-tools.version}</older.hadoop.version>
   </properties>

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the archive as a person who may only read it, at a path with a space, through links to its commands. */
-@Tag("process")
+@Tag("full")
 class ArchiveTest {
     private static final boolean ROOT = System.getProperty("user.name").equals("root");
     private static final String VERSION = System.getProperty("archive").replaceAll(".*/rondo-|\\.tar\\.gz$", "");
@@ -264,13 +264,11 @@ class ArchiveTest {
     }
 
     @Test
-    @Tag("long")
     void hdfsIsLoadedForAPathInAProgramsCode() throws Exception {
         useHdfs("this-java", "");
     }
 
     @Test
-    @Tag("long")
     void aNewerJavaPrintsNoWarning() throws Exception {
         Optional<Path> jdk = NewerJdk.find();
         assumeTrue(jdk.isPresent(), "no JDK newer than 17 is installed");
@@ -471,7 +469,6 @@ class ArchiveTest {
     }
 
     @Test
-    @Tag("long")
     void theBillOfMaterialsHasEachLibrary() throws IOException {
         Set<String> components = Pattern.compile("\"purl\" ?: \"pkg:maven/[^/]+/([^@]+)@([^?\"]+)")
                 .matcher(Files.readString(directory.resolve("my rondo/licenses/bom.cdx.json")))

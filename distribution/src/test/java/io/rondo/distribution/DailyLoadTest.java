@@ -102,8 +102,7 @@ class DailyLoadTest {
     }
 
     @Test
-    @Tag("process")
-    @Tag("long")
+    @Tag("full")
     void threeDays() throws Exception {
         live(3, new Engine.Local(installation, work), inOneDirectory());
     }

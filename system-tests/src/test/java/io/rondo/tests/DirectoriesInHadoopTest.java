@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Outputs with a directory for each value, as Hadoop's file systems show them. */
-@Tag("process")
+@Tag("full")
 @Tag("own-jvm")
 class DirectoriesInHadoopTest {
     @TempDir

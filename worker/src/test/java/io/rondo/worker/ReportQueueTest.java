@@ -85,7 +85,7 @@ class ReportQueueTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aReportThatIsAlwaysRefusedFailsItsAttemptAndDelaysNoOther() throws InterruptedException {
         AttemptId poison = id(3);
         ReportQueue queue = queue(reports -> reports.reports().stream()

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program that gives no options reads a spreadsheet's file, in many tasks. */
-@Tag("exhaustive")
+@Tag("full")
 class CsvCommandTest {
     private static final String SOURCE = """
         import io.rondo.api.*;

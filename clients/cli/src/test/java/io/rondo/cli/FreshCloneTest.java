@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A newcomer's first commands, in a copy of the sources, as a build must not touch the classes of this test. */
-@Tag("process")
+@Tag("full")
 class FreshCloneTest {
     @TempDir
     static Path directory;
@@ -141,7 +141,6 @@ class FreshCloneTest {
 
     /** Runs the commands that {@code bin/new-job} prints. */
     @Test
-    @Tag("long")
     void aNewProjectBuildsRunsAndTests() throws Exception {
         String output = succeed(clone, "bin/new-job '../my first-job'");
         List<String> commands = output.lines()

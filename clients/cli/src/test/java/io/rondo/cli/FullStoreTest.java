@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All data of a cluster, ZooKeeper's log too, is on one small disk that another program fills to the last byte. */
-@Tag("process")
+@Tag("full")
 @Timeout(300)
 class FullStoreTest {
     private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(60);

@@ -55,7 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The data of ZooKeeper is lost, or replaced by an older copy, while a cluster of processes runs. The tests use the
  * commands that an operator would.
  */
-@Tag("process")
+@Tag("full")
 @Timeout(300)
 class LostZooKeeperTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -197,7 +197,6 @@ class LostZooKeeperTest {
     }
 
     @Test
-    @Tag("long")
     void anExportRestoresTheNamespaceAfterZooKeepersDataWasLost() throws Exception {
         write("/stays");
         write("/removed-later");
@@ -260,7 +259,6 @@ class LostZooKeeperTest {
     }
 
     @Test
-    @Tag("long")
     void anOlderCopyIsDetectedThoughNothingWasDeleted() throws Exception {
         write("/old");
         copyZooKeeper();
@@ -270,7 +268,6 @@ class LostZooKeeperTest {
     }
 
     @Test
-    @Tag("long")
     void anOlderCopyCanBeExportedAndImportedIfThereIsNothingNewer() throws Exception {
         write("/old");
         copyZooKeeper();

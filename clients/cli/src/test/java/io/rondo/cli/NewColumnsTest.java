@@ -108,7 +108,7 @@ class NewColumnsTest extends DailyRuns {
 
     @ParameterizedTest
     @ValueSource(strings = {"csv", "json", "avro", "parquet"})
-    @Tag("exhaustive")
+    @Tag("full")
     void aColumnThatTheRecordLacksIsMentionedOnce(String format) throws IOException {
         put("all.csv", "id,day,name,coupon\n2,7,b,SALE\n");
         List<String> printed = new ArrayList<>();

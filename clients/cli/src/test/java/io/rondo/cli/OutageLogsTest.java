@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster of processes loses one daemon after the other, and its logs are read as an operator reads them. */
-@Tag("process")
+@Tag("full")
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OutageLogsTest {

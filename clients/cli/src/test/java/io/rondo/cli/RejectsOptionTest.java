@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/submit --rejects} and {@code --max-rejects}. Each call compiles a program and starts an engine. */
-@Tag("exhaustive")
+@Tag("full")
 class RejectsOptionTest {
     private static final String PROGRAM = """
         import io.rondo.api.*;

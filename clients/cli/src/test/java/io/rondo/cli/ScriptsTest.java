@@ -432,7 +432,7 @@ class ScriptsTest {
         }
     }
 
-    @Tag("process")
+    @Tag("full")
     @Test
     void anEscapeSequenceDoesNotReachStandardError() throws Exception {
         String script = ". ../../bin/lib/launch.sh; find_java; client_flags; classpath=$0; run \"$@\"";
@@ -445,7 +445,7 @@ class ScriptsTest {
         assertTrue(errors.contains("a\\u001b[2J.jar") && !errors.contains("\033"), errors);
     }
 
-    @Tag("process")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"exit, 2, program-exited", "signal, 130, INTERRUPTED"})
     void aProcessThatEndsEarlyPrintsOneDocument(String how, int code, String part) throws Exception {

@@ -278,7 +278,7 @@ class ShowCommandTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theRecordCompilesAndReadsTheFileWhateverItsColumnsAreCalled() throws Exception {
         List<String> names = List.of(
                 "class",

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tables of awkward values in random dialects go through {@code show}, the compiler and a job. No cell changes unseen. */
-@Tag("exhaustive")
+@Tag("full")
 class ShownCopiesTest {
     private static final int TABLES = Integer.getInteger("rondo.tables", Rounds.of(15, 40));
 

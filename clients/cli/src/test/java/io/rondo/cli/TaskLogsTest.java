@@ -138,7 +138,7 @@ class TaskLogsTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aHundredThousandAttemptsShareTwoFilesThatOthersCannotRead() throws InterruptedException {
         JobStatus job = run(cluster, "nothing", 1);
         try (TaskLogs logs = new TaskLogs(cluster.store(), TaskLogs.JOB_BYTES)) {
@@ -229,7 +229,7 @@ class TaskLogsTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void logsLeaveWithTheHistoryButNotWhileTheirJobRuns(@TempDir Path gates) {
         // With room for only two finished jobs, a job goes into the history at once, and not after a minute.
         try (MiniCluster forgetful = start(Map.of("rondo.history", "1s", "rondo.keep-jobs", "2", "rondo.slots", "2"))) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nobody would see a training run fail: commands would only start slowly. */
-@Tag("exhaustive")
+@Tag("full")
 class TrainingEventsTest {
     @Test
     void allJobsSucceed(@TempDir Path directory) throws Exception {

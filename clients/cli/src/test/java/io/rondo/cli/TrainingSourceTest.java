@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The training run goes on without this part, so nobody would see it fail. */
-@Tag("exhaustive")
+@Tag("full")
 class TrainingSourceTest {
     @Test
     void theProgramCompilesAndRuns(@TempDir Path directory) throws Exception {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code --version} in each form that Rondo comes in, on a small repository with the real scripts. */
-@Tag("process")
+@Tag("full")
 class VersionScriptTest {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath();
 

@@ -170,7 +170,7 @@ class WorkflowCommandTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void whatIsStoredGoesAwayHoweverTheCommandEnds() throws Exception {
         try (Closer closer = new Closer()) {
             Process killed = startWaiting("killed");
@@ -198,7 +198,7 @@ class WorkflowCommandTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void aClientOfAClusterSendsClassesAndOutlivesItsMaster() throws Exception {
         Settings settings = Settings.of(Map.of("rondo.session-timeout", "4s"));
         try (ProcessCluster cluster = ProcessCluster.start(

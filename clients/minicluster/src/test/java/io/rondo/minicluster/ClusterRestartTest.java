@@ -28,7 +28,7 @@ class ClusterRestartTest {
     Path data;
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theNamespaceLeaderFindsItsSnapshotWithoutANamespace() {
         MiniClusterSettings shape = new MiniClusterSettings(data, false, 1, 3, 1, Settings.of(Map.of()));
         try (MiniCluster cluster = MiniCluster.start(shape)) {
@@ -46,7 +46,7 @@ class ClusterRestartTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void withZooKeepersDataLostItStartsFromAnExport() throws IOException {
         MiniClusterSettings shape = new MiniClusterSettings(data.resolve("c"), false, 1, 2, 1, Settings.of(Map.of()));
         Path export = data.resolve("names");

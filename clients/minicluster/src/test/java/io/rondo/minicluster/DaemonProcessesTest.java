@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A JVM prints to standard output too, before its daemon can. */
-@Tag("process")
+@Tag("full")
 class DaemonProcessesTest {
     @TempDir
     Path directory;

@@ -39,7 +39,7 @@ class FailedStartTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void theClusterThatHasThePortsKeepsItsSecretUntilItStops(@TempDir Path first, @TempDir Path copy)
             throws IOException {
         Settings none = Settings.of(Map.of());

@@ -43,7 +43,7 @@ class FullJournalTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theStoreGoesOnOnceTheNodesAreBack() throws IOException {
         MiniClusterSettings shape = new MiniClusterSettings(data, false, 1, 3, 1, Settings.of(Map.of()));
         try (MiniCluster cluster = MiniCluster.start(shape)) {

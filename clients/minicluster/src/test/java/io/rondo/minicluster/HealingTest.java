@@ -146,7 +146,7 @@ class HealingTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void chunksOfALostNodeAreReplicatedAgainAndItsStaleOnesDeleted() throws IOException {
         awaitHealed(4);
         int lost = random.nextInt(4);
@@ -167,7 +167,7 @@ class HealingTest {
 
     /** With one node, chunks have one replica. The others are made as soon as there are more nodes. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void chunksOfASingleNodeAreReplicatedOnceThereAreOthers() throws IOException {
         awaitHealed(4);
         int only = random.nextInt(4);
@@ -286,7 +286,7 @@ class HealingTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void lostChunksAreReportedUntilTheirFilesAreDeleted() throws IOException {
         List<Path> damaged = replicasOfNewFile();
         for (Path replica : replicasOfNewFile()) {
@@ -308,7 +308,7 @@ class HealingTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void vanishedFilesAndDirectoriesComeBackWithoutARestart() throws IOException {
         awaitHealed(4);
         for (Path replica : files(shape.data().resolve("storage-0"))) {
@@ -360,7 +360,7 @@ class HealingTest {
 
     /** A wiped node is a new, empty node, even at the same address. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aWipedNodeJoinsAsANewOneAndIsFilled() throws IOException {
         int wiped = random.nextInt(4);
         String before = id(wiped);

@@ -214,7 +214,7 @@ class JobHistoryTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void unusedFilesAreRemoved() throws IOException {
         try (MiniCluster cluster = MiniCluster.start(shape("rondo.history", "1s"))) {
             FileStore store = cluster.store();

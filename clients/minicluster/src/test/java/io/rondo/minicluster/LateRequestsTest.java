@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The real clients and daemons, over a network that holds back the first copy of a request. */
-@Tag("exhaustive")
+@Tag("full")
 class LateRequestsTest {
     private static Stalling network;
     private static MiniCluster cluster;

@@ -60,8 +60,7 @@ class LinearizableNamespaceTest {
         }
     }
 
-    @Tag("process")
-    @Tag("long")
+    @Tag("full")
     @Test
     void whileNamespaceLeadersAreKilled() throws InterruptedException {
         Random random = new Random(SEED);

@@ -126,7 +126,7 @@ class ManyFilesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aDirectoryThatNeedsSeveralRepliesIsListedCompletely() throws IOException {
         List<String> names =
                 IntStream.range(0, 2_500).mapToObj(i -> "/wide/" + (10_000 + i)).toList();

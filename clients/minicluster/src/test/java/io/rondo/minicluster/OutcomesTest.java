@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The history of an embedded engine is short, and a job that is held outlasts it. */
-@Tag("exhaustive")
+@Tag("full")
 class OutcomesTest {
     public static final class Numbers implements Program {
         @Override

@@ -98,7 +98,7 @@ class RestoreTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void anOlderZooKeeperIsReplacedThoughANewDiskHasFollowedItFurther() throws Exception {
         Path zooKeeper = shape().data().resolve("zookeeper");
         try (MiniCluster cluster = start(shape())) {

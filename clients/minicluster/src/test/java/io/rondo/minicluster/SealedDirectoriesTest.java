@@ -130,7 +130,7 @@ class SealedDirectoriesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aJobAddsToManyFilesInOneChange() throws IOException {
         publish("earlier", "/added", MANY);
         OutputTransactions transactions = store.transactions();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three queues take turns in the one slot of a worker that runs jobs in processes. */
-@Tag("process")
+@Tag("full")
 @Timeout(120)
 class SharedWorkerTest {
     /** One map that waits for a file, and a reduce. Arguments: the file, the output. */

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Users' code in processes of its own: if it ends or exhausts its process, the worker keeps running and the user gets
  * the cause.
  */
-@Tag("process")
+@Tag("full")
 @Timeout(60)
 class TaskProcessesTest {
     private static final String INPUT = "one two two\nthree three three\n";

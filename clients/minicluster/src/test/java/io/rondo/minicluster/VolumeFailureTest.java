@@ -206,7 +206,7 @@ class VolumeFailureTest {
      * needs.
      */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void replicasOnFailedDisksAreKeptWhileThereAreTooFewOthers() throws IOException {
         MiniClusterSettings shape = threeNodes();
         try (MiniCluster cluster = MiniCluster.startWithStoreClock(shape, new FastClock(10))) {

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** One user's jobs follow each other in one process of a worker, and meet nothing of each other there. */
-@Tag("process")
+@Tag("full")
 class WarmProcessesTest {
     /** The long form has 1,000. */
     private static final int JOBS = Integer.getInteger("rondo.warm-jobs", 40);

@@ -103,7 +103,7 @@ class DirectoryMergeTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ALL", "OTHER_PARTITIONS"})
-    @Tag("exhaustive")
+    @Tag("full")
     void aCrashAnywhereShowsNoPartAndLosesNothing(Kept mode) throws IOException {
         kept = mode;
         boolean crashed = true;
@@ -127,7 +127,7 @@ class DirectoryMergeTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ALL", "OTHER_PARTITIONS"})
-    @Tag("exhaustive")
+    @Tag("full")
     void aPublicationThatPausesAnywhereIsRepeatedAndThenDoesNoHarm(Kept mode) throws IOException {
         kept = mode;
         AtomicBoolean paused = new AtomicBoolean(true);

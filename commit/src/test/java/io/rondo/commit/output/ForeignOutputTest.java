@@ -701,7 +701,7 @@ class ForeignOutputTest {
 
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
-    @Tag("exhaustive")
+    @Tag("full")
     void anOverwriteThatPausesAtAnyCallIsOvertakenAndThenDoesNoHarm(boolean existing, boolean cleaned)
             throws IOException {
         AtomicInteger left = new AtomicInteger(-1);

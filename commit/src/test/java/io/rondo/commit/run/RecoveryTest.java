@@ -68,7 +68,7 @@ class RecoveryTest {
     private final World world = new World();
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void afterADeathAtAnyChangeTheNextRunLeavesEachOutputOnce() throws IOException {
         int first = 0;
         while (deaths(ALL, false, first, Integer.MAX_VALUE) > 0) {
@@ -77,7 +77,7 @@ class RecoveryTest {
         assertTrue(first > MAX_CHANGES / 2 && first <= MAX_CHANGES, "a run makes " + first + " changes");
     }
 
-    @Tag("exhaustive")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
@@ -89,7 +89,7 @@ class RecoveryTest {
         }
     }
 
-    @Tag("exhaustive")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"APPEND, 2", "OVERWRITE_PARTITIONS, 1"})
     void afterADeathAtAnyChangeTheNextRunHasAddedOnce(SaveMode mode, int parts) throws IOException {
@@ -647,7 +647,7 @@ class RecoveryTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aChangedPasswordMakesNoOtherWork() {
         for (String word : List.of("jdbc:x://h/db?password=%s&schema=%s", "postgres://me:%s@h/%s")) {
             String first = work(List.of(word.formatted("old", "a")), Map.of());

@@ -81,7 +81,7 @@ class ClosedServerTest {
 
     /** Session ids are consecutive, and the passwords follow from them. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aStolenSessionCannotBeUsedOrEnded() throws Exception {
         try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(directory, 0, SECRET);
                 ZooKeeperCoordination member = connect(server, SECRET)) {
@@ -129,7 +129,7 @@ class ClosedServerTest {
 
     /** Each connection may announce a packet of 1 MB, for which a server reserves memory. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void manyConnectionsWithoutSecretDoNotLockOutMembers() throws Exception {
         List<Socket> held = new ArrayList<>();
         try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(directory, 0, SECRET)) {

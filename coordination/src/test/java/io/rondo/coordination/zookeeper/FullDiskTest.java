@@ -65,7 +65,7 @@ class FullDiskTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aServerOfAnEnsembleIsRestartedWhenThereIsSpace() throws Exception {
         String others = "127.0.0.1:" + ReservedPorts.next() + ":" + ReservedPorts.next();
         EnsembleServer.Place place =

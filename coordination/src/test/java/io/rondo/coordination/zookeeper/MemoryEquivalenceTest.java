@@ -80,7 +80,7 @@ class MemoryEquivalenceTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void memoryBehavesLikeZooKeeper() throws Exception {
         System.out.println("rondo.seed=" + seed);
         try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(directory, 0);

@@ -25,7 +25,7 @@ class WaitingForZooKeeperTest {
     Path directory;
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aDaemonSaysWhyItWaitsAndConnectsToAServerThatStartsLater() throws Exception {
         int port = ReservedPorts.next();
         ZooKeeperSettings settings = ZooKeeperSettings.open("127.0.0.1:" + port, SESSION);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs {@link HadoopProgram} in processes of its own, with the finished jar and nothing else of Rondo's. */
-@Tag("process")
+@Tag("full")
 class ClientJarTest {
     private static final Path JAR = Path.of(System.getProperty("client.jar"));
     /** Loads the classes that Java before 17 would. */

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Jobs on three nodes with very small chunks, so that even the manifest of an output has many. Checks which chunks are
  * kept and which are deleted.
  */
-@Tag("exhaustive")
+@Tag("full")
 class SmallChunksTest {
     private static final int REDUCERS = 12;
     private static final int NODES = 3;

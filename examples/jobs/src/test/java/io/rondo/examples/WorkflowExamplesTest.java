@@ -95,7 +95,7 @@ class WorkflowExamplesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void pageRankRunsTheGivenIterations(Rondo rondo) throws Exception {
         int[][] edges = graph(120);
         assertRanks(edges, 3, runOnGraph(rondo, new PageRank(), edges, "3"));
@@ -108,7 +108,7 @@ class WorkflowExamplesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void componentsAreThoseOfMergedSets(Rondo rondo) throws Exception {
         int[][] edges = graph(30);
         int[] least = IntStream.range(0, NODES).toArray();
@@ -122,7 +122,7 @@ class WorkflowExamplesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void eachCentreIsTheMeanOfThePointsNearestToIt(Rondo rondo) throws Exception {
         List<double[]> points =
                 Stream.generate(() -> random.doubles(2).toArray()).limit(40).toList();

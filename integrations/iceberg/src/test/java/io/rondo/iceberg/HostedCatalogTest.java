@@ -54,7 +54,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A REST catalog and a bucket on loopback that answer as Polaris, Glue and Amazon's S3 are documented to. */
-@Tag("process")
+@Tag("full")
 @Timeout(60)
 class HostedCatalogTest {
     private static final Reply DENIED = Reply.error(403, "AccessDenied");

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tables of a JDBC catalog in PostgreSQL, and of SeaweedFS's REST catalog. */
-@Tag("process")
+@Tag("full")
 @MiniClusterTest(shared = true)
 class RealCatalogsTest {
     @TempDir

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same steps with a REST catalog, which sets properties without a condition and can leave a commit's state open. */
-@Tag("exhaustive")
+@Tag("full")
 class RestCommitTest extends TableCommitTest {
     private RestFront server;
 

@@ -194,7 +194,7 @@ class TableCommitTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aCallThatStallsAnywhereIsRepeatedAndThenDoesNoHarm() throws Exception {
         append("NL").run();
         int jobs = 1;
@@ -248,7 +248,7 @@ class TableCommitTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aStepFailsIfTheStorageOnlyPretendsToWriteOrDelete() throws Exception {
         append("NL").run();
         int jobs = 1;
@@ -287,7 +287,7 @@ class TableCommitTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void anUpsertThatIsOvertakenReplacesTheOtherWritersRowToo() throws Exception {
         append("NL", "DE").run();
         Job<Sale> job = new Job<>(lake.table("t").upsert(Sale.class, "id"), sales("BE")).take(RESERVE, PUBLISH);
@@ -305,7 +305,7 @@ class TableCommitTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void callsOfTwoJobsAtOnceAddEachFileOnce() throws Exception {
         List<Job<Sale>> jobs =
                 List.of(append("NL").take(RESERVE, PUBLISH), append("DE").take(RESERVE, PUBLISH));

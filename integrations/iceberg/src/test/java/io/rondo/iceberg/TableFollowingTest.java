@@ -244,7 +244,7 @@ class TableFollowingTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aReaderThatMissesNoRunOutlivesEachExpiry(MiniCluster cluster) throws Exception {
         Path out = directory.resolve("out");
         TestJob job = TestJob.of(

@@ -150,7 +150,7 @@ class TableMaintenanceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2", "3"})
-    @Tag("exhaustive")
+    @Tag("full")
     void smallFilesAndDeletesBecomeOneFileInEachPartition(String format) throws Exception {
         new Job<>(table.append(Row.class).creatingTable(Map.of("format-version", format), "part"), some(1, 3, 5, 2, 4))
                 .run();
@@ -170,7 +170,7 @@ class TableMaintenanceTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aFileOfDeletionVectorsStaysWhileOneOfThemCounts() throws Exception {
         long[] all = LongStream.range(0, 100).toArray();
         new Job<>(table.append(Row.class).creatingTable(Map.of("format-version", "3"), "part"), some(all)).run();
@@ -207,7 +207,7 @@ class TableMaintenanceTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aCompactionGivesWayToAnUpsertAndKeepsEqualityDeletes() throws Exception {
         append(1).run();
         append(2, 3).run();
@@ -286,7 +286,7 @@ class TableMaintenanceTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void eachModeWritesABranchAndLeavesMain() throws Exception {
         new Job<>(table.append(Row.class).creatingTable("part"), some(1, 2)).run();
         new Job<>(table.upsert(Row.class, "id").toBranch("an audit"), some(1, 3)).run();
@@ -422,7 +422,7 @@ class TableMaintenanceTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void filesMoveIntoThePresentPartitioning() throws Exception {
         long[] all = LongStream.range(0, 60).toArray();
         append(all).run();
@@ -444,7 +444,7 @@ class TableMaintenanceTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void equalityDeletesBeyondTheMemoryAreAppliedInShares() throws Exception {
         int fitting = (int) (KeyIndex.memoryAmong(ManifestThreads.COUNT) / KeyIndex.ENTRY_BYTES);
         List<Id> ids = LongStream.range(0, fitting + 10).mapToObj(Id::new).toList();

@@ -138,7 +138,7 @@ class TableUpsertTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
-    @Tag("exhaustive")
+    @Tag("full")
     void aFileKeepsOneDelete(int format) throws Exception {
         create(format);
         append("1 a 0", "2 a 0", "3 a 0");
@@ -224,7 +224,7 @@ class TableUpsertTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void anUpsertComesAfterWhatOthersCommitBeforeItsSnapshot() throws Exception {
         create(3);
         append("1 old 9", "2 old 0", "3 old 0");
@@ -305,7 +305,7 @@ class TableUpsertTest {
 
     /** The step stops before each of its changes of the storage. It then dies and is repeated, or goes on. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void anUpsertThatStopsAnywhereWhileOthersWriteLeavesEachKeyOnce() throws Exception {
         int stops = 0;
         for (int number = PREPARE; number < END; number++) {
@@ -379,7 +379,7 @@ class TableUpsertTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void largeTasksSearchForTheirOwnKeys() throws Exception {
         create(2);
         append("1 old 1", "2 old 5", "3 old 9", "4 old 1", "1000 old 0", "1001 old 0");

@@ -451,7 +451,7 @@ class TableWritingTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aClusterWritesTablesInItsStore() throws Exception {
         try (MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small())) {
             String uri = lake.address.uri();

@@ -70,7 +70,7 @@ class ExamplesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void words() throws Exception {
         SameAsHadoop.tool(directory, MultiFileWordCount::new, text, "OUT");
         SameAsHadoop.tool(directory, WordMean::new, text, "OUT");
@@ -78,7 +78,7 @@ class ExamplesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void tera() throws Exception {
         String rows = SameAsHadoop.tool(directory, TeraGen::new, "2000", "OUT")
                 .output()
@@ -95,7 +95,7 @@ class ExamplesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void randomRecordsAreSortedAndJoined() throws Exception {
         String bytes = made(
                         "rondo",
@@ -120,7 +120,7 @@ class ExamplesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void digitsOfPi() throws Exception {
         List<BigDecimal> estimates = new ArrayList<>();
         SameAsHadoop.check(directory, (conf, out) -> estimates.add(QuasiMonteCarlo.estimatePi(3, 1000, out, conf)));
@@ -135,13 +135,13 @@ class ExamplesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void pentomino() throws Exception {
         SameAsHadoop.tool(directory, DistributedPentomino::new, "OUT", "-depth", "1", "-width", "3", "-height", "30");
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void distCp() throws Exception {
         Files.writeString(Files.createDirectory(Path.of(text, "inner")).resolve("file"), "deep\n");
 

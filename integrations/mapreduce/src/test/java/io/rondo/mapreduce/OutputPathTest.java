@@ -66,7 +66,7 @@ class OutputPathTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aFailedJobLeavesNothingThatItsTasksWroteIntoTheOutput() throws Exception {
         Job job = Job.getInstance(SameAsHadoop.conf("rondo", directory));
         Path output = directory.resolve("out");
@@ -80,7 +80,7 @@ class OutputPathTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void soTheyAreWithTheOldApi() throws Exception {
         SameAsHadoop.Result result = SameAsHadoop.check(directory, (conf, output) -> {
             JobConf job = new JobConf(conf);
@@ -95,7 +95,7 @@ class OutputPathTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void tasksThatWriteWithJavasOwnFilesWorkInPlace() throws Exception {
         SameAsHadoop.Result result = SameAsHadoop.job(directory, mapping(OutputPathJobs.WithJavaFiles.class));
 

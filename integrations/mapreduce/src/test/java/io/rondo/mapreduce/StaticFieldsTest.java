@@ -75,7 +75,7 @@ class StaticFieldsTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void otherValuesPassBetweenTheDriverAndTasksAsOnTheLocalRunner() throws Exception {
         assertEquals(List.of("a\tstop", "b\tgo"), lines(StaticJobs.FilledByDriver::main));
         assertEquals(List.of("a\tof 2", "b\tof 2"), lines(StaticJobs.FromMapsToReduces::main));
@@ -83,7 +83,7 @@ class StaticFieldsTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void tasksSeeAFieldThatIsSetByReflection() throws Exception {
         assertEquals(List.of("a\tset", "b\tset"), lines(StaticJobs.SetByReflection::main));
     }

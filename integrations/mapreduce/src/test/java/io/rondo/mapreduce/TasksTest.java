@@ -128,7 +128,7 @@ class TasksTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void countersKeepTheirNamesAndCountOnlyTheirOwnTask() throws Exception {
         Counters counters = SameAsHadoop.job(directory, (job, out) -> setUp(job, Counting.class, 2, out))
                 .counters()
@@ -173,7 +173,7 @@ class TasksTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aJobGetsTheAttemptsThatItAsksForAndCountsTheLastOnly() throws Exception {
         Job job = onRondo((own, out) -> {
             setUp(own, FailsTwice.class, 0, out);
@@ -205,7 +205,7 @@ class TasksTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aFailedReduceShowsItsKey() throws Exception {
         Job job = onRondo((own, out) -> {
             setUp(own, Fields.class, 1, out);
@@ -223,7 +223,7 @@ class TasksTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aTaskThatHangsFailsAfterHadoopsTimeout() throws Exception {
         Job job = onRondo((own, out) -> {
             setUp(own, Hangs.class, 0, out);
@@ -292,7 +292,7 @@ class TasksTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void eachTaskGetsAJvmAndADirectoryOnRequest() throws Exception {
         Configuration conf = SameAsHadoop.conf("rondo", directory);
         conf.set("rondo.jvm-per-task", "true");
@@ -319,7 +319,7 @@ class TasksTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void relativePathsAreInTheJobsWorkingDirectory() throws Exception {
         Files.delete(input.resolve("a"));
         Configuration conf = SameAsHadoop.conf("rondo", directory);
@@ -356,7 +356,7 @@ class TasksTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void severalInputsAndOutputs() throws Exception {
         SameAsHadoop.job(directory, (job, out) -> {
             setUp(job, Mapper.class, 2, out);
@@ -372,7 +372,7 @@ class TasksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
-    @Tag("exhaustive")
+    @Tag("full")
     void mappersWithThreadsOfTheirOwn(int reducers) throws Exception {
         Files.write(
                 input.resolve("c"),
@@ -392,7 +392,7 @@ class TasksTest {
     /** Hadoop's ZStandardCodec needs its native library. */
     @ParameterizedTest
     @ValueSource(strings = {"Default", "Gzip", "BZip2", "Snappy", "Lz4"})
-    @Tag("exhaustive")
+    @Tag("full")
     void compressedOutputsAreReadAgain(String name) throws Exception {
         Class<? extends CompressionCodec> codec =
                 Class.forName("org.apache.hadoop.io.compress." + name + "Codec").asSubclass(CompressionCodec.class);
@@ -451,13 +451,13 @@ class TasksTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theOldApiFindsItsSplit() throws Exception {
         SameAsHadoop.check(directory, (conf, out) -> JobClient.runJob(oldJob(conf, out)));
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aFailureOfConfigureIsShownWithoutHadoopsWrappers() throws Exception {
         JobConf conf = oldJob(SameAsHadoop.conf("rondo", directory), path(directory.resolve("out")));
         conf.setBoolean("test.refuse", true);

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs that read a bucket through a proxy. */
-@Tag("process")
+@Tag("full")
 @MiniClusterTest
 class BucketInputsTest {
     private static final int ROWS = 60_000;

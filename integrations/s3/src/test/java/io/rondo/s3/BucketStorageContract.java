@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the storage does with any server, behind a proxy that fails on demand. */
-@Tag("process")
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class BucketStorageContract {
     private static final byte[] ONE = {1};

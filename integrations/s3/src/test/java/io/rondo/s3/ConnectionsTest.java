@@ -228,7 +228,7 @@ class ConnectionsTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void aCertificateMustBeTrustedAndNameTheHost(@TempDir Path directory) throws Exception {
         Path right = directory.resolve("right.p12");
         Path other = directory.resolve("other.p12");

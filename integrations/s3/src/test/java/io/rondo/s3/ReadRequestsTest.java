@@ -22,7 +22,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 
 /** What reads make of the answers of servers that are misconfigured, or are no servers for S3. */
-@Tag("process")
+@Tag("full")
 class ReadRequestsTest {
     private static final AwsCredentials KEY = AwsBasicCredentials.create("made", "up");
 

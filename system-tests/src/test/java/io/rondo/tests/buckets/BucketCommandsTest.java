@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Paths in buckets for the shell, for {@code show}, and for a job's code and side files. */
-@Tag("process")
+@Tag("full")
 class BucketCommandsTest {
     private static ObjectServer server;
     private static Endpoint.Restore settings;

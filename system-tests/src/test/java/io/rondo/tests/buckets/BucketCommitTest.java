@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commits to a real server: MinIO, which is the more awkward, or another by {@code -Drondo.object-server=KIND}. */
-@Tag("process")
+@Tag("full")
 class BucketCommitTest {
     private static final List<String> OLD = List.of("old", "old");
     private static final List<String> NEW = List.of("new", "new");

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole jobs on MinIO, behind a proxy that demands what other servers and policies are documented to demand. */
-@Tag("process")
+@Tag("full")
 @Timeout(120)
 class BucketDemandsTest {
     private static final Closer CLOSER = new Closer();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A whole job, with several outputs and its rejects in a bucket, gives the same results through a faulty proxy. */
-@Tag("process")
+@Tag("full")
 @Timeout(600)
 class BucketFaultsTest {
     private static final int FILES = 3;
@@ -138,14 +138,12 @@ class BucketFaultsTest {
     }
 
     @Test
-    @Tag("faults")
     void aDelayOfEachRequestChangesNothing() throws Exception {
         givesTheResults(List.of(proxy.on(request -> true).delay(Duration.ofMillis(100))));
     }
 
     /** The proxy lists empty objects, with the real ones on the first, a middle and the last page. */
     @Test
-    @Tag("faults")
     void aLongListingChangesNothing() throws Exception {
         int pages = Math.max(FILES, Integer.getInteger("rondo.keys", 10_000) / KEYS_PER_PAGE);
         List<String> real = Pattern.compile("<Contents>.*?</Contents>")

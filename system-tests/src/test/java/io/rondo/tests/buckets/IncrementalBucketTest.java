@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands of a job whose input, position and output are in a bucket. */
-@Tag("process")
+@Tag("full")
 class IncrementalBucketTest {
     @Test
     void eachObjectIsReadOnceUntilThePositionIsReset() throws Exception {

@@ -226,8 +226,7 @@ class LakeMatrixTest {
     }
 
     @Test
-    @Tag("process")
-    @Tag("long")
+    @Tag("full")
     void afterADeathOrAStallAtSomeRequestsAllOutputsAreThereOnceOrNone() throws Exception {
         atEach(31, false);
         atEach(23, true);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A file system that only a job's jars have. It shows local files as {@code gs://lake/…}. */
-@Tag("process")
+@Tag("full")
 @Tag("own-jvm")
 class OtherFileSystemsTest {
     @TempDir

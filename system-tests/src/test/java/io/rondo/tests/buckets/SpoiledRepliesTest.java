@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Drondo.spoiled=N} limits the runs of either sort for each kind of commit. The seed chooses them.
  */
-@Tag("process")
+@Tag("full")
 @Timeout(3600)
 class SpoiledRepliesTest {
     private static final long SEED = Long.getLong("rondo.seed", 1);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with certificates. The worker's own settings for AWS would open every bucket, through a proxy that tells. */
-@Tag("process")
+@Tag("full")
 @Timeout(180)
 class WorkerBucketsTest {
     private static final Closer CLOSER = new Closer();

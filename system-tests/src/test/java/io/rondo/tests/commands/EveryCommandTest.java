@@ -182,7 +182,7 @@ class EveryCommandTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void eachActionWorksWithMastersThatAreKilledFrozenAndUnknown() throws Exception {
         Settings settings = Settings.of(Map.of("rondo.task-heap", "128m"));
         try (ProcessCluster cluster =

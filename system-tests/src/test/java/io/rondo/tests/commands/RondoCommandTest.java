@@ -62,7 +62,7 @@ class RondoCommandTest {
         flags.forEach(one -> assertTrue(offers.contains("'" + one + ":"), one));
     }
 
-    @Tag("process")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             rondo se                                        | settings secrets
@@ -86,7 +86,7 @@ class RondoCommandTest {
     }
 
     /** Where only files may stand, the script has no replies, and leaves bash's own completion on. */
-    @Tag("process")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({"rondo show e, ''", "rondo jobs show e, +o default"})
     void bashCompletesFilesItself(String line, String options) throws Exception {
@@ -94,7 +94,7 @@ class RondoCommandTest {
         assertEquals(options, run("bash", test, line));
     }
 
-    @Tag("process")
+    @Tag("full")
     @Test
     void zshFindsTheSameOffers() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/bin/zsh")));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cuts links between daemons that are all alive. */
-@Tag("faults")
+@Tag("slow")
 class CutLinksTest {
     private static final long CUT_NANOS = 10_000_000_000L;
 

@@ -144,7 +144,7 @@ class DatabaseMatrixTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void someFaultsAtTheStatementsOfEachDatabaseAndModeDoNoHarm() throws Exception {
         strikeStatements(Integer.getInteger("rondo.one-in", Rounds.of(400, 100)), new StringBuilder());
     }

@@ -383,7 +383,7 @@ class FaultMatrixTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aFewCasesOfTheMatrixSucceed() throws Exception {
         System.out.println("seed " + SEED);
         List<FaultCase> drawn = new ArrayList<>(cases());

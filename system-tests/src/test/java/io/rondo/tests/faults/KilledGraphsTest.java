@@ -40,7 +40,7 @@ class KilledGraphsTest {
     Path directory;
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void resultsAndCountersAreExactWhateverIsKilled() throws Exception {
         try (FaultCluster cluster = new FaultCluster(directory.resolve("cluster"))) {
             for (long seed = SEED; seed < SEED + Integer.getInteger("rondo.programs", 2); seed++) {

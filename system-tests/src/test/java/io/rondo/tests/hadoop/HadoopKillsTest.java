@@ -90,7 +90,7 @@ class HadoopKillsTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     @Timeout(300)
     void theOutputIsWholeAfterKillsAroundTheDecision() throws Exception {
         startCluster();
@@ -100,7 +100,7 @@ class HadoopKillsTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     @Timeout(120)
     void aRecoveryThatFindsThePreparedFilesLostSaysSoAndFails() throws Exception {
         Path output = directory.resolve("alone").resolve("out");

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a Hadoop job with its input, cache and output in the store, on HDFS and in a bucket. */
-@Tag("process")
+@Tag("full")
 @Timeout(300)
 @Tag("own-jvm")
 class HadoopPathsTest {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One user's jobs with equal jars use one process of a worker, and meet nothing of each other there. */
-@Tag("process")
+@Tag("full")
 @Tag("own-jvm")
 class JobSeriesTest {
     /** Each argument after the directory is a job, and names what its task does besides telling what it finds. */

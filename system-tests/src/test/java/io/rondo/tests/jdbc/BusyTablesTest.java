@@ -27,8 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Incremental reads and upserts run {@code rondo.runs} times beside {@link BusyClients}. Each change to the orders must
  * reach their mirrors unless a run has warned, and each amount must be in the totals unless a client has taken it out.
  */
-@Tag("process")
-@Tag("long")
+@Tag("full")
 @Isolated("diverts the log")
 class BusyTablesTest {
     private static final int RUNS = Integer.getInteger("rondo.runs", 12);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What {@code bin/copy} carries from one database to another of its kind. */
 @Tag("own-jvm")
-@Tag("process")
+@Tag("full")
 class CopyCatalogTest extends ReadDatabases {
     enum Product {
         POSTGRES,

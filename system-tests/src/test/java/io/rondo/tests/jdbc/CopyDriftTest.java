@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code bin/copy} tells when a copy, its source and its position no longer agree. */
 @Tag("own-jvm")
-@Tag("process")
+@Tag("full")
 class CopyDriftTest extends ReadDatabases {
     private static final String LAKE = "iceberg:jdbc:sqlite:@lake.db --warehouse @lake --to-schema s";
 

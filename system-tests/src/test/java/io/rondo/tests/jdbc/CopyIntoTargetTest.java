@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A target that exists gives {@code bin/copy} its types, and a copy names what it does not carry. */
 @Tag("own-jvm")
-@Tag("process")
+@Tag("full")
 class CopyIntoTargetTest extends ReadDatabases {
     @TempDir
     Path directory;

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code bin/copy} and {@code bin/show}, checked with the databases' own clients. */
 @Tag("own-jvm")
-@Tag("process")
+@Tag("full")
 class CopyTest extends ReadDatabases {
     @TempDir
     Path directory;

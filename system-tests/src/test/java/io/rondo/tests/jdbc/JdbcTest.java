@@ -68,7 +68,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Reads and writes a real PostgreSQL. Each test has a schema of its own, and must leave no staging table or
  * transaction.
  */
-@Tag("process")
+@Tag("full")
 class JdbcTest {
     private static Postgres server;
     private static int schemas;

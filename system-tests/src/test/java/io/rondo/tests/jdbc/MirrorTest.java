@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Whole jobs that keep copies of tables while these change. */
 @Isolated("diverts the log")
-@Tag("process")
+@Tag("full")
 class MirrorTest extends ReadDatabases {
     private static Rondo rondo;
 

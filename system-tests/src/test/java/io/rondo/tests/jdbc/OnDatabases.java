@@ -6,7 +6,6 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.AnnotationBasedArgumentsProvider;
@@ -16,11 +15,10 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
  * Runs a test for each kind of database in the enum that its parameter has. SQLite needs no server, so {@code ./mvnw
- * verify} runs that kind, and the profile {@code processes} runs the others. Outside Maven, all of them run.
+ * verify} and the gate run only that kind, unless the test has the tag {@code smoke}. Elsewhere, all kinds run.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
-@Tag("database")
 @ParameterizedTest(allowZeroInvocations = true)
 @ArgumentsSource(OnDatabases.Kinds.class)
 @interface OnDatabases {
@@ -37,8 +35,11 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
             List<?> all = List.of(type.getEnumConstants());
             List<?> named = on.value().length == 0 ? all : constants(all, on.value());
             List<?> excepted = constants(all, on.except());
+            boolean servers = context.getTags().contains("smoke")
+                    || Boolean.parseBoolean(System.getProperty("rondo.test.servers", "true"));
             return named.stream()
-                    .filter(kind -> !excepted.contains(kind) && isInThisRun(kind))
+                    .filter(kind -> !excepted.contains(kind))
+                    .filter(kind -> servers || kind.toString().equals("SQLITE"))
                     .map(Arguments::of);
         }
 
@@ -49,12 +50,6 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
                             .findFirst()
                             .orElseThrow(() -> new IllegalArgumentException(name + " is none of " + all)))
                     .toList();
-        }
-
-        private static boolean isInThisRun(Object kind) {
-            String servers = System.getProperty("rondo.test.servers");
-            return servers == null
-                    || Boolean.parseBoolean(servers) != kind.toString().equals("SQLITE");
         }
     }
 }

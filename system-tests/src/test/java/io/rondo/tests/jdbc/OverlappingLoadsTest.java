@@ -119,7 +119,7 @@ class OverlappingLoadsTest {
                         .creatingTable("day"));
     }
 
-    @Tag("exhaustive")
+    @Tag("full")
     @ParameterizedTest
     @CsvSource({
         "RUN_RECORDED, false, new",

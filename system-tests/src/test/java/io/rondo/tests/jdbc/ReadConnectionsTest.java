@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Connections that are scarce, break or are refused. */
-@Tag("process")
+@Tag("full")
 class ReadConnectionsTest extends ReadDatabases {
     @ParameterizedTest
     @EnumSource(names = {"POSTGRES", "MARIADB"})

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rows that a migration, a reload or a policy hides do not count as deleted. */
-@Tag("process")
+@Tag("full")
 @Isolated("diverts the process's log")
 class ReadHiddenRowsTest extends ReadDatabases {
     private static final String QUERY = "(SELECT n FROM plain) q";

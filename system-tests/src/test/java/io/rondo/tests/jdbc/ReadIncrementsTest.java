@@ -196,7 +196,7 @@ class ReadIncrementsTest extends ReadDatabases {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void anInvisiblePrimaryKeyTellsRowsApart() throws Exception {
         Kind kind = Kind.MARIADB;
         sql(
@@ -431,7 +431,7 @@ class ReadIncrementsTest extends ReadDatabases {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void inMariaDbThePositionDoesNotPassAnOpenUpdate() throws Exception {
         Kind kind = Kind.MARIADB;
         orders(kind, "datetime", "VALUES (1, 1, '2024-01-01'), (2, 2, '2024-01-03')");
@@ -452,7 +452,7 @@ class ReadIncrementsTest extends ReadDatabases {
 
     /** With no time for retries, every look at the table takes longer than the wait may last. */
     @Test
-    @Tag("process")
+    @Tag("full")
     void inMariaDbTheWaitGoesOnWhileTransactionsEnd() throws Exception {
         Kind kind = Kind.MARIADB;
         orders(kind, "int", "VALUES (3, 3, 3)");
@@ -493,7 +493,7 @@ class ReadIncrementsTest extends ReadDatabases {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void thePositionDoesNotPassAnOpenTransaction() throws Exception {
         String insert = "INSERT INTO events (n) VALUES (1)";
         assertOpenTransactionIsAwaited(Kind.MARIADB, "serial", insert, "SELECT 1");
@@ -542,7 +542,7 @@ class ReadIncrementsTest extends ReadDatabases {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void aTransactionThatHasNotWrittenHoldsUpOnlyTheRowsSinceItsStart() throws Exception {
         Kind kind = Kind.POSTGRES;
         sql(
@@ -561,7 +561,7 @@ class ReadIncrementsTest extends ReadDatabases {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void theSnapshotIsTakenAnewIfAnAwaitedWriterCommitsBelowTheEnd() throws Exception {
         Kind kind = Kind.POSTGRES;
         sql(kind, "CREATE TABLE seats (n int PRIMARY KEY); INSERT INTO seats VALUES (2)");

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large tables of PostgreSQL come through COPY, and queries through a cursor. Both must give the same. */
-@Tag("process")
+@Tag("full")
 class ReadLargeTablesTest extends ReadDatabases {
     record Value(
             int n,

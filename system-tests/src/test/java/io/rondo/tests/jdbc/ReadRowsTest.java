@@ -138,7 +138,7 @@ class ReadRowsTest extends ReadDatabases {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void aKeyThatIsSortedOtherwiseThanComparedRepeatsNoRow() throws Exception {
         sql(
                 Kind.MARIADB,
@@ -188,7 +188,7 @@ class ReadRowsTest extends ReadDatabases {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void aQueryMayHaveAQuestionMarkAndComparesTimesInUtc() throws Exception {
         String query = "(SELECT n FROM generate_series(1, 48) n WHERE '{\"a\": 1}'::jsonb ? 'a'"
                 + " AND timestamptz '2024-01-01 00:00Z' + n * interval '1 hour' <= '2024-01-02') q";

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All tasks of a job see PostgreSQL at one moment. */
-@Tag("process")
+@Tag("full")
 class ReadSnapshotsTest extends ReadDatabases {
     private static void assertOneSnapshotWhileHeld(String url, String table, Callable<?> awaitChange) throws Exception {
         fill(Kind.POSTGRES, table, ROWS);

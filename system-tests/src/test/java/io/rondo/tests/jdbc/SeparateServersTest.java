@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests run side by side, so their servers must leave each other alone. */
-@Tag("process")
+@Tag("full")
 class SeparateServersTest {
     @Test
     void aMariaDbThatStartsKeepsTheTemporaryTablesOfAnother() throws Exception {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The two patterns that need a database; the others are among the tests of the examples. */
-@Tag("process")
+@Tag("full")
 @MiniClusterTest(
         workers = 2,
         settings = {"rondo.split-size=64k", "rondo.reducers=2"})

@@ -218,7 +218,7 @@ class WritingTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void noColumnIsAddedToATableThatSubscribersFollow() throws Exception {
         use(Kind.POSTGRES_PUBLISHED);
         assertRefused(
@@ -310,7 +310,7 @@ class WritingTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void theZoneInTheServersConfigurationCountsIfTheUserMayReadIt() throws Exception {
         use(Kind.POSTGRES);
         String administrator = databases.plain().adminUrl() + "&currentSchema=" + schema.name();
@@ -436,7 +436,7 @@ class WritingTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void aFullDiskAfterTheDecisionIsExplained() throws Exception {
         use(Kind.POSTGRES);
         try (Job<Sale> job = job(APPEND)) {
@@ -697,7 +697,7 @@ class WritingTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void soDoesOneThroughAViewIntoPartitionsWhoseTriggerSkipsNeedlessUpdates() throws Exception {
         schema = databases.newSchema(Kind.POSTGRES_XA);
         schema.sql("""
@@ -715,7 +715,7 @@ class WritingTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void anUpsertThatChangesNothingIsDoneThoughMariaDbCountsOnlyChangedRows() throws Exception {
         use(Kind.MARIADB);
         schema = new Schema(Kind.MARIADB, schema.name(), schema.url() + "&useAffectedRows=true");
@@ -769,7 +769,7 @@ class WritingTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void rulesPoliciesAndConflictClausesSwallowNothingUnnoticed() throws Exception {
         use(Kind.POSTGRES);
         schema.sql("CREATE TABLE routed (id bigint); CREATE RULE routes AS ON INSERT TO sales"
@@ -796,7 +796,7 @@ class WritingTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void rowsDoNotComeWithoutTheirMarker() throws Exception {
         use(Kind.POSTGRES);
         try (Job<Sale> job = job(APPEND).prepare(List.of(sale(3, "NL", 3)))) {
@@ -863,7 +863,7 @@ class WritingTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void mariaDbNeitherMistakesAnotherIndexForTheKeyNorWritesWhatItCannotUndo() throws Exception {
         use(Kind.MARIADB);
         schema.sql("ALTER TABLE sales ADD UNIQUE (country), MODIFY id bigint AUTO_INCREMENT");
@@ -896,7 +896,7 @@ class WritingTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void aPlainAppendToPostgresIsCheckedWithoutWritingAllRowsTwice() throws Exception {
         use(Kind.POSTGRES);
         List<Sale> rows =
@@ -908,7 +908,7 @@ class WritingTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void unloggedRowsOutliveACrashAfterTheDecisionAndAreMissedBeforeIt() throws Exception {
         use(Kind.POSTGRES_PUBLISHED);
         try (Job<Sale> decided = job(WriteMode.replaceAll()).prepare(List.of(sale(3, "NL", 3)));
@@ -927,7 +927,7 @@ class WritingTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void aSubscriberOfAllTablesKeepsRunning() throws Exception {
         Postgres server = databases.plain();
         Postgres.sql(server.adminUrl(), "CREATE DATABASE origin OWNER etl");
@@ -1053,7 +1053,7 @@ class WritingTest {
     record Entry(LocalDate day, String label) {}
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void postgresTellsTodayAsADateFromTodayAsAText() throws Exception {
         schema = databases.newSchema(Kind.POSTGRES);
         schema.sql("CREATE TABLE entries (day date, label text)");
@@ -1068,7 +1068,7 @@ class WritingTest {
 
     /** A column of the type inet makes all rows text, and so does a long decimal with the rest of its batch. */
     @Test
-    @Tag("process")
+    @Tag("full")
     void rowsInPostgresBinaryFormatEqualThoseInText() throws Exception {
         schema = databases.newSchema(Kind.POSTGRES);
         String columns = "arrival serial, id bigint, small smallint, whole int, single real, wide float8, free numeric,"

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A jar into which a signed library was unpacked, with its signature files and under another manifest. */
-@Tag("process")
+@Tag("full")
 class FatJarTest {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the {@link LimitTrials}. {@code -Drondo.limits=PATTERN} chooses them by name; those that take minutes begin with
  * "slow", and run only if they are chosen.
  */
-@Tag("process")
+@Tag("full")
 class LimitsTest {
     @Test
     void eachLimitAllowsWhatIsJustBelowAndRefusesWhatIsFarAbove(@TempDir Path directory) throws Exception {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a {@link LongService}. Set the number of its jobs with {@code -Drondo.jobs=5000}. */
-@Tag("process")
+@Tag("full")
 class LongServiceTest {
     private static final int JOBS = Integer.getInteger("rondo.jobs", 30);
 

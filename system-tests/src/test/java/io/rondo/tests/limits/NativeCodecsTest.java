@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thread that decompresses must not make the large allocations of another thread fail (JDK-8192647). */
-@Tag("process")
+@Tag("full")
 class NativeCodecsTest {
     @Test
     void rondosFlagsProtectAJvmFromAnyCodec(@TempDir Path directory) throws Exception {

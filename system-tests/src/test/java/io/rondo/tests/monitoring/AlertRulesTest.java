@@ -48,7 +48,7 @@ class AlertRulesTest {
             """;
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void eachAlertFiresAloneForItsCause(@TempDir Path directory) throws Exception {
         Prometheus.assumeInstalled();
         Path rules = Prometheus.FILES.resolve("alerts.yml");

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages of a real cluster in Chromium. {@code -Drondo.screenshots=DIR} saves a picture of each. */
-@Tag("process")
+@Tag("full")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PagesInBrowserTest {
     private static final int TASKS = Integer.getInteger("rondo.tasks", 100_000);

@@ -62,9 +62,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs one {@code bin/copy} on each day of a {@link ChangingDatabase}, and kills it on some.
- * With the profile {@code long}, for 60 days.
+ * In {@code .ci/full}, for 60 days.
  */
-@Tag("process")
+@Tag("full")
 @Tag("own-jvm")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class CopyDaysTest {
@@ -123,7 +123,6 @@ class CopyDaysTest {
     }
 
     @Test
-    @Tag("long")
     void fromMariaDbIntoPostgres() throws Exception {
         try (MariaDb source = new MariaDb();
                 Postgres mirror = new Postgres()) {
@@ -133,7 +132,6 @@ class CopyDaysTest {
     }
 
     @Test
-    @Tag("long")
     void fromPostgresIntoMariaDb() throws Exception {
         try (Postgres source = Postgres.withDefaults();
                 MariaDb mirror = new MariaDb()) {
@@ -142,7 +140,6 @@ class CopyDaysTest {
     }
 
     @Test
-    @Tag("long")
     void aRunThatReplacesAllTablesRecoversTheOneBefore() throws Exception {
         String source = "jdbc:sqlite:" + directory.resolve("source.db");
         target = "jdbc:sqlite:" + directory.resolve("target.db");
@@ -178,7 +175,6 @@ class CopyDaysTest {
     }
 
     @Test
-    @Tag("long")
     void threeHundredTablesNeedEightConnectionsAndASmallHeap() throws Exception {
         try (Postgres source = Postgres.withDefaults();
                 Connection watcher = DriverManager.getConnection(source.url())) {

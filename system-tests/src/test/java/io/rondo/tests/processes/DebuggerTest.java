@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The JDK's own debugger, which sets a breakpoint only in the first class of its name. */
-@Tag("process")
+@Tag("full")
 class DebuggerTest {
     private static final String SOURCE = """
             import io.rondo.api.*;

@@ -62,8 +62,7 @@ import org.junit.jupiter.api.io.TempDir;
  * number of rounds, {@code -Drondo.minutes=N} the longest time, and {@code -Drondo.seed=N} the random choices; the seed
  * is printed.
  */
-@Tag("process")
-@Tag("long")
+@Tag("full")
 class GarbageAfterKillsTest {
     private static final int ROUNDS = Integer.getInteger("rondo.rounds", Rounds.of(1, 2));
     /** No round starts later than this many minutes after the first. */

@@ -98,8 +98,7 @@ class HadoopExamplesTest {
     }
 
     @Test
-    @Tag("process")
-    @Tag("long")
+    @Tag("full")
     void wordCountAndWordMeanOnACluster() throws Exception {
         onCluster(ALL.subList(0, 2), false);
     }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/submit} in the place of {@code hadoop jar}, with a jar that has all its classes in {@code classes/} and {@code lib/}. */
-@Tag("process")
+@Tag("full")
 @Tag("own-jvm")
 class HadoopMainTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A job on {@code bin/minicluster} finds that command's files and options, and nothing of earlier jobs. */
-@Tag("process")
+@Tag("full")
 class JobSurroundingsTest {
     @TempDir
     static Path directory;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The job has a position too, on a disk or in a bucket. */
-@Tag("process")
+@Tag("full")
 class KilledIncrementalRunsTest extends KilledRuns {
     @Test
     void afterAKillAtEachStepOfAnIncrementalRunEachRowIsThereOnce() throws Exception {

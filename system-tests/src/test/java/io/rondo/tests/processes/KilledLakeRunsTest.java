@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The job also writes to a bucket, to Iceberg tables, or to both. */
-@Tag("process")
+@Tag("full")
 class KilledLakeRunsTest extends KilledRuns {
     /** A step of an Iceberg table has many requests. */
     private static final int MAX_LAKE_DELAY_NANOS = 150_000_000;

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  * rounds, {@code -Drondo.seed=N} the random moments; the seed is printed. The tests share a cluster, so each
  * starts again what it has killed.
  */
-@Tag("process")
+@Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class KilledProcessesTest {
@@ -229,7 +229,6 @@ class KilledProcessesTest {
     }
 
     @Test
-    @Tag("long")
     void aStoppedWorkerHandsItsMapOutputsOverAndNoMapRunsAgain() throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             String job = submit("/stop-" + round);
@@ -246,7 +245,6 @@ class KilledProcessesTest {
     }
 
     @Test
-    @Tag("long")
     void aJobPausesWithoutZooKeeperAndContinues() throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             String job = submit("/zookeeper-" + round);
@@ -272,7 +270,6 @@ class KilledProcessesTest {
     }
 
     @Test
-    @Tag("long")
     void afterKillingAllProcessesDuringTheCommitALocalOutputAgreesToo() throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             Path output = directory.resolve("local/all-" + round);

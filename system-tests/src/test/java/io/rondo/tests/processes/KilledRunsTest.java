@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The directories are on a disk or on HDFS. */
-@Tag("process")
+@Tag("full")
 @Tag("own-jvm")
 class KilledRunsTest extends KilledRuns {
     private static final int KILLS_WORTH_AN_ARCHIVE = 10;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Upserts into one Iceberg table get {@code kill -9}, each at another step, and others change it before their recovery. */
-@Tag("process")
+@Tag("full")
 class KilledUpsertsTest extends KilledRuns {
     private static final List<FaultPoint> STEPS = List.of(
             FaultPoint.SINK_RESERVED,

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * long that takes. {@code -Drondo.loss-mebibytes=N} sets the data on the lost node, {@code -Drondo.loss-chunk=SIZE} the
  * size of chunks, and {@code -Drondo.loss-rate=SIZE} how much each node copies in a second.
  */
-@Tag("process")
+@Tag("full")
 class LostNodeTest {
     private static final int NODES = 4;
     private static final int REPLICAS = 3;
@@ -110,7 +110,6 @@ class LostNodeTest {
     }
 
     @Test
-    @Tag("long")
     void chunksOfALostNodeAreReplicatedAgain() throws IOException {
         int files = Math.max(1, MEBIBYTES * NODES / REPLICAS / FILE_MEBIBYTES);
         for (int i = 0; i < files; i++) {

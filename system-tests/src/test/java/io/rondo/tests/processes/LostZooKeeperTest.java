@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** ZooKeeper's data and the leading storage node's disk are destroyed together, under a writer and a series of jobs. */
-@Tag("process")
+@Tag("full")
 class LostZooKeeperTest {
     private static final int NODES = 3;
     private static final Settings SETTINGS =

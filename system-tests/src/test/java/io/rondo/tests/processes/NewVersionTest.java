@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs that write only to tables are killed, and a version with another record and fewer tables runs next. */
-@Tag("process")
+@Tag("full")
 @Timeout(120)
 @Isolated("diverts the log")
 class NewVersionTest {

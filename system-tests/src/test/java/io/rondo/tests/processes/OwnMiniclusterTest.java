@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user's commands and their {@code bin/minicluster}, each in its own process, with a home of their own. */
-@Tag("process")
+@Tag("full")
 class OwnMiniclusterTest {
     @TempDir
     Path directory;

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loads are killed in a container of their own, which is then removed, and retried from their targets alone. */
-@Tag("process")
+@Tag("full")
 @Timeout(300)
 @Isolated("runs commands in this JVM")
 class RetriedLoadsTest {

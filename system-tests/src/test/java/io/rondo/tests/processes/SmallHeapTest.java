@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs jobs with much more data than the JVM's heap can hold, so that they have to spill. */
-@Tag("process")
+@Tag("full")
 class SmallHeapTest {
     private static final int ROWS = 500_000;
     private static final int ROW = 100;

@@ -54,8 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of the disks. {@code -Drondo.rounds=N} sets the number of rounds, {@code
  * -Drondo.minutes=N} the longest time, and {@code -Drondo.seed=N} the faults.
  */
-@Tag("process")
-@Tag("long")
+@Tag("full")
 class StoreFaultsTest {
     private static final int ROUNDS = Integer.getInteger("rondo.rounds", Rounds.of(3, 9));
     /** No round starts later than this many minutes after the first. */

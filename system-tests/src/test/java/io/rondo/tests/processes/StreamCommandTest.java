@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/stream} in a process of its own, since it cleans up when that ends. */
-@Tag("process")
+@Tag("full")
 @Tag("own-jvm")
 class StreamCommandTest {
     private static final String CLASS_PATH = System.getProperty("java.class.path");

@@ -28,8 +28,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
  * {@link MirrorJob} runs once a day while all that is ordinary in a year happens to it, and nobody resets anything. Spark
  * and PyIceberg must read the rows of the {@link Shop}'s model. {@code -Drondo.days=365} makes it a whole year.
  */
-@Tag("process")
-@Tag("long")
+@Tag("full")
 @EnabledIfEnvironmentVariable(named = "RONDO_SPARK_LAKE", matches = ".+")
 class YearTest extends KilledRuns {
     private static final int DAYS = Integer.getInteger("rondo.days", 12);

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Programs that were built against release d0439ca give the results that it gives. */
-@Tag("process")
+@Tag("full")
 class FirstReleaseTest {
     private static final Path SOURCES = Path.of("src/test/resources/first-release");
     private static final String TODAY = System.getProperty("java.class.path");

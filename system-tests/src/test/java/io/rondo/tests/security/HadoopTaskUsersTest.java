@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ann runs a Streaming job on a cluster whose jobs have system users of their own, who have no account. */
-@Tag("process")
+@Tag("full")
 @Tag("own-jvm")
 class HadoopTaskUsersTest {
     private static final String REDUCER = """

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cluster whose certificates have host names and no addresses, where a reverse lookup gives another name. */
-@Tag("process")
+@Tag("full")
 class NamedHostsTest {
     private static final Closer CLOSER = new Closer();
 

@@ -81,7 +81,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.function.Executable;
 
 /** Ann works on a {@link SecureCluster}, and Eve and strangers attack it. Tests that disturb the daemons run last. */
-@Tag("process")
+@Tag("full")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecureClusterTest {
     private static final int FLOOD_SECONDS = Integer.getInteger("rondo.flood-seconds", 0);
@@ -570,7 +570,6 @@ class SecureClusterTest {
 
     @Test
     @Order(Integer.MAX_VALUE - 2)
-    @Tag("long")
     void filesAndJobsGoOnWhileStrangersFloodAllPorts() throws Exception {
         assumeTrue(cluster.isolating, "the stranger needs an address of its own");
         work("before the flood");

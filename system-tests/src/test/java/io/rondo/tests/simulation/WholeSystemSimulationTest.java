@@ -138,7 +138,7 @@ class WholeSystemSimulationTest {
     }
 
     @Test
-    @Tag("faults")
+    @Tag("full")
     void aFailingPlanIsReducedToTheRelevantFaults() {
         Set<PlantedMistake> mistake = EnumSet.of(PlantedMistake.HELD_OUTPUTS_ARE_NOT_TOLD);
         for (long seed = 1; ; seed++) {

@@ -61,14 +61,13 @@ class RandomTablesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aFewPrograms() throws Exception {
         run(8, 2);
     }
 
     @Test
-    @Tag("exhaustive")
-    @Tag("long")
+    @Tag("full")
     @Timeout(value = 2, unit = TimeUnit.HOURS)
     void manyPrograms() throws Exception {
         run(Integer.getInteger("rondo.programs", Rounds.of(100, 300)), 24);

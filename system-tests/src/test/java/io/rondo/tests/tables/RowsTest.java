@@ -175,7 +175,7 @@ class RowsTest {
     }
 
     @ParameterizedTest
-    @Tag("exhaustive")
+    @Tag("full")
     @ValueSource(ints = {250, 251, 1000})
     void rowsMayBeWiderThanRecords(int width) throws Exception {
         input(joined(0, width, "c%d") + "\n" + joined(0, width, "%d") + "\n");

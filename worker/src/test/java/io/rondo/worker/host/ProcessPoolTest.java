@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real task processes, whose jobs run no attempt and so call no cluster. */
-@Tag("process")
+@Tag("full")
 class ProcessPoolTest {
     private static final long HEAP = 64 << 20;
     private static final TaskJvm JVM = new TaskJvm(

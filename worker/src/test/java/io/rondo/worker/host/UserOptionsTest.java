@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts JVMs as the scripts and as a worker do, and asks them which values are in force. */
-@Tag("process")
+@Tag("full")
 class UserOptionsTest {
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();

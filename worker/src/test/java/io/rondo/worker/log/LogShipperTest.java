@@ -113,7 +113,7 @@ class LogShipperTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aLogThatAloneCannotBeStoredIsGivenUp() throws InterruptedException {
         Consumer<LogBatch> master = batch -> {
             if (batch.job().equals("j1-1")) {

@@ -214,7 +214,7 @@ class ClientTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aClosedEmbeddedEngineLeavesNoThreadsAndNoPartialOutput() throws Exception {
         ThreadGroup group = new ThreadGroup("embedded");
         FutureTask<Job> run = new FutureTask<>(() -> {

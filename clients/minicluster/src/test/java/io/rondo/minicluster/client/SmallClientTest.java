@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service that has rondo-client alone, without the libraries that the artifact leaves out. */
-@Tag("process")
+@Tag("full")
 class SmallClientTest {
     private static final Pattern LEFT_OUT = Pattern.compile(
             "(io.rondo.(formats|jdbc|coordination|worker)|org.apache.(avro|parquet|zookeeper|curator)"

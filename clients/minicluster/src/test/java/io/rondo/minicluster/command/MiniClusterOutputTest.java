@@ -17,7 +17,7 @@ class MiniClusterOutputTest {
     Path directory;
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void theTerminalGetsTheAddressesAndAFileTheLog() throws Exception {
         Process command = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -164,7 +164,7 @@ class ColumnDirectoriesTest {
 
     /** Its manifest has several pieces. {@code -Drondo.directories=100000} tries more. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void oneTaskFillsManyDirectories(MiniCluster cluster) throws Exception {
         int count = Integer.getInteger("rondo.directories", 1_000);
         Path out = directory.resolve("many");

@@ -141,7 +141,7 @@ class ConnectorsTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void failedStepsAreRepeatedUnderGrowingNumbersAndTheLastTwoBeyondTheLimit(MiniCluster cluster) {
         SQLException away = new SQLException("away");
         Ledger ledger = new Ledger()

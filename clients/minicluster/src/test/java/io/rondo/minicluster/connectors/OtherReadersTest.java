@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** pandas, Polars and DuckDB read each kind of output. {@code .ci/readers.sh} installs them. */
-@Tag("contract")
+@Tag("full")
 @MiniClusterTest(shared = true)
 class OtherReadersTest {
     private static final String PYTHON = System.getenv().getOrDefault("RONDO_READERS_PYTHON", "python3");

@@ -67,7 +67,7 @@ class RandomGraphsTest {
     /** Programs run side by side, so a worker that dies between two jobs of one dies under the job of another. */
     @Test
     @Timeout(value = 6, unit = TimeUnit.HOURS)
-    @Tag("exhaustive")
+    @Tag("full")
     void programsSurviveWorkersThatHaveNoMemoryAndDie() throws Exception {
         Settings starved = Settings.of(Map.of("rondo.durability", "none", "rondo.worker-memory", "1k"));
         Set<Habit> habits = Habit.chosen();
@@ -96,7 +96,7 @@ class RandomGraphsTest {
 
     /** Only a cluster counts the skipped rows. A filter may well skip none, so it draws until programs do. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void filtersOnRangesSkipRowsAndChangeNoResult() throws Exception {
         Set<Long> skipping = new HashSet<>();
         try (MiniCluster cluster = startCluster()) {

@@ -75,7 +75,7 @@ class RandomProgramsTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void jobsWithAnyTypesGiveWhatPlainJavaGives(MiniCluster cluster) throws Exception {
         long first = Long.getLong("rondo.seed", new Random().nextInt(1_000_000_000));
         System.out.println("seed " + first);

@@ -54,7 +54,7 @@ class RepeatableFoldsTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void workersWithOtherMemoryAndSlotsFoldToTheSameBits() throws IOException {
         assertEquals(checksum("8m", "1"), checksum("400m", "3"));
     }

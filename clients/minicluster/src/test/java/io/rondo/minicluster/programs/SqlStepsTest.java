@@ -293,7 +293,7 @@ class SqlStepsTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aLargeLimitKeepsTheOrderOfASortAndAnotherTakesTheFirstRecords(MiniCluster cluster) throws Exception {
         LongStream descending = LongStream.iterate(11_999, n -> n - 1).limit(10_001);
         assertEquals(

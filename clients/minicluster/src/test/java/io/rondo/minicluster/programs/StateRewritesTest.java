@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Adding a log line or extracting a method changes neither a function's result nor what is said about its state. */
-@Tag("exhaustive")
+@Tag("full")
 class StateRewritesTest {
     private static final List<String> LOGS =
             List.of("", "LOG.fine(\"at \" + r);", "note(r.key());", "{ double unused = Math.log(2); }");

@@ -23,7 +23,7 @@ class SlotChooserTest {
     /** The distance between the first slots of the tested files. */
     private static final int STEP = Integer.getInteger("rondo.step", 401);
 
-    /** Outside the profile {@code long}, only one in so many of those files is written on a random ring. */
+    /** Outside {@code .ci/full}, only one in so many of those files is written on a random ring. */
     private static final int SPARSER = Rounds.of(5, 1);
 
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
@@ -121,7 +121,7 @@ class SlotChooserTest {
      * that for every ring.
      */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aFileOf160ChunksIsSpreadWithinTwoChunksOnAnyRing() {
         requireWithin(2, 2, 1, SPARSER * STEP);
     }
@@ -140,14 +140,14 @@ class SlotChooserTest {
      * different weight few slots may suit a file: the limit there is three, though mostly two is reached.
      */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aFileOf160ChunksIsSpreadByWeightWithinTwoOrThreeChunksOnAnyRing() {
         requireWithin(2, 3, 3, 3 * SPARSER * STEP);
     }
 
     /** This history of joins and leaves keeps the racks apart, but leaves 160 neighbouring slots without some nodes. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void ifNeighbouringSlotsLackNodesOtherSlotsAreUsed() {
         SlotTable table = new SimulatedRing(3, 2, 3)
                 .growTo(10)
@@ -195,7 +195,7 @@ class SlotChooserTest {
 
     /** A short file is most even on heavy nodes, whose share grows fastest. The chooser must not prefer them. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void manyShortFilesFillNodesByWeight() {
         SlotTable table = new SimulatedRing(2, 1, 3).addAtOnce(3).growTo(NODES).table();
         for (int length : new int[] {2, 5, 8}) {

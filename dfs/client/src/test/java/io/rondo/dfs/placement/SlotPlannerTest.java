@@ -139,7 +139,7 @@ class SlotPlannerTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void weightsAndRacksAreKeptThroughJoinsAndLeaves() {
         for (int cluster = 0; cluster < CLUSTERS; cluster++) {
             Random random = new Random(SEED + cluster);
@@ -151,7 +151,7 @@ class SlotPlannerTest {
     /** These seeds give six to eight nodes, of which the heaviest own most slots. */
     @ParameterizedTest
     @ValueSource(longs = {261, 489, 2028, 3200})
-    @Tag("exhaustive")
+    @Tag("full")
     void aLeaveFromAFewUnequalNodesMovesLittleMoreThanItMust(long seed) {
         Random random = new Random(seed);
         keepsWeightsAndRacks(random, 6 + random.nextInt(115), 1 + random.nextInt(5));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Copies with {@code bin/fs -cp} between this store, a real HDFS and local files, and compares the checksum that all
  * three support.
  */
-@Tag("contract")
+@Tag("full")
 class CopyBetweenStoresTest {
     private static final int[] LENGTHS = {0, 1, 511, 512, 513, 300_000};
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * comparison leaves out what must differ: the base URI, times, owners in listings, replication and the size of a
  * directory.
  */
-@Tag("contract")
+@Tag("full")
 class FsShellComparisonTest {
     @TempDir
     Path directory;

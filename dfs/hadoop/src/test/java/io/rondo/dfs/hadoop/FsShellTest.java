@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs Hadoop's shell like {@code bin/fs}, on a cluster with three storage nodes and small chunks. */
-@Tag("contract")
+@Tag("full")
 class FsShellTest {
     @TempDir
     static Path directory;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs Hadoop's older file system suites on Rondo's store; see {@link StoreContract} for running them on HDFS. */
 @ExtendWith(SuiteCounts.class)
-@Tag("contract")
+@Tag("full")
 class HadoopBaseTest {
     private static FileSystem store() throws IOException {
         return StoreContract.of(HadoopDefaults.copy()).getTestFileSystem();

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs read the text that Hadoop's codecs wrote. */
-@Tag("contract")
+@Tag("full")
 class HadoopCodecsTest {
     @TempDir
     Path temp;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs Hadoop's contract tests on Rondo's store; see {@link StoreContract} for running them on HDFS. */
 @ExtendWith(SuiteCounts.class)
-@Tag("contract")
+@Tag("full")
 class HadoopContractTest {
     @Nested
     class Append extends AbstractContractAppendTest {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code hdfs:} on a real HDFS with one name node and one data node. */
-@Tag("contract")
+@Tag("full")
 class HadoopStorageTest extends StorageContract {
     private static MiniDFSCluster hdfs;
 

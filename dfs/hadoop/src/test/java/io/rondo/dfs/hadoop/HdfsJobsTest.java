@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs jobs that read from a real HDFS and commit to it. */
-@Tag("contract")
+@Tag("full")
 class HdfsJobsTest {
     private static MiniCluster cluster;
     private static FileSystem system;

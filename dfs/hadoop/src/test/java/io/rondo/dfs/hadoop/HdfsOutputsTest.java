@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The steps of the commit on a real HDFS, taken by its superuser or by Ann, who owns the output and its parent. */
-@Tag("contract")
+@Tag("full")
 class HdfsOutputsTest {
     private final OutputStorage storage = new HadoopStorage(new Configuration());
     private DistributedFileSystem admin;

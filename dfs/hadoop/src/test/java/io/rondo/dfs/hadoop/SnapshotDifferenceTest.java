@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Makes the same changes in both stores, and compares the reports. */
-@Tag("contract")
+@Tag("full")
 class SnapshotDifferenceTest {
     private static final Path ROOT = new Path("/compared");
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads the store with Hadoop's own client for {@code webhdfs:}. */
-@Tag("contract")
+@Tag("full")
 class WebHdfsTest {
     private static final int CHUNK = 1 << 20;
 

@@ -107,7 +107,7 @@ class NamespaceCopyTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aDamagedOrCutCopyEndsAtTheLastMarkBeforeTheDamage() throws IOException {
         TreeMap<Long, Long> filesBySize = new TreeMap<>(Map.of(0L, -1L));
         for (long files = 1; files <= 3; files++) {
@@ -129,7 +129,7 @@ class NamespaceCopyTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aCopyIsPrivateAndStaysSmall() throws IOException {
         String path = ("/" + "x".repeat(200)).repeat(10);
         for (long journaled = 0; journaled < 2 * CopyShipper.MIN_RECORD_BYTES; journaled += 200L * path.length()) {

@@ -230,7 +230,7 @@ class NamespaceImportTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void anImportRestoresFilesThatWereRemovedAfterTheExport() throws Exception {
         makeLarge();
         write("/stays");
@@ -275,7 +275,7 @@ class NamespaceImportTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aSecondExportReleasesFilesThatWereRemovedBeforeIt() throws Exception {
         write("/removed-between");
         ChunkRef chunk =
@@ -332,7 +332,7 @@ class NamespaceImportTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aJournalWithoutItsSnapshotIsReportedAndCanBeReplaced() throws Exception {
         write("/stays");
         export(file);
@@ -380,7 +380,7 @@ class NamespaceImportTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aRestoreRefusesSilentNodesAndAnOutdatedCopyUnlessItIsToldOtherwise() throws Exception {
         write("/early");
         deleteAFile();

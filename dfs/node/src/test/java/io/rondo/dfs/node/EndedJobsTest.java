@@ -76,7 +76,7 @@ class EndedJobsTest {
 
     /** Otherwise the namespace leader would give up a node that is busy with deletions. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aNodeReportsWhileItLooksForLeftovers() throws Exception {
         CountDownLatch listing = new CountDownLatch(1);
         CountDownLatch released = new CountDownLatch(1);

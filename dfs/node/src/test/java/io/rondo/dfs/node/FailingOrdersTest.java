@@ -55,7 +55,7 @@ class FailingOrdersTest {
 
     /** Otherwise the chunks of lost nodes would not be replicated again. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theSlotTableIsFetchedThoughOrdersFail() {
         DiskFaults faults = new DiskFaults();
         faults.fail(call -> call.kind().changes() && call.file().toString().contains("orders"), DiskFaults.FULL);

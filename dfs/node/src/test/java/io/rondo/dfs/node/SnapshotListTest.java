@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotListTest {
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void manySnapshotsWithLongNamesAreListedInSeveralReplies(@TempDir Path directory) {
         try (SingleNode node = new SingleNode(directory, new MemoryService())) {
             node.files.mkdirs("/d", 0755);

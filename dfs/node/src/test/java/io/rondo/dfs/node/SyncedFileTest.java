@@ -104,7 +104,7 @@ class SyncedFileTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void anOpenLogStaysReadableWhenItsChunksAreJoined() throws IOException {
         try (StoreOutput out = store.create("/log", false)) {
             write(out, LINE, 40);
@@ -153,7 +153,7 @@ class SyncedFileTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aLogThatIsSyncedLineByLineHasFewChunksAndStaysReadable() throws IOException {
         int lines = Integer.getInteger("rondo.lines", 1_000);
         try (StoreOutput out = store.create("/log", false)) {

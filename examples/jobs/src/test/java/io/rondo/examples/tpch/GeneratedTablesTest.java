@@ -23,7 +23,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All queries on the generator's tables with decimals: record by record, and in batches on a cluster. */
-@Tag("exhaustive")
+@Tag("full")
 @MiniClusterTest(workers = 2, shared = true)
 class GeneratedTablesTest {
     @TempDir

@@ -61,7 +61,7 @@ class WindowsTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0, 1, 1000", "6, 0, 2, 3", "2, 3, 1500, 1000", "0, 40, 1, 1"})
-    @Tag("exhaustive")
+    @Tag("full")
     void manyWindowsInOnePass(int preceding, int following, int distance, int gap) throws Exception {
         List<Result> expected = new ArrayList<>();
         List<Sale> sales = LongStream.range(0, 5_000)

@@ -273,7 +273,7 @@ class CompressedLinesTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"DEFLATE", "SNAPPY"})
-    @Tag("exhaustive")
+    @Tag("full")
     void aFlippedBitNeverGivesOtherLines(CompressedPieces packed) throws Exception {
         byte[] text = text(40);
         byte[] file = packed.pack(Arrays.copyOf(text, 300), Arrays.copyOfRange(text, 300, text.length));
@@ -292,7 +292,7 @@ class CompressedLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "bzip2", "zstd"})
-    @Tag("exhaustive")
+    @Tag("full")
     void outputsAreReadableAndReproducible(String name) throws Exception {
         for (int records : new int[] {0, 1, 1_000_000}) {
             byte[] first = written(name, records);

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Data classes from Kotlin's own compiler. It is large, so only the profile {@code thorough} depends on it. */
-@Tag("exhaustive")
+/** Data classes from Kotlin's own compiler. It is large, so only the profile {@code full} depends on it. */
+@Tag("full")
 class KotlinRowsTest {
     private static final String SOURCE = """
             import java.time.LocalDate

@@ -60,13 +60,13 @@ class RandomWritingTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void manySchemas() {
         check(LONG ? 300 : 60, 300);
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void filesOfSeveralPages() {
         check(LONG ? 8 : 3, 70_000);
     }

@@ -388,7 +388,7 @@ class RejectsTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aTaskGivesUpOnAnInputThatIsAllBad() {
         String message = assertThrows(
                         RondoException.class,

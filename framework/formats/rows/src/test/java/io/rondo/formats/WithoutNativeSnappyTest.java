@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xerial.snappy.Snappy;
 
 /** Files with Snappy are written and read on a platform for which its library has no build. */
-@Tag("process")
+@Tag("full")
 class WithoutNativeSnappyTest {
     record Row(long id, String name) {}
 

@@ -43,7 +43,7 @@ class KeySearchTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void keysThatDoNotFitAreSearchedInSharesAndKnownFilesAreNotReadAgain(@TempDir Path directory) throws Exception {
         try (OpenCatalog catalog = TestCatalog.sqlite(directory).open();
                 ManifestThreads threads = new ManifestThreads()) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hadoop deletes a job's files whenever its submission throws, also if the master has accepted it. */
-@Tag("process")
+@Tag("full")
 class SubmissionFaultsTest {
     @TempDir
     static Path directory;

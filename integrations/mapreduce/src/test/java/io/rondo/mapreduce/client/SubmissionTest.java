@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the master learns of a Hadoop job. The only worker is drained, so jobs keep their files. */
-@Tag("process")
+@Tag("full")
 class SubmissionTest {
     @TempDir
     static java.nio.file.Path directory;

@@ -67,7 +67,7 @@ class CommitEvidenceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("exhaustive")
+    @Tag("full")
     void aRenameOrDeletionThatIsAcceptedWithoutEffectLosesNothing(boolean existing) throws Exception {
         AtomicInteger left = new AtomicInteger(-1);
         for (int change = 0; left.get() < 0; change++) {

@@ -82,12 +82,12 @@ class CommitMatrixTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NEW_DIRECTORY", "EXISTING_DIRECTORY"})
-    @Tag("exhaustive")
+    @Tag("full")
     void theOutputIsWholeOrAbsentWhereverAStepDiesOrStalls(Kind kind) throws Exception {
         strikeEverywhere(kind);
     }
 
-    @Tag("exhaustive")
+    @Tag("full")
     @ParameterizedTest
     @EnumSource(names = {"ALGORITHM_1", "OWN_COMMIT_JOB", "ABORTED"})
     void soItIsWithOtherCommittersAndEnds(Kind kind) throws Exception {

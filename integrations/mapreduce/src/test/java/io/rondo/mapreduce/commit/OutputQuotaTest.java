@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A Hadoop job that writes to an existing directory of the store. */
 class OutputQuotaTest {
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theQuotaIsCheckedBeforeTheTasksAndBeforeTheDecision(@TempDir java.nio.file.Path staging) throws Exception {
         try (ThreadCluster cluster = ThreadCluster.start(MiniClusterSettings.small());
                 FileSystem store =

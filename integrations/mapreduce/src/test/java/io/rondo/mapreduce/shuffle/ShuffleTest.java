@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Between mapper and reducer, a job gets what Hadoop gives it: the same records in the same order, and counters. */
-@Tag("process")
+@Tag("full")
 @SuppressWarnings("SameNameButDifferent") // a mapper and a reducer each have a Context
 class ShuffleTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());

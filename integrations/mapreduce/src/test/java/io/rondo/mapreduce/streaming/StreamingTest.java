@@ -36,7 +36,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Streaming's jobs give what they give on Hadoop's local runner. Bars separate the words of their command lines. */
-@Tag("process")
+@Tag("full")
 @EnabledOnOs(OS.LINUX)
 class StreamingTest {
     private static final String SUM =
@@ -235,7 +235,6 @@ class StreamingTest {
     }
 
     @Test
-    @Tag("long")
     void aClusterOfProcessesDoesTheSame() throws Exception {
         Settings settings = Settings.of(Map.of("rondo.task-heap", "256m"));
         try (ProcessCluster cluster =

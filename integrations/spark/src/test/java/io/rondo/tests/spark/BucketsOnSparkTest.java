@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The finished jar brings what buckets need to Spark, and uses no file system that Spark has for them. */
-@Tag("process")
+@Tag("full")
 class BucketsOnSparkTest {
     @TempDir
     Path directory;

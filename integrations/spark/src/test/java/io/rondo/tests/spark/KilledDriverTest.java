@@ -23,8 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills Spark's driver with {@code kill -9} while jobs write two directories and a table, and runs them again. One job
  * stands at each step of the commit, and {@code -Drondo.kills=N} further drivers die at random moments.
  */
-@Tag("process")
-@Tag("long")
+@Tag("full")
 class KilledDriverTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final int KILLS = Integer.getInteger("rondo.kills", 1);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The finished jar on Spark. {@code -Drondo.programs=200} runs more random graphs, and {@code -Drondo.spark=3.5} runs
  * them and TPC-H on that version.
  */
-@Tag("process")
+@Tag("full")
 class OnSparkTest {
     private static final Launcher LAUNCHER =
             "3.5".equals(System.getProperty("rondo.spark")) ? Launcher.SPARK_SUBMIT_3_5 : Launcher.SPARK_SUBMIT;
@@ -51,7 +51,6 @@ class OnSparkTest {
     }
 
     @Test
-    @Tag("long")
     void allAnswersOfTpchAreRight() throws Exception {
         try (Rondo rondo = Rondo.embedded()) { // the generator needs more heap than Spark has here
             rondo.run(Tpch.class, "generate", TpchAnswers.SCALE, directory + "/tables", "--decimals");
@@ -108,7 +107,6 @@ class OnSparkTest {
     }
 
     @Test
-    @Tag("long")
     void explainingHasSparksFileSystems() throws Exception {
         runWithoutOutput("--explain");
     }
@@ -145,7 +143,6 @@ class OnSparkTest {
     }
 
     @Test
-    @Tag("long")
     void onSpark4ExecutorsHaveEveryFormatAndTheDriverLeavesTheProcessToSpark() throws Exception {
         runAsGuest(Launcher.SPARK_SUBMIT);
     }

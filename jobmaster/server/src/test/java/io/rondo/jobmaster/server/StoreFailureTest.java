@@ -43,7 +43,7 @@ class StoreFailureTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aJobFailsIfTheMasterLacksMemoryForItsOutputs() {
         String id = "s-1";
         JobSubmission submission = new JobSubmission(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * checks both outputs. Each fault happens {@code -Drondo.rounds=N} times; {@code -Drondo.seed=N} sets the random
  * choices.
  */
-@Tag("process")
+@Tag("full")
 class MachinesTest {
     private static final int ROUNDS = Integer.getInteger("rondo.rounds", 1);
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
@@ -99,7 +99,6 @@ class MachinesTest {
     }
 
     @Test
-    @Tag("long")
     void aMasterThatIsCutOffFromZooKeeperOnlyIsReplaced() throws Exception {
         assumeTrue(room.hasNetworks());
         aJobOutlives(false, job -> {
@@ -171,7 +170,6 @@ class MachinesTest {
     }
 
     @Test
-    @Tag("long")
     void aJobSurvivesTheLossOfAnyLink() throws Exception {
         aJobOutlives(true, job -> {
             job.untilMapsAreDone(RANDOM.nextInt(14));
@@ -184,7 +182,6 @@ class MachinesTest {
 
     /** The node also holds chunks that are read, and does not answer requests for them. */
     @Test
-    @Tag("long")
     void aJobSurvivesALossOfTheNamespaceLeader() throws Exception {
         aJobOutlives(false, job -> {
             job.untilMapsAreDone(RANDOM.nextInt(14));
@@ -228,7 +225,6 @@ class MachinesTest {
     }
 
     @Test
-    @Tag("long")
     void zooKeeperServersCanBeRestartedOneByOneAndAllAtOnce() throws Exception {
         aJobOutlives(false, job -> {
             job.untilMapsAreDone(1);

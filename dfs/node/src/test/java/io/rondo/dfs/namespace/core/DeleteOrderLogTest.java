@@ -60,7 +60,7 @@ class DeleteOrderLogTest {
 
     /** A leader has half a gigabyte of heap, and so have its successors. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void ordersForAStuckNodeFitIntoTheHeap() {
         DeleteOrderLog usual = new DeleteOrderLog(log);
         usual.join("stuck");
@@ -85,7 +85,7 @@ class DeleteOrderLogTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theOrdersOfOneReplyFitIntoAMessage() {
         List<ChunkRef> manifest = Collections.nCopies(1_000, new ChunkRef(new ChunkId("tj1", 0, 1, 0), 1, 1));
         for (int i = 0; i < 1_000; i++) {

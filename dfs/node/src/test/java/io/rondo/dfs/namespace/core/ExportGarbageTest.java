@@ -123,7 +123,7 @@ class ExportGarbageTest {
 
     /** The chunks of a large directory are looked at in parts, and much may happen between two of them. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void filesOfALargeRemovedDirectoryStayForAnExportThoughTheirSnapshotIsDroppedMeanwhile() {
         ask(new NamespaceRequest.MakeDirectories("d", "/d/large", "me"));
         Set<String> files = new TreeSet<>();
@@ -231,7 +231,7 @@ class ExportGarbageTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aChangeOfAllRetainedChunksIsUndoneInAFewSteps() {
         UndoLog log = new UndoLog();
         DeleteOrderLog deleteOrders = new DeleteOrderLog(log);

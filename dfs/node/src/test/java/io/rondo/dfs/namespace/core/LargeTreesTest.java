@@ -79,7 +79,7 @@ class LargeTreesTest {
 
     /** Earlier versions had no limit for the depth of directories. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aVeryDeepTreeWithSnapshotsIsRemoved() {
         String step = "/d".repeat(1_000);
         makeDirectories("/other");
@@ -131,7 +131,7 @@ class LargeTreesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aLargeDirectoryIsRemovedAtOnceAndItsChunksInParts() {
         ask(NamespaceCores.firstReport());
         Set<ChunkId> all = makeFiles("/large", 60_000);
@@ -176,7 +176,7 @@ class LargeTreesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void filesMovedOutOfADirectoryWithThousandsOfSnapshotsStaySmall() {
         int files = 2_000;
         makeDirectories("/kept");

@@ -33,7 +33,7 @@ class LiveChunkSearchTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theAnswerAboutALargeFileIsNotLargerThanTheQuestion() {
         NamespaceReply.File file =
                 (NamespaceReply.File) ask(new NamespaceRequest.Create("c", "/large", false, "me", 3, 64));

@@ -35,7 +35,7 @@ class MessageFuzzTest {
                 NamespaceRecord.class,
                 LegacyNamespaceSnapshot.class
             })
-    @Tag("exhaustive")
+    @Tag("full")
     void mutatedMessagesAreDecodedOrRefused(Class<?> type) throws Exception {
         fuzz(type);
     }

@@ -11,7 +11,7 @@ class NamespaceFuzzTest {
     private static final NamespaceSettings SETTINGS = new NamespaceSettings(2, Long.MAX_VALUE);
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void noCommandEndsALeaderOrBreaksRecovery() {
         long seed = Long.getLong("rondo.seed", System.nanoTime());
         long count = Long.getLong("rondo.commands", Rounds.of(5_000, 20_000));

@@ -93,7 +93,7 @@ class NamespaceGrowthTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theStateDoesNotGrowWithTheNumberOfAppends() {
         ask(new NamespaceRequest.Create(request(), "/log", false, "me", 3, 64 << 20));
         int early = 0;

@@ -342,7 +342,7 @@ class NamespaceModelTest {
 
     @Property(tries = 150)
     @UsualTries(40)
-    @Tag("exhaustive")
+    @Tag("full")
     void theNamespaceMatchesAModelAndDeletesOnlyUnusedChunks(@ForAll long seed) {
         random = new Random(seed);
         core = new NamespaceCore(1, SETTINGS);

@@ -64,7 +64,7 @@ class NamespaceSizeTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void printsTheMemoryAndTimeThatFilesTake() {
         long before = used();
         long begun = System.nanoTime();

@@ -452,7 +452,7 @@ class NodeRulesTest {
 
     /** Nodes report every second, so a report whose records cannot be applied would end each namespace leader. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void slotsHaveTheRightNumberOfOwnersAfterRandomReports() {
         System.out.println("seed " + SEED);
         Random random = new Random(SEED);

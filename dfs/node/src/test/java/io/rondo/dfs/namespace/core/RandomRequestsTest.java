@@ -49,7 +49,7 @@ class RandomRequestsTest {
 
     @Property(tries = 30)
     @UsualTries(8)
-    @Tag("exhaustive")
+    @Tag("full")
     void randomRequestsLeaveAStateThatASuccessorRecovers(@ForAll long seed) {
         random = new Random(seed);
         core = new NamespaceCore(1, SETTINGS);
@@ -80,7 +80,7 @@ class RandomRequestsTest {
     /** A read that counts as unchanged is compared with the reply of a core that has none of the later changes. */
     @Property(tries = 200)
     @UsualTries(4)
-    @Tag("exhaustive")
+    @Tag("full")
     void anUnchangedReadHasTheReplyOfTheEarlierState(@ForAll long seed) {
         random = new Random(seed);
         core = new NamespaceCore(1, SETTINGS);

@@ -284,7 +284,7 @@ class WriterRulesTest {
      * for a snapshot.
      */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theRetryCacheDoesNotGrowWithTheFile() {
         long inode = created("/log");
         for (int i = 0; i < 2_000; i++) {

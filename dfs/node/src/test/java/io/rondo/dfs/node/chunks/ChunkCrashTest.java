@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  * Afterwards acknowledged chunks must be there, others completely or not at all, and durably deleted ones must stay
  * deleted.
  */
-@Tag("exhaustive")
+@Tag("full")
 class ChunkCrashTest {
     private static final Path ROOT = Path.of("/srv/rondo/storage");
     private static final ChunkId ONE = new ChunkId("i1", 0, 11, 77);

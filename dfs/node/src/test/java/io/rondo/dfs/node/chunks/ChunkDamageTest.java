@@ -127,7 +127,7 @@ class ChunkDamageTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void everyChangedBit() throws IOException {
         put(SMALL);
         for (int bit = 0; bit < stored.length * Byte.SIZE; bit++) {

@@ -120,7 +120,7 @@ class OrderCrashTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aPromiseThatAKilledProcessLeftUnforcedIsKept() throws IOException {
         long states = 0;
         boolean killed = true;

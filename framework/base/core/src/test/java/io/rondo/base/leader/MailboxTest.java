@@ -22,7 +22,7 @@ class MailboxTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void abandonedCommandsAreRemoved() {
         CompletableFuture<Object> kept = mailbox.submit(-1, () -> false);
         CompletableFuture<Object> first = mailbox.submit(0, () -> true);

@@ -88,7 +88,7 @@ class AuthenticatorTest {
 
     /** A busy client makes hundreds of thousands of calls within a few minutes. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theNumberOfCallsIsNotLimited() {
         for (int i = 0; i < 250_000; i++) {
             master.check("p", worker.pass("p"));

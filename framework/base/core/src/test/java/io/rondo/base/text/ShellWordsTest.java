@@ -23,7 +23,7 @@ class ShellWordsTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void aShellReadsEachWordAsItWas(@TempDir Path directory) throws IOException {
         List<String> words = new ArrayList<>(List.of("", "a;echo b", "$(echo a)", "{a,b}", "'\\\033[2J!größe7"));
         for (char c = 1; c < 0x100; c++) {

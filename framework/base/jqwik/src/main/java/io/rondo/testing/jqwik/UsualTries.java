@@ -10,7 +10,7 @@ import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
-/** Gives a costly property fewer tries. With the profile {@code long} it has those of its {@code @Property}. */
+/** Gives a costly property fewer tries. In {@code .ci/full} it has those of its {@code @Property}. */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 @AddLifecycleHook(UsualTries.Hook.class)

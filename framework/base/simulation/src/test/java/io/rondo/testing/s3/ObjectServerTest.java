@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A fault that silently did not happen would let every test that relies on it pass. */
-@Tag("process")
+@Tag("full")
 class ObjectServerTest {
     @ParameterizedTest
     @EnumSource

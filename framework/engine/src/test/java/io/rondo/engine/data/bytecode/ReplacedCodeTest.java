@@ -119,7 +119,7 @@ class ReplacedCodeTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void filesFromBeforeTheJvmAreReadUntilTheyOrTheirPathsChange() throws Exception {
         for (String name : List.of("kept", "replaced", "moved/lib", "one")) {
             jar(directory.resolve(name).resolve("app.jar"), "", 1);

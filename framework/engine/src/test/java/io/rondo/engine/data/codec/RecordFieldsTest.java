@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("process")
+@Tag("full")
 class RecordFieldsTest {
     record Stripped(String text) {
         Stripped {

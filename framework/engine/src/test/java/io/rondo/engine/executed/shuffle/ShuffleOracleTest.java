@@ -239,7 +239,7 @@ class ShuffleOracleTest {
 
     /** Makes so many runs that the merge needs several passes. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void sortingWithLittleMemoryGivesTheSameRecords() throws Exception {
         Random random = new Random(5);
         try (Both<Long, Long> both =
@@ -250,7 +250,7 @@ class ShuffleOracleTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void foldingWithLittleMemoryGivesTheSameSums() throws Exception {
         Random random = new Random(6);
         try (Both<Long, Long> both =

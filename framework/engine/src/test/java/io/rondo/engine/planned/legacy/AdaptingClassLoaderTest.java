@@ -129,7 +129,7 @@ class AdaptingClassLoaderTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void aSignedJarKeepsItsSignersAndIsVerified() throws Exception {
         Path jar = jar("", Map.of());
         run("keytool -genkeypair -keyalg EC -dname CN=author -alias key -keystore keys -storepass secret");

@@ -189,14 +189,14 @@ class PipeTest {
     }
 
     @Test
-    @Tag("exhaustive") // it waits for the child in vain
+    @Tag("full") // it waits for the child in vain
     void aChildThatKeepsTheOutputOpenFailsTheTask() throws Exception {
         assertFails("x\n", lines -> lines.pipe(family("cat")), "kept its standard output open");
         assertNothingIsLeft();
     }
 
     @Test
-    @Tag("exhaustive") // it waits for the command in vain
+    @Tag("full") // it waits for the command in vain
     void aCommandThatClosesItsInputAndGoesOnIsKilled() throws Exception {
         assertFails(MUCH, lines -> lines.pipe(family("exec <&-; sleep 600")), "stopped reading");
         assertNothingIsLeft();
@@ -226,7 +226,7 @@ class PipeTest {
     }
 
     @Test
-    @Tag("process")
+    @Tag("full")
     void noProcessOutlivesAJvmThatIsKilled() throws Exception {
         Process jvm = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

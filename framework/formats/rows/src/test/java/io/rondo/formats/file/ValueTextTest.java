@@ -48,7 +48,7 @@ class ValueTextTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void manyDoublesHaveJavasText() {
         checkRandomDoubles(Boolean.getBoolean("rondo.long") ? 1_000_000 : 200_000);
     }

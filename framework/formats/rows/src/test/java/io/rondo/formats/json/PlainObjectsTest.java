@@ -81,7 +81,7 @@ class PlainObjectsTest {
     private int taken;
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void randomAndDamagedLines() throws IOException {
         for (int i = 0; i < FILES; i++) {
             List<String> lines = new ArrayList<>();

@@ -94,7 +94,7 @@ class RandomBatchesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void manyFiles() throws Exception {
         check(Integer.getInteger("rondo.rounds", Boolean.getBoolean("rondo.long") ? 100 : 25));
     }

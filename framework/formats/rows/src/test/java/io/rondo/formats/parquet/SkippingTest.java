@@ -233,7 +233,7 @@ class SkippingTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void resultsFailuresRejectsKeysAndCountsStayTheSame() throws Exception {
         long skipped = 0;
         for (long seed = SEED; seed < SEED + Integer.getInteger("rondo.files", 20); seed++) {

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Starts the classes that Hadoop's scripts start, with Hadoop's jars and the finished jar, against a cluster of
  * processes with certificates.
  */
-@Tag("process")
+@Tag("full")
 @Timeout(900)
 class HadoopInstallationTest {
     private static final Path JAR = Path.of(System.getProperty("client.jar"));

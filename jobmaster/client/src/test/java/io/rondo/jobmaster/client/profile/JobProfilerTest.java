@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class JobProfilerTest {
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theProfileOfALargeJobIsSmallAndStillShowsOneOutlier() {
         JobProfile job = new PlayedJob(64_000, 0)
                 .run(MAP, 60, (task, worker) -> new Cost(task == 7_500 ? 9_000 : 100, task))

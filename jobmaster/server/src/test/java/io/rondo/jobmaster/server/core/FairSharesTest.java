@@ -57,7 +57,7 @@ class FairSharesTest {
      * person has all slots when the others come, and the ten minutes begin when those tasks have ended.
      */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void manyPeopleGetTheirSharesAndNobodyStarves() {
         start(10 * PEOPLE, 4);
         Map<String, Integer> shares = new HashMap<>();
@@ -120,7 +120,7 @@ class FairSharesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 6})
-    @Tag("exhaustive")
+    @Tag("full")
     void aLongJobKeepsHalfTheSlotsUnderAFloodOfShortOnes(int slots) {
         start(1, slots);
         Run slow = cluster.submit("ann", "", 10 * slots, 0, 5_000);
@@ -133,7 +133,7 @@ class FairSharesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "team"})
-    @Tag("exhaustive")
+    @Tag("full")
     void manyJobsBringNoMoreSlots(String queue) {
         start(3, 3);
         cluster.send(set("team"));
@@ -145,7 +145,7 @@ class FairSharesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void morePeopleThanSlotsTakeTurnsByTheirShares() {
         start(1, 2);
         Map<String, Integer> shares = new HashMap<>();

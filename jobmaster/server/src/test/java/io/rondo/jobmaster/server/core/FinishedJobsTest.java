@@ -109,7 +109,7 @@ class FinishedJobsTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void jobsThatCannotBeWrittenAreKeptUpToALimit() {
         for (int i = 0; i < 150; i++) {
             finish(i);
@@ -123,7 +123,7 @@ class FinishedJobsTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void memoryAndSnapshotsDoNotGrowWithFinishedJobs() {
         List<Integer> bytes = new ArrayList<>();
         for (int i = 1; i <= JOBS; i++) {

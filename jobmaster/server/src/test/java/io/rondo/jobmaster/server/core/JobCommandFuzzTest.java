@@ -46,7 +46,7 @@ class JobCommandFuzzTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void noCommandEndsALeaderOrBreaksRecovery() {
         long seed = Long.getLong("rondo.seed", System.nanoTime());
         System.out.println("-Drondo.seed=" + seed);

@@ -741,7 +741,7 @@ class JobCoreTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void locationsOfManyMapsComeInSeveralReplies() {
         int maps = 10_001;
         String job = driver.submit(maps, 1, "rondo:/out");
@@ -781,7 +781,7 @@ class JobCoreTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void manyLostMapsAreRecordedInSeveralDecisions() {
         int maps = 2 * Results.MAX_LOST + 1;
         String job = mapsDone(maps);

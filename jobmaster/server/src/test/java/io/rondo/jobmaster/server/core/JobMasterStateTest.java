@@ -121,7 +121,7 @@ class JobMasterStateTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aLargeJobIsWrittenInSmallPages() {
         int maps = 100_000;
         String job = driver.submit(maps, 1, "rondo:/out");
@@ -144,7 +144,7 @@ class JobMasterStateTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void tasksWithManyCountersAreWrittenInSmallPages() {
         int maps = 3_000;
         driver.submit(maps, 1, "rondo:/out");

@@ -92,7 +92,7 @@ class JobMemoryTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aFinishedJobGoesToTheHistoryAtOnceIfItIsLarge() {
         String job = run(0, CoreDriver::prepared);
         driver.send(new JobCommand.StoreDone(job, JobRecord.OutputStep.PREPARED));

@@ -32,7 +32,7 @@ class JobRetentionTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theNumberOfTasksIsLimitedToo() {
         assertEquals(List.of("a"), forgotten(200, job("a", 400_000), job("b", 400_000), job("c", 400_000)));
     }

@@ -52,7 +52,7 @@ class RandomCommandTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void randomCommandsAreRefusedOrCanBeUndone() {
         long seed = Long.getLong("rondo.seed", System.nanoTime());
         System.out.println("-Drondo.seed=" + seed);

@@ -273,7 +273,7 @@ class StagesTest {
     }
 
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theManifestsOfTheLongestChainComeInPages() {
         String job = driver.submit(IntStream.range(0, StageSpec.MAX_STAGES)
                 .mapToObj(i -> i == 0

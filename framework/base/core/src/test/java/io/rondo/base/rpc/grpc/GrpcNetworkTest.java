@@ -145,7 +145,7 @@ class GrpcNetworkTest extends RpcContract {
 
     /** A machine that loses power leaves an open, silent connection. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void theConnectionOfASilentPeerIsClosed() throws IOException {
         byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
         byte[] emptySettings = {0, 0, 0, 4, 0, 0, 0, 0, 0};
@@ -186,7 +186,7 @@ class GrpcNetworkTest extends RpcContract {
 
     /** A connection may end while a call is being written, which gRPC reports in several ways. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void aCallFailsAsRetryableWhenItsConnectionEnds() throws IOException {
         byte[] emptySettings = {0, 0, 0, 4, 0, 0, 0, 0, 0};
         int connections = 300;
@@ -223,7 +223,7 @@ class GrpcNetworkTest extends RpcContract {
 
     /** gRPC would log errors if its threads ended before its connections. */
     @Test
-    @Tag("exhaustive")
+    @Tag("full")
     void closingDuringACallLogsNothing() throws IOException {
         List<LogRecord> logged = new CopyOnWriteArrayList<>();
         Logger grpc = Logger.getLogger("io.grpc");
