@@ -5,17 +5,44 @@ on:
     branches: [main]
   pull_request:
   schedule:
-    - cron: '0 2 * * 0' # with the profile long
+    - cron: '0 2 * * *' # with all parts
+  workflow_dispatch: # with all parts
 
 permissions:
   contents: read
 
 jobs:
-  test:
+  choose:
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 90 }}
+    timeout-minutes: 5
+    outputs:
+      commands: ${{ steps.list.outputs.commands }}
+    steps:
+      - uses: actions/checkout@v7.0.1
+        with:
+          persist-credentials: false
+      - name: List the gate, and the parts if they are due
+        id: list
+        run: |
+          commands=$({
+            echo .ci/run
+            case $GITHUB_EVENT_NAME in
+              schedule | workflow_dispatch) .ci/full --list | awk '{ print ".ci/full " $1 }' | uniq ;;
+            esac
+          } | jq --raw-input . | jq --slurp --compact-output .)
+          echo "commands=$commands" >>"$GITHUB_OUTPUT"
+
+  test:
+    name: ${{ matrix.command }}
+    needs: choose
+    strategy:
+      fail-fast: false
+      matrix:
+        command: ${{ fromJSON(needs.choose.outputs.commands) }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
     container:
-      image: debian:12 # .ci/run installs Debian's packages
+      image: debian:12 # the scripts install Debian's packages
       options: --init # reaps the processes that tests kill
     env:
       LANG: C.UTF-8
@@ -33,7 +60,7 @@ jobs:
         with:
           init-shell: none
           generate-run-shell: false
-      - run: .ci/run ${{ github.event_name == 'schedule' && '-Plong' || '' }}
+      - run: ${{ matrix.command }}
 
   macos:
     runs-on: macos-latest

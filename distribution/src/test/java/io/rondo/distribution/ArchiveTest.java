@@ -106,6 +106,7 @@ class ArchiveTest {
     }
 
     @Test
+    @Tag("smoke")
     void aJobRunsInItsOwnProcess() throws Exception {
         assertPrints("be\t2", "submit examples wordcount in out; cat out/part-*");
     }

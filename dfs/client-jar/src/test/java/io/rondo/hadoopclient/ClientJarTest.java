@@ -109,6 +109,7 @@ class ClientJarTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("smoke")
     void aProgramWorksWithoutASetting(Hadoop hadoop) throws Exception {
         Result result = run(hadoop, "files", store("/files-" + hadoop));
         assertEquals("renamed 5\nhello\ntrue\n", result.out(), result.err());

@@ -82,6 +82,7 @@ class RealCatalogsTest {
     }
 
     @Test
+    @Tag("smoke")
     void postgresWithTablesInTheStore(MiniCluster cluster) throws Exception {
         try (Postgres database = new Postgres()) {
             String url = database.address() + "?sslmode=disable&user=etl";
@@ -101,6 +102,7 @@ class RealCatalogsTest {
     }
 
     @Test
+    @Tag("smoke")
     void restWithTablesInABucket(MiniCluster cluster) throws Exception {
         try (ObjectServer objects = new ObjectServer(ObjectServer.Kind.SEAWEEDFS)) {
             Endpoint.Restore settings = objects.useInThisJvm();

@@ -13,8 +13,10 @@ import io.rondo.spark.task.SegmentCounts;
 import io.rondo.spark.task.TaskResult;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ChosenAttemptsTest {
     private static TaskResult result(int attempt, int digest) {
         return new TaskResult(

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rondo.base.error.RondoException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class OtherObjectStoresTest {
     @Test
     void anOutputThatCannotAppearWholeIsRefused() {

@@ -7,8 +7,10 @@ import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.spark.task.SegmentCounts;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ShuffleBalanceTest {
     private static final int MAP = StageKind.MAP.stage();
 

@@ -292,6 +292,7 @@ class BucketCommitTest {
     }
 
     @Test
+    @Tag("smoke")
     void anAdditionKeepsWhatOthersHaveWrittenEvenAfterItsPreparation() throws IOException {
         server.put(bucket, "x/out/b=1/data_0.txt", "other");
         server.put(bucket, "x/out/b=1/removed.txt", "removed");

@@ -97,7 +97,7 @@ class RondoCommandTest {
     @Tag("full")
     @Test
     void zshFindsTheSameOffers() throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/bin/zsh")));
+        assumeTrue(Files.isExecutable(Path.of("/bin/zsh")), "zsh is not installed");
         String test = "_rondo_offers '' ring --cluster a:1 $1; print ${offers%%:*}";
         assertEquals("enter leave", run("zsh", test, "safemode"));
     }

@@ -145,6 +145,7 @@ class DatabaseMatrixTest {
 
     @Test
     @Tag("full")
+    @Tag("smoke")
     void someFaultsAtTheStatementsOfEachDatabaseAndModeDoNoHarm() throws Exception {
         strikeStatements(Integer.getInteger("rondo.one-in", Rounds.of(400, 100)), new StringBuilder());
     }

@@ -162,6 +162,7 @@ class CopyCatalogTest extends ReadDatabases {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("smoke")
     void typesStayAlsoInLaterRunsOfAMirror(Product chosen) throws Exception {
         use(chosen);
         List<String> names = new ArrayList<>();

@@ -159,6 +159,7 @@ class JdbcTest {
     }
 
     @Test
+    @Tag("smoke")
     void aJobFillsTwoTablesAndADirectoryOrNoneOfThem() {
         try (MiniCluster cluster = MiniCluster.start(MiniClusterSettings.small())) {
             cluster.run(copy("first"));

@@ -101,6 +101,7 @@ class ReadSnapshotsTest extends ReadDatabases {
     }
 
     @Test
+    @Tag("smoke")
     void aPoolerGivesASnapshotAndKeepsNothingOfIt() throws Exception {
         try (PgBouncer pooler = new PgBouncer(databases.postgres(), 2)) {
             assertOneSnapshotWhileHeld(pooler.url(), "pooled", () -> null);

@@ -49,6 +49,7 @@ class AlertRulesTest {
 
     @Test
     @Tag("full")
+    @Tag("smoke")
     void eachAlertFiresAloneForItsCause(@TempDir Path directory) throws Exception {
         Prometheus.assumeInstalled();
         Path rules = Prometheus.FILES.resolve("alerts.yml");

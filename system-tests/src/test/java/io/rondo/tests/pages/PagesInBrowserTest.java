@@ -132,6 +132,7 @@ class PagesInBrowserTest {
 
     @Test
     @Order(1)
+    @Tag("smoke")
     void aFailedJobShowsItsFailureAndLeadsToTheLog() throws IOException {
         browser.open(site + "/jobs/" + runFailing("Import prices", "prices.txt", "4,99"));
         assertShows("#failure", "NumberFormatException");

@@ -193,6 +193,7 @@ class KilledProcessesTest {
 
     @Test
     @Order(1)
+    @Tag("smoke")
     void aJobOutlivesItsMasterAndRepeatsNoFinishedTask() throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             int master = leadingMaster();

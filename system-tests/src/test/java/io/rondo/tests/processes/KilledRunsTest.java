@@ -46,6 +46,7 @@ class KilledRunsTest extends KilledRuns {
     private static final int KILLS_WORTH_AN_ARCHIVE = 10;
 
     @Test
+    @Tag("smoke")
     void afterAKillAtEachStepTheNextRunLeavesEachOutputOnce() throws Exception {
         List<String> jobs = new ArrayList<>();
         for (FaultPoint point : FaultPoint.values()) {

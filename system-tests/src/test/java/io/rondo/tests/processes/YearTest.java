@@ -29,7 +29,10 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
  * and PyIceberg must read the rows of the {@link Shop}'s model. {@code -Drondo.days=365} makes it a whole year.
  */
 @Tag("full")
-@EnabledIfEnvironmentVariable(named = "RONDO_SPARK_LAKE", matches = ".+")
+@EnabledIfEnvironmentVariable(
+        named = "RONDO_SPARK_LAKE",
+        matches = ".+",
+        disabledReason = "It needs Spark and PyIceberg: source .ci/lake-readers.sh")
 class YearTest extends KilledRuns {
     private static final int DAYS = Integer.getInteger("rondo.days", 12);
 

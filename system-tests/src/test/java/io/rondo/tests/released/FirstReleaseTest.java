@@ -163,6 +163,7 @@ class FirstReleaseTest {
     }
 
     @Test
+    @Tag("smoke")
     void programAndLibraryMayBeOfDifferentReleases() throws Exception {
         for (List<Path> jars :
                 List.of(List.of(old.get(0), compiledAgain.get(1)), List.of(compiledAgain.get(0), old.get(1)))) {

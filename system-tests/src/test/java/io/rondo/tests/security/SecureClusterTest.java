@@ -189,6 +189,7 @@ class SecureClusterTest {
     }
 
     @Test
+    @Tag("smoke")
     void whatAnnStoresIsClosedToEve() throws Exception {
         cluster.store("eve").mkdirs(StorePath.TEMPORARY_DIRECTORY);
         try (Rondo ann = Rondo.connect(
@@ -382,7 +383,7 @@ class SecureClusterTest {
     @Test
     void aForgedSubmissionWritesNowhereElse() {
         for (String target : List.of("rondo:/ann/planted", "rondo:/ann", "file:" + cluster.workerHome() + "/planted")) {
-            assumeTrue(cluster.isolating || target.startsWith("rondo:"));
+            assumeTrue(cluster.isolating || target.startsWith("rondo:"), "only the superuser can start such a worker");
             JobSubmission own = cluster.prepare("eve", ShellJob.class, "true", "rondo:/eve/out");
             JobStatus job = cluster.runJob(
                     "eve",

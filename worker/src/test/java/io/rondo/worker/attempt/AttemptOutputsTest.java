@@ -114,7 +114,7 @@ class AttemptOutputsTest {
     }
 
     private long openFiles() throws IOException {
-        assumeTrue(Files.isDirectory(OPEN_FILES));
+        assumeTrue(Files.isDirectory(OPEN_FILES), "this system has no " + OPEN_FILES);
         try (Stream<Path> all = Files.list(OPEN_FILES)) {
             return all.filter(this::isOurs).count();
         }

@@ -157,6 +157,7 @@ print(len(glob.glob('*')), 'outputs')
     }
 
     @Test
+    @Tag("smoke")
     void eachReaderGetsTheRows(MiniCluster cluster) throws Exception {
         assumeTrue(
                 System.getenv("RONDO_NEEDS_READERS") != null || hasReaders(), "Python lacks pandas, Polars or DuckDB");

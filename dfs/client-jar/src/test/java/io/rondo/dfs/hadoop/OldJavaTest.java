@@ -3,8 +3,10 @@ package io.rondo.dfs.hadoop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class OldJavaTest {
     @Test
     void theRefusalNamesTheJavaThatIsTooOld() {

@@ -108,6 +108,7 @@ class HdfsJobsTest {
     }
 
     @Test
+    @Tag("smoke")
     void aJobReadsFromHdfsAndCommitsToIt() throws IOException {
         StringBuilder text = new StringBuilder(); // several blocks, so that lines cross splits
         for (int i = 0; i < 500_000; i++) {

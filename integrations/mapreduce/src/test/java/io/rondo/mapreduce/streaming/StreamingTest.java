@@ -119,8 +119,10 @@ class StreamingTest {
 
     @Test
     void aPythonScriptFindsItsFilesAndVariablesAndCounts() throws Exception {
-        assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(place -> Files.isExecutable(Path.of(place, "python3"))));
+        assumeTrue(
+                Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                        .anyMatch(place -> Files.isExecutable(Path.of(place, "python3"))),
+                "python3 is not on the PATH");
         Path script = Files.writeString(directory.resolve("count-words.py"), """
                 #!/usr/bin/env python3
                 import os, sys

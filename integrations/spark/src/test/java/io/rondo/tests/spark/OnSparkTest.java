@@ -34,6 +34,7 @@ class OnSparkTest {
     Path directory;
 
     @Test
+    @Tag("smoke")
     void programsGiveTheSameResultsAsElsewhere() throws Exception {
         String seed = String.valueOf(Long.getLong("rondo.seed", System.nanoTime()));
         try (SparkProcess spark = new SparkProcess(
@@ -138,6 +139,7 @@ class OnSparkTest {
     }
 
     @Test
+    @Tag("smoke")
     void onSpark35ExecutorsHaveEveryFormatAndTheDriverLeavesTheProcessToSpark() throws Exception {
         runAsGuest(Launcher.SPARK_SUBMIT_3_5);
     }

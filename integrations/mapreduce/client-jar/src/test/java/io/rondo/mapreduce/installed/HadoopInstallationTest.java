@@ -207,6 +207,7 @@ class HadoopInstallationTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("smoke")
     void jobsAreSubmittedAndManagedFromOtherProcesses(Hadoop hadoop) throws Exception {
         Map<String, String> ann = settingsOf("ann");
         String in = directory.resolve("in").toUri().toString();

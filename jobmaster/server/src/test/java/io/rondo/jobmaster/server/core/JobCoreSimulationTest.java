@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * failing, drained, upgraded or dying, with lost, repeated and late messages, and with store calls that run twice.
  * {@code -Drondo.history=N} repeats one history; {@code -Drondo.histories=N} sets the number of histories.
  */
-@Tag("full")
+@Tag("slow")
 class JobCoreSimulationTest {
     private static final int HISTORIES = Integer.getInteger("rondo.histories", 250);
     private static final int ENOUGH = 5;
