@@ -1,7 +1,6 @@
 package io.rondo.minicluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +13,7 @@ import io.rondo.dfs.client.RemoteStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,20 +21,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A minicluster that fails to start stops all daemons that it had started. */
 class FailedStartTest {
-    private static boolean zooKeeperRuns() {
+    private static List<Thread> zooKeepers() {
         return Thread.getAllStackTraces().keySet().stream()
-                .anyMatch(
-                        thread -> thread.isAlive() && thread.getName().startsWith("NIOServerCxnFactory.AcceptThread"));
+                .filter(thread -> thread.isAlive() && thread.getName().startsWith("NIOServerCxnFactory.AcceptThread"))
+                .toList();
     }
 
     @Test
     void noDaemonAndNoFileIsLeft() {
-        assertFalse(zooKeeperRuns(), "the test looks for this thread");
+        List<Thread> ofOtherTests = zooKeepers();
         MiniClusterSettings shape = MiniClusterSettings.small();
         RondoException refused = assertThrows(
                 RondoException.class, () -> MiniCluster.start(shape, Networks.tcp("0.0.0.0", Secrets.none())));
         assertEquals("insecure-bind", refused.code());
-        assertFalse(zooKeeperRuns());
+        assertTrue(ofOtherTests.containsAll(zooKeepers()), "its ZooKeeper has stopped");
         assertTrue(Files.notExists(shape.data()), "the temporary directory is gone");
     }
 

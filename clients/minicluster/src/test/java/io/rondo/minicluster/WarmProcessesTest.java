@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -254,10 +255,11 @@ class WarmProcessesTest {
     @Test
     @Timeout(1_800)
     void anEmbeddedEnginesThreadsStayLevel() throws Exception {
+        Set<Thread> ofOtherTests = Thread.getAllStackTraces().keySet();
         try (Rondo rondo = Rondo.embedded(Map.of("rondo.slots", "2"))) {
-            List<Integer> threads = new ArrayList<>(List.of(threadsAfter(20, rondo)));
+            List<Integer> threads = new ArrayList<>(List.of(threadsAfter(20, rondo, ofOtherTests)));
             for (int round = 0; round < 3; round++) {
-                threads.add(threadsAfter(JOBS, rondo));
+                threads.add(threadsAfter(JOBS, rondo, ofOtherTests));
                 if (threads.get(round + 1) - threads.get(round) < 20) {
                     return;
                 }
@@ -267,7 +269,7 @@ class WarmProcessesTest {
         }
     }
 
-    private static int threadsAfter(int runs, Rondo rondo) throws Exception {
+    private static int threadsAfter(int runs, Rondo rondo, Set<Thread> ofOtherTests) throws Exception {
         for (int job = 0; job < runs; job++) {
             rondo.jars(newJar())
                     .run(
@@ -276,6 +278,8 @@ class WarmProcessesTest {
                             directory.resolve("out" + count).toString(),
                             "0");
         }
-        return Thread.getAllStackTraces().size();
+        return (int) Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !ofOtherTests.contains(thread))
+                .count();
     }
 }

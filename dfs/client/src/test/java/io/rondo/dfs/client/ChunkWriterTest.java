@@ -24,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -150,21 +151,22 @@ class ChunkWriterTest {
         byte[] content = new byte[300_000];
         List<ChunkRef> written = new ArrayList<>();
         List<ChunkWriter> files = new ArrayList<>();
-        long before = senders();
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
         for (int file = 0; file < 100; file++) {
             files.add(new ChunkWriter(chunks, "i" + file, List.of(), 1 << 20, written::add));
             files.get(file).write(content, 0, content.length);
         }
-        assertTrue(senders() - before <= 100, senders() - before + " threads");
+        assertTrue(sendersBesides(before) <= 100, sendersBesides(before) + " threads");
         Collections.reverse(files); // those without senders finish first
         files.forEach(ChunkWriter::flush);
         assertEquals(files.size(), written.size());
         written.forEach(chunk -> assertEquals(Crc32c.of(content, 0, content.length), chunk.crc()));
     }
 
-    private static long senders() {
+    private static long sendersBesides(Set<Thread> ofOtherTests) {
         return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().startsWith("rondo-chunk-"))
+                .filter(thread ->
+                        !ofOtherTests.contains(thread) && thread.getName().startsWith("rondo-chunk-"))
                 .count();
     }
 
