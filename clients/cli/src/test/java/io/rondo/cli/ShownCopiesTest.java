@@ -1,6 +1,7 @@
 package io.rondo.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Program;
@@ -22,6 +23,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,6 +96,18 @@ class ShownCopiesTest {
         long seed = Long.getLong("rondo.seed", System.nanoTime());
         Random random = new Random(seed);
         assertCopied(Stream.generate(() -> table(random)).limit(TABLES).toList(), "seed " + seed);
+    }
+
+    @Test
+    void aColumnOfADateWithEqualDayAndMonthIsCopied() throws Exception {
+        Random random = new Random(7727689625740L);
+        List<Table> tables = Stream.generate(() -> table(random))
+                .limit(40)
+                .filter(table -> IntStream.range(0, table.numeric().size())
+                        .anyMatch(column -> holdsOnlyAprilFourth(table, 0, column)))
+                .toList();
+        assertFalse(tables.isEmpty(), "the seed draws such a column");
+        assertCopied(tables, "a fixed seed");
     }
 
     @Test

@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -48,6 +48,7 @@ public final class Flood {
     private static void flood(Address port, AtomicLong opened, CountDownLatch full) {
         SocketChannel[] sockets = new SocketChannel[CONNECTIONS];
         byte[] noise = new byte[1_000];
+        Random random = new Random(1);
         long end = System.nanoTime() + MAX_TIME.toNanos();
         for (int round = 0; System.nanoTime() < end; round++) {
             for (int i = 0; i < CONNECTIONS; i++) {
@@ -59,7 +60,7 @@ public final class Flood {
                         opened.incrementAndGet();
                         sockets[i].write(ByteBuffer.wrap(RECORD, 0, i % 3 == 1 ? RECORD.length : 0));
                     }
-                    ThreadLocalRandom.current().nextBytes(noise);
+                    random.nextBytes(noise);
                     sockets[i].write(ByteBuffer.wrap(noise, 0, i % 3 == 2 ? noise.length : i % 3));
                     if (sockets[i].read(ByteBuffer.wrap(noise)) < 0) {
                         throw new EOFException();

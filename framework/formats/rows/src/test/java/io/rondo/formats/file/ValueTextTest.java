@@ -26,7 +26,7 @@ class ValueTextTest {
 
     @Test
     void decimalsAndTimesHaveTheTextOfTheirType() {
-        Random random = new Random(Long.getLong("rondo.seed", System.nanoTime()));
+        Random random = random();
         for (int i = 0; i < 2000; i++) {
             long number = random.nextLong() >> random.nextInt(Long.SIZE);
             int nanos = random.nextInt(10) * (int) Math.pow(10, random.nextInt(9));
@@ -53,8 +53,14 @@ class ValueTextTest {
         checkRandomDoubles(Boolean.getBoolean("rondo.long") ? 1_000_000 : 200_000);
     }
 
+    private static Random random() {
+        long seed = Long.getLong("rondo.seed", System.nanoTime());
+        System.out.println("-Drondo.seed=" + seed);
+        return new Random(seed);
+    }
+
     private static void checkRandomDoubles(int count) {
-        Random random = new Random(Long.getLong("rondo.seed", System.nanoTime()));
+        Random random = random();
         for (int i = 0; i < count; i++) {
             assertWrittenWithNeighbours(random.nextLong(1L << random.nextInt(1, 48)) / Math.pow(10, random.nextInt(8)));
         }
