@@ -74,4 +74,28 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- rondo-simulation depends on this module, so the tests take Conditions from its sources. -->
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.testSourceDirectory}</root>
+                <root>${project.basedir}/../simulation/src/main/java</root>
+              </compileSourceRoots>
+              <testIncludes>
+                <include>io/rondo/base/**/*.java</include>
+                <include>io/rondo/testing/Conditions.java</include>
+              </testIncludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

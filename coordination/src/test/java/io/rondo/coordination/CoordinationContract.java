@@ -19,7 +19,6 @@ import io.rondo.coordination.Membership.Member;
 import io.rondo.coordination.memory.MemorySnapshots;
 import io.rondo.testing.Conditions;
 import io.rondo.testing.leader.SmallSnapshots;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +26,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,8 +33,6 @@ import org.junit.jupiter.api.Test;
 /** The tests that every implementation of {@link Coordination} must pass. */
 @SuppressWarnings("try") // handles are only kept open
 public abstract class CoordinationContract {
-    public static final Conditions.Wait WAIT =
-            Conditions.within(Duration.ofSeconds(30)).everyMillis(1);
     private final MemorySnapshots snapshots = new MemorySnapshots();
     private final List<AutoCloseable> sessions = new ArrayList<>();
 
@@ -89,7 +85,7 @@ public abstract class CoordinationContract {
     }
 
     private static Outcome await(CompletableFuture<Outcome> append) throws Exception {
-        return append.get(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return append.get();
     }
 
     private static String failure(CompletableFuture<Outcome> append) {
@@ -197,7 +193,7 @@ public abstract class CoordinationContract {
         assertTrue(other.leader(Role.NAMESPACE).isEmpty());
         Term term = campaign(session(), Role.NAMESPACE, "one:1").awaitGranted();
         Coordination.LeaderHint hint = new Coordination.LeaderHint("one:1", term.epoch());
-        WAIT.until(
+        Conditions.until(
                 "the leader is known",
                 () -> other.leader(Role.NAMESPACE).filter(hint::equals).isPresent());
     }
@@ -205,7 +201,7 @@ public abstract class CoordinationContract {
     @Test
     void aHealthyLeaderMayDecide() throws Exception {
         Term term = campaign(session(), Role.NAMESPACE, "one:1").awaitGranted();
-        WAIT.until("it may decide", term::mayDecide);
+        Conditions.until("it may decide", term::mayDecide);
         assertFalse(term.isOver());
     }
 
@@ -374,12 +370,12 @@ public abstract class CoordinationContract {
         large[99_999] = 7;
         term.journal().compact(SmallSnapshots.of(new byte[50_000]), 1);
         term.journal().compact(SmallSnapshots.of(large), 1);
-        WAIT.until("the old one is gone", () -> snapshots.count() == 1);
+        Conditions.until("the old one is gone", () -> snapshots.count() == 1);
         term.resign("to recover");
         Journal next = candidate.awaitGranted().journal();
         assertArrayEquals(large, SmallSnapshots.of(next.recover()));
         next.compact(SmallSnapshots.of("small again".getBytes(UTF_8)), 1);
-        WAIT.until("the large one is gone", () -> snapshots.count() == 0);
+        Conditions.until("the large one is gone", () -> snapshots.count() == 0);
     }
 
     private List<byte[]> referred(Coordination session, Role role) {
@@ -519,7 +515,7 @@ public abstract class CoordinationContract {
             lossy.loseReplies();
             CompletableFuture<Outcome> append =
                     send(namespace, "second", epochIs(Role.JOBMASTER, master.epoch()), once(cell, "COMMIT"));
-            WAIT.until("the commit arrives", () -> others.readOnce(cell).isPresent());
+            Conditions.until("the commit arrives", () -> others.readOnce(cell).isPresent());
             assertFalse(append.isDone());
             master.resign("its successor has a later epoch");
             masters.awaitGranted();
@@ -626,12 +622,7 @@ public abstract class CoordinationContract {
         }
     }
 
-    private static void awaitMembers(BlockingQueue<List<Member>> seen, List<Member> expected)
-            throws InterruptedException {
-        List<Member> last = seen.poll(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        while (last != null && !last.equals(expected)) {
-            last = seen.poll(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        }
-        assertEquals(expected, last);
+    private static void awaitMembers(BlockingQueue<List<Member>> seen, List<Member> expected) {
+        Conditions.until("the members are " + expected, () -> expected.equals(seen.poll()));
     }
 }

@@ -1,16 +1,13 @@
 package io.rondo.coordination;
 
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.rondo.base.leader.SnapshotStore;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 /** A candidate that records the beginnings and ends of its terms. */
 public final class RecordingCandidate implements Coordination.TermListener {
-    public static final int TIMEOUT_SECONDS = 30;
 
     private final BlockingQueue<Term> granted = new LinkedBlockingQueue<>();
     private final BlockingQueue<Term> ended = new LinkedBlockingQueue<>();
@@ -40,13 +37,11 @@ public final class RecordingCandidate implements Coordination.TermListener {
     }
 
     public Term awaitGranted() throws InterruptedException {
-        Term term = granted.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        assertNotNull(term, "no term was granted");
-        return term;
+        return granted.take();
     }
 
     public void awaitEnded(Term expected) throws InterruptedException {
-        assertSame(expected, ended.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        assertSame(expected, ended.take());
     }
 
     /** Returns the next term; null if none has begun. */

@@ -19,6 +19,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Poll;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Reports;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
+import io.rondo.testing.Conditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A master that sends the answers a test gives it and stores the reports it gets. */
 final class FakeMaster {
     private static final long SOON = 50;
-    private static final long LATE = 20;
 
     private final BlockingQueue<Work> work = new LinkedBlockingQueue<>();
     private final BlockingQueue<Report> reports = new LinkedBlockingQueue<>();
@@ -121,7 +121,7 @@ final class FakeMaster {
 
     /** Returns the next report, which must be of this type. */
     <R extends Report> R awaitReport(Class<R> type) throws InterruptedException {
-        Report report = reports.poll(LATE, TimeUnit.SECONDS);
+        Report report = reports.take();
         if (!type.isInstance(report)) {
             throw new AssertionError("expected " + type.getSimpleName() + ", got " + report);
         }
@@ -135,9 +135,7 @@ final class FakeMaster {
     /** Returns after two further polls, when the worker has carried out all earlier answers. */
     Poll afterNextPolls() {
         long from = lastPoll == null ? 0 : lastPoll.sequence();
-        while (lastPoll == null || lastPoll.sequence() < from + 2) {
-            Thread.onSpinWait();
-        }
+        Conditions.until("the worker polls twice", () -> lastPoll != null && lastPoll.sequence() >= from + 2);
         return lastPoll;
     }
 

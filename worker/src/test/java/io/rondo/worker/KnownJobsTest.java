@@ -8,11 +8,11 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.ProgramCode;
+import io.rondo.testing.Conditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,10 +32,10 @@ class KnownJobsTest {
     void loadingOneJobDoesNotBlockAnother() {
         JobSubmission slow = jobs.get("Aa", asked -> {
             assertEquals("Aa".hashCode(), "BB".hashCode());
-            JobSubmission other = CompletableFuture.supplyAsync(() -> jobs.get("BB", KnownJobsTest::submission))
-                    .orTimeout(10, TimeUnit.SECONDS)
-                    .join();
-            assertEquals("BB", other.name());
+            CompletableFuture<JobSubmission> other =
+                    CompletableFuture.supplyAsync(() -> jobs.get("BB", KnownJobsTest::submission));
+            Conditions.until("the other job is loaded", other::isDone);
+            assertEquals("BB", other.join().name());
             return submission(asked);
         });
         assertEquals("Aa", slow.name());

@@ -44,6 +44,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Poll;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
+import io.rondo.testing.Conditions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -275,9 +276,7 @@ class WorkerTest {
     @Test
     void aRefusedWorkerPausesBeforeItPollsAgain() {
         master.refusing = true;
-        while (master.refused.get() == 0) {
-            Thread.onSpinWait();
-        }
+        Conditions.until("a poll is refused", () -> master.refused.get() > 0);
         for (int i = 0; i < 300; i++) {
             rpc.client(master.address())
                     .await(WorkerProtocol.DESCRIBE_JOB, new WorkerProtocol.DescribeJob(JOB), Duration.ofSeconds(20));

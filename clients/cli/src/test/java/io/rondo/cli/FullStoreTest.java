@@ -13,6 +13,7 @@ import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RemoteStore;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Conditions;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,8 +22,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 @Timeout(300)
 class FullStoreTest {
-    private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(60);
     private static final int BLOCK = 1 << 16;
 
     @TempDir
@@ -128,11 +126,9 @@ class FullStoreTest {
         fill("more-of-others"); // the daemons have released reserves in the meantime
         assertEquals(4, replicaBytes() / content.length, "two replicas of each file");
         store.delete("/gone", false);
-        long timeout = System.nanoTime() + TIMEOUT;
-        while (replicaBytes() / content.length > 2 || unnamedBytes() > content.length / 2) {
-            assertTrue(System.nanoTime() < timeout, "the chunks of a deleted file are still there");
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
-        }
+        Conditions.until(
+                "the chunks of a deleted file are gone",
+                () -> replicaBytes() / content.length <= 2 && unnamedBytes() <= content.length / 2);
         Files.delete(disk.resolve("others"));
         write("/taken", content);
         assertArrayEquals(content, store.readAll("/taken"));

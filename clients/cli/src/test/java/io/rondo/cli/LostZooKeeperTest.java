@@ -168,11 +168,12 @@ class LostZooKeeperTest {
 
     /** The error message for a change, once a storage node has reported to the new namespace leader. */
     private String refusal() {
-        RondoException refused = assertThrows(RondoException.class, () -> {
-            for (long end = System.nanoTime() + TIMEOUT.toNanos(); System.nanoTime() < end; ) {
-                store.mkdirs("/more-" + System.nanoTime());
-            }
-        });
+        RondoException refused = assertThrows(
+                RondoException.class,
+                () -> Conditions.until("a change is refused", () -> {
+                    store.mkdirs("/more-" + System.nanoTime());
+                    return false;
+                }));
         assertEquals("journal-lost", refused.code(), refused::getMessage);
         return refused.getMessage();
     }

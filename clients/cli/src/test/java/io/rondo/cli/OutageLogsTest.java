@@ -23,6 +23,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Conditions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -34,7 +35,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -89,10 +89,11 @@ class OutageLogsTest {
 
     /** Waits until the pattern is found in the text, or the test's time is over. */
     static void await(Supplier<String> text, String pattern) {
-        while (!Pattern.compile(pattern, Pattern.DOTALL).matcher(text.get()).find()) {
-            LockSupport.parkNanos(50_000_000);
-            assertFalse(Thread.interrupted(), () -> "no " + pattern + " in:\n" + text.get());
-        }
+        Conditions.until(
+                () -> pattern + " is in:\n" + text.get(),
+                () -> Pattern.compile(pattern, Pattern.DOTALL)
+                        .matcher(text.get())
+                        .find());
     }
 
     private static String log(String daemon) {

@@ -21,6 +21,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.WorkerState;
 import io.rondo.jobmaster.client.protocol.StageKind;
+import io.rondo.testing.Conditions;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -249,15 +250,11 @@ class WorkerLifeTest {
         WorkerInfo drained = worker("worker-0");
         assertTrue(drained.outputs() > 0, drained::toString);
         cluster.protocols().jobs().drain(drained.worker(), true);
-        while (worker("worker-0").outputs() > 0) {
-            Thread.onSpinWait();
-        }
+        Conditions.until("its outputs have moved", () -> worker("worker-0").outputs() == 0);
         assertEquals(MAPS, worker("worker-1").outputs());
         assertEquals(WorkerState.DRAINING, worker("worker-0").state(), "it runs a reduce");
         Remainders.gate.countDown();
-        while (worker("worker-0").state() != WorkerState.DRAINED) {
-            Thread.onSpinWait();
-        }
+        Conditions.until("it is drained", () -> worker("worker-0").state() == WorkerState.DRAINED);
         cluster.stopWorker(0);
         assertSucceeds(job, "/out");
         assertEquals(MAPS, attempts(job, StageKind.MAP.stage()).size(), "each map has run once");
@@ -279,9 +276,7 @@ class WorkerLifeTest {
         Remainders.AT_THE_GATE.acquire(2);
         Thread leaving = new Thread(() -> cluster.drainWorker(0, Duration.ofMinutes(1)));
         leaving.start();
-        while (worker("worker-0").outputs() > 0) {
-            Thread.onSpinWait();
-        }
+        Conditions.until("its outputs have moved", () -> worker("worker-0").outputs() == 0);
         Remainders.gate.countDown();
         leaving.join();
         assertSucceeds(job, "/out");

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +53,7 @@ class DiskWaitsTest {
             disk.arrive();
             assertThrows(InterruptedIOException.class, waits::await, "even if a program has caught it");
         }
-        assertTrue(ran.await(1, TimeUnit.MINUTES));
+        ran.await();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.rondo.coordination.leader;
 
-import static io.rondo.coordination.CoordinationContract.WAIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +17,7 @@ import io.rondo.coordination.Term;
 import io.rondo.coordination.memory.MemoryCoordination;
 import io.rondo.coordination.memory.MemoryService;
 import io.rondo.coordination.memory.MemorySnapshots;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.clock.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +27,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.Test;
 
 /** Leaders that are elected, fail, hang and are replaced. */
 class LeaderHostTest {
-    private static final int TIMEOUT_SECONDS = 20;
     private static final LoopLimits LONG_TIMEOUT = new LoopLimits(400, 1_900, Duration.ofDays(1));
 
     private final MemoryService service = new MemoryService();
@@ -115,11 +113,11 @@ class LeaderHostTest {
     }
 
     private static void awaitLeading(LeaderHost<?, ?, ?> host) {
-        WAIT.until("it leads", () -> host.term().isPresent());
+        Conditions.until("it leads", () -> host.term().isPresent());
     }
 
     private static Object ask(LeaderHost<String, Noted, String> host, String command) throws Exception {
-        return host.submit(command).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return host.submit(command).get();
     }
 
     @Test
@@ -203,11 +201,11 @@ class LeaderHostTest {
         LeaderHost<String, Noted, String> second = host(service.connect(), "two:2", Words::new, LONG_TIMEOUT);
         var reply = first.submit("x");
         hanging.await();
-        WAIT.until("the other leads", () -> {
+        Conditions.until("the other leads", () -> {
             clock.advance(stall);
             return second.term().isPresent();
         });
-        assertThrows(ExecutionException.class, () -> reply.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        assertThrows(ExecutionException.class, () -> reply.get());
         assertEquals("word", ask(second, "word"));
         until.countDown();
     }
@@ -240,14 +238,14 @@ class LeaderHostTest {
         hosts.add(host);
         steps.take().run();
         ask(host, "early");
-        assertEquals("early", effects.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        assertEquals("early", effects.take());
         assertThrows(ExecutionException.class, () -> ask(host, "late"), "another may lead by now");
         while (!steps.isEmpty()) {
             steps.take().run();
         }
         awaitLeading(host);
         ask(host, "of the next term");
-        assertEquals("of the next term", effects.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        assertEquals("of the next term", effects.take());
     }
 
     @Test
@@ -258,9 +256,9 @@ class LeaderHostTest {
         session.loseReplies();
         var reply = host.submit("word");
         Term term = host.term().orElseThrow();
-        WAIT.until("it is written", () -> term.journal().tailLength() > 0);
+        Conditions.until("it is written", () -> term.journal().tailLength() > 0);
         session.expire();
-        assertThrows(ExecutionException.class, () -> reply.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        assertThrows(ExecutionException.class, () -> reply.get());
         session.resume();
         awaitNext(host, term);
         assertEquals("word", ask(host, ""));
@@ -268,7 +266,7 @@ class LeaderHostTest {
     }
 
     private static void awaitNext(LeaderHost<?, ?, ?> host, Term old) {
-        WAIT.until(
+        Conditions.until(
                 "it leads again", () -> host.term().filter(term -> term != old).isPresent());
     }
 

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException.NoAuthException;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
@@ -34,7 +33,7 @@ class ClosedZooKeeperTest {
                         new ZooKeeperSettings(server.connectString(), Duration.ofSeconds(4), new byte[] {1, 2, 3}))) {
             CompletableFuture<Term> granted = new CompletableFuture<>();
             Coordination.Candidacy candidacy = member.campaign(Role.NAMESPACE, "a:1", null, listener(granted));
-            Term term = granted.get(20, TimeUnit.SECONDS);
+            Term term = granted.get();
             term.journal().recover();
             term.journal().append(new byte[] {1}, new Guard(List.of())).join();
             unauthorized = connect(server.connectString());
@@ -79,7 +78,7 @@ class ClosedZooKeeperTest {
                 connected.countDown();
             }
         });
-        assertTrue(connected.await(20, TimeUnit.SECONDS));
+        connected.await();
         return client;
     }
 }

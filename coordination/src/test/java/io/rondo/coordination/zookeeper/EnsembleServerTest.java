@@ -9,6 +9,7 @@ import io.rondo.base.net.ReservedPorts;
 import io.rondo.base.rpc.Address;
 import io.rondo.coordination.Coordination;
 import io.rondo.coordination.Role;
+import io.rondo.testing.Conditions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -71,9 +72,9 @@ class EnsembleServerTest {
                 assertTrue(srvr(first).contains("Mode: "));
                 assertEquals(NOT_SERVING, srvr(unauthorized).strip());
             }
-            while (!srvr(first).strip().equals(NOT_SERVING)) {
-                Thread.onSpinWait(); // a single server stops serving when it notices that the others are gone
-            }
+            Conditions.until(
+                    "a single server notices that the others are gone",
+                    () -> srvr(first).strip().equals(NOT_SERVING));
         }
     }
 

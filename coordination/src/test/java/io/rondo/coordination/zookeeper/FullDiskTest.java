@@ -1,11 +1,8 @@
 package io.rondo.coordination.zookeeper;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.rondo.base.net.ReservedPorts;
 import io.rondo.base.rpc.Address;
-import io.rondo.coordination.RecordingCandidate;
-import java.io.IOException;
+import io.rondo.testing.Conditions;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketException;
@@ -16,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,20 +33,17 @@ class FullDiskTest {
     }
 
     /** Waits until no server listens at the address. */
-    private static void awaitEnd(String server) throws IOException {
+    private static void awaitEnd(String server) {
         Address at = Address.parse(server);
-        long timeout = System.nanoTime() + TimeUnit.SECONDS.toNanos(RecordingCandidate.TIMEOUT_SECONDS);
-        while (true) {
+        Conditions.until("the server ends", () -> {
             try (Socket socket = new Socket(at.host(), at.port())) {
                 socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-                assertTrue(System.nanoTime() < timeout, "the server has not ended");
-                socket.getInputStream().readAllBytes(); // the reply takes a moment, which avoids a busy loop
-            } catch (ConnectException e) {
-                return;
+                socket.getInputStream().readAllBytes();
+                return false;
             } catch (SocketException e) {
-                // The server has ended during the request.
+                return e instanceof ConnectException; // otherwise it has ended during the request
             }
-        }
+        });
     }
 
     @Test
@@ -60,7 +53,7 @@ class FullDiskTest {
             CompletableFuture<ZooKeeperCoordination> session = connect(server.connectString());
             awaitEnd(server.connectString());
             Files.delete(log);
-            session.get(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS).close();
+            session.get().close();
         }
     }
 
@@ -80,7 +73,7 @@ class FullDiskTest {
             for (Path log : logs) {
                 Files.delete(log);
             }
-            session.get(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS).close();
+            session.get().close();
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.rondo.coordination.zookeeper;
 
-import static io.rondo.coordination.CoordinationContract.WAIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +13,7 @@ import io.rondo.coordination.Role;
 import io.rondo.coordination.Term;
 import io.rondo.coordination.memory.MemoryService;
 import io.rondo.coordination.memory.MemorySnapshots;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.leader.SmallSnapshots;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,8 +25,6 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,7 +95,7 @@ class MemoryEquivalenceTest {
             }
         }
         // A new leader deletes old snapshots in the background.
-        WAIT.until("as many snapshots", () -> realSnapshots.count() == memorySnapshots.count());
+        Conditions.until("as many snapshots", () -> realSnapshots.count() == memorySnapshots.count());
         assertTrue(history.stream().anyMatch(line -> line.contains("DURABLE")), "no append succeeded");
     }
 
@@ -203,11 +201,8 @@ class MemoryEquivalenceTest {
                 count++;
             }
         }
-        long timeout = System.nanoTime() + TimeUnit.SECONDS.toNanos(RecordingCandidate.TIMEOUT_SECONDS);
-        while (waiting(role) != count) {
-            assertTrue(System.nanoTime() < timeout, () -> "some candidates are missing; " + lastOperations());
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-        }
+        int expected = count;
+        Conditions.until(() -> "all candidates wait; " + lastOperations(), () -> waiting(role) == expected);
     }
 
     private int waiting(Role role) throws Exception {
@@ -251,8 +246,7 @@ class MemoryEquivalenceTest {
     private static String append(Journal journal, byte[] batch, Guard guard) throws Exception {
         CompletableFuture<Journal.Outcome> append = journal.append(batch, guard);
         try {
-            return append.get(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                    .toString();
+            return append.get().toString();
         } catch (ExecutionException e) {
             return ((RondoException) e.getCause()).code();
         }

@@ -10,6 +10,7 @@ import io.rondo.coordination.RecordingCandidate;
 import io.rondo.coordination.Role;
 import io.rondo.coordination.Term;
 import io.rondo.coordination.memory.MemorySnapshots;
+import io.rondo.testing.Conditions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +48,7 @@ class ServerRestartTest {
             CompletableFuture<Outcome> pending = term.journal().append(new byte[] {1}, NONE);
             try (EmbeddedZooKeeper after = EmbeddedZooKeeper.start(directory, port)) {
                 try {
-                    assertEquals(Outcome.DURABLE, pending.get(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS));
+                    assertEquals(Outcome.DURABLE, pending.get());
                     assertEquals(1, term.journal().tailLength());
                 } catch (ExecutionException e) {
                     // The session has expired during the restart. Then the append may be missing, but must not be
@@ -72,12 +71,8 @@ class ServerRestartTest {
             }
         }
         try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(directory, 0)) {
-            long timeout = System.nanoTime() + TimeUnit.SECONDS.toNanos(RecordingCandidate.TIMEOUT_SECONDS);
             // Three are kept, and one is created during the purge.
-            while (count("snapshot.") > 4) {
-                assertTrue(System.nanoTime() < timeout, "nothing is purged at " + server.connectString());
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-            }
+            Conditions.until("snapshots are purged at " + server.connectString(), () -> count("snapshot.") <= 4);
         }
     }
 

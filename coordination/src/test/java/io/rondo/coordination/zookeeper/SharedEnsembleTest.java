@@ -1,6 +1,5 @@
 package io.rondo.coordination.zookeeper;
 
-import static io.rondo.coordination.CoordinationContract.WAIT;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.coordination.Membership.Member;
+import io.rondo.testing.Conditions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,7 +95,7 @@ class SharedEnsembleTest {
                 ZooKeeperCoordination two = connect("/rondo/two", new byte[] {4});
                 AutoCloseable inOne = one.membership().announce(member("n1"));
                 AutoCloseable inTwo = two.membership().announce(member("n2"))) {
-            WAIT.until(
+            Conditions.until(
                     "each sees its own",
                     () -> one.membership().members().equals(List.of(member("n1")))
                             && two.membership().members().equals(List.of(member("n2"))));

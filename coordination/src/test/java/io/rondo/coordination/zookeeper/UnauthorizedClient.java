@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -50,7 +49,7 @@ final class UnauthorizedClient implements AutoCloseable {
 
     /** Returns the first state that the server reported. */
     KeeperState firstState() throws Exception {
-        return firstState.get(20, TimeUnit.SECONDS);
+        return firstState.get();
     }
 
     private interface Request {

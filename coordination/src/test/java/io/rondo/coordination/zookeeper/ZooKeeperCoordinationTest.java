@@ -21,6 +21,7 @@ import io.rondo.coordination.Role;
 import io.rondo.coordination.StoredSnapshot;
 import io.rondo.coordination.Term;
 import io.rondo.coordination.memory.MemorySnapshots;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.leader.SmallSnapshots;
 import java.io.IOException;
 import java.io.InputStream;
@@ -133,7 +134,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
         try (ZooKeeperCoordination upgraded = member("new", new FeatureLevels(1, 2))) {
             RecordingCandidate candidate;
             try (ZooKeeperCoordination old = member("old", new FeatureLevels(1, 1))) {
-                WAIT.until(
+                Conditions.until(
                         "both are here", () -> upgraded.membership().members().size() == 2);
                 candidate = RecordingCandidate.campaign(upgraded, Role.NAMESPACE, "new:1", snapshots);
                 Term term = candidate.awaitGranted();
@@ -142,7 +143,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
                 assertTrue(refused.getMessage().contains("old:1"), refused.getMessage());
                 assertEquals(1, old.level());
             }
-            WAIT.until(
+            Conditions.until(
                     "the old one is gone", () -> upgraded.membership().members().size() == 1);
             upgraded.finalise(2);
             Term next = candidate.awaitGranted();
@@ -195,7 +196,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
             term.journal().compact(SmallSnapshots.of(new byte[60_000]), 1); // the old snapshot cannot be deleted
             CuratorFramework client = session.session().client();
             String leaked = ZooKeeperPaths.entry(Role.NAMESPACE, 0);
-            WAIT.until("the entry is deleted", () -> isMissing(client, leaked));
+            Conditions.until("the entry is deleted", () -> isMissing(client, leaked));
             // As if the leader had died before it deleted the entry.
             client.create().forPath(leaked, new byte[] {1});
             assertEquals(2, snapshots.inner.count());
@@ -204,7 +205,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
             term.resign("as if it had died");
             Term successor = candidate.awaitGranted();
             assertEquals(1, successor.journal().recover().batches().size());
-            WAIT.until("the old snapshot is gone", () -> snapshots.inner.count() == 1);
+            Conditions.until("the old snapshot is gone", () -> snapshots.inner.count() == 1);
             assertEquals(
                     1,
                     client.getChildren()
@@ -228,7 +229,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
             term.journal().recover();
             lossy.loseReplies();
             List<CompletableFuture<Journal.Outcome>> appends = appendThree(term);
-            WAIT.until(
+            Conditions.until(
                     "all are written without a reply",
                     () -> !isMissing(other.session().client(), ZooKeeperPaths.entry(Role.NAMESPACE, 2)));
             lossy.comeBack();
@@ -274,7 +275,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
         UndeletableSnapshots snapshots = new UndeletableSnapshots() {
             @Override
             public void discard(byte[] reference) {
-                leads.orTimeout(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                leads.orTimeout(3, TimeUnit.MINUTES) // no timeout interrupts this thread
                         .join();
                 super.discard(reference);
                 discarded.complete(null);
@@ -290,8 +291,8 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
                 term.journal().compact(SmallSnapshots.of(new byte[50_000]), 1);
                 term.journal().compact(SmallSnapshots.of(new byte[60_000]), 1);
             });
-            WAIT.until("both are stored", () -> snapshots.inner.count() == 2);
-            WAIT.until(
+            Conditions.until("both are stored", () -> snapshots.inner.count() == 2);
+            Conditions.until(
                     "the journal refers to both",
                     () -> session.referredSnapshots(Role.NAMESPACE)
                             .filter(referred -> referred.references().size() == 2)
@@ -299,9 +300,9 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
             term.resign("as if it had died before it discarded the first");
             candidate.awaitGranted().journal().recover();
             leads.complete(null);
-            discarded.get(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            compacted.handle((nothing, failure) -> null).get(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            WAIT.until("the old snapshot is gone", () -> snapshots.inner.count() == 1);
+            discarded.get();
+            compacted.handle((nothing, failure) -> null).get();
+            Conditions.until("the old snapshot is gone", () -> snapshots.inner.count() == 1);
         }
     }
 
@@ -322,7 +323,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
             next.journal().recover();
             next.journal().append(new byte[] {1}, NONE).join();
             proxy.cut();
-            replaced.get(RecordingCandidate.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            replaced.get();
 
             next.journal().append(new byte[] {2}, NONE).join();
             assertEquals(2, next.journal().recover().batches().size());
@@ -366,9 +367,9 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
                 Coordination session = connect("127.0.0.1:" + proxy.port(), Duration.ofSeconds(4))) {
             Term term = RecordingCandidate.campaign(session, Role.NAMESPACE, "a:1", new MemorySnapshots())
                     .awaitGranted();
-            WAIT.until("it may decide", term::mayDecide);
+            Conditions.until("it may decide", term::mayDecide);
             proxy.dropReplies();
-            WAIT.until("it decides no more", () -> !term.mayDecide());
+            Conditions.until("it decides no more", () -> !term.mayDecide());
             assertFalse(term.isOver());
         }
     }
@@ -384,7 +385,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
             }
             session.membership().watch(seen::add);
             session.membership().announce(member);
-            WAIT.until("it is seen", () -> seen.contains(List.of(member)));
+            Conditions.until("it is seen", () -> seen.contains(List.of(member)));
             assertEquals(List.of(member), session.membership().members());
         }
     }

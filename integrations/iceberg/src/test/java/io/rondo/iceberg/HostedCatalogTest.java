@@ -20,6 +20,7 @@ import io.rondo.iceberg.catalog.OpenCatalog;
 import io.rondo.iceberg.catalog.StorageIo;
 import io.rondo.s3.S3Grants;
 import io.rondo.s3.S3Storage;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.s3.FaultyProxy;
 import io.rondo.testing.s3.ObjectServer;
 import io.rondo.testing.s3.Reply;
@@ -34,7 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -149,10 +150,11 @@ class HostedCatalogTest {
         return sessions;
     }
 
-    private void requestWith(StorageIo files) throws IOException {
-        LockSupport.parkNanos(20_000_000);
-        assertFalse(Thread.interrupted(), "the key is not renewed");
-        files.listTree("s3://" + bucket + "/db");
+    private void requestUntil(StorageIo files, BooleanSupplier renewed) {
+        Conditions.until("the key is renewed", () -> {
+            files.listTree("s3://" + bucket + "/db");
+            return renewed.getAsBoolean();
+        });
     }
 
     @Test
@@ -160,9 +162,7 @@ class HostedCatalogTest {
         writesAndReads(lake);
         vendSessions(1000);
         StorageIo files = StorageIo.of(load());
-        while (proxy.requests().stream().noneMatch(request -> "3".equals(request.header(SESSION)))) {
-            requestWith(files);
-        }
+        requestUntil(files, () -> proxy.requests().stream().anyMatch(request -> "3".equals(request.header(SESSION))));
     }
 
     @Test
@@ -171,11 +171,7 @@ class HostedCatalogTest {
         vendSessions(0);
         StorageIo files = StorageIo.of(load());
         front.admits = (exchange, body) -> false;
-        RondoException unrenewed = assertThrows(RondoException.class, () -> {
-            while (true) {
-                requestWith(files);
-            }
-        });
+        RondoException unrenewed = assertThrows(RondoException.class, () -> requestUntil(files, () -> false));
         assertEquals(ErrorKind.RETRYABLE, unrenewed.kind());
         assertTrue(unrenewed.getMessage().contains("catalog gives no new one"), unrenewed.getMessage());
         assertFalse(unrenewed.getMessage().contains(VendingFront.TOKEN));

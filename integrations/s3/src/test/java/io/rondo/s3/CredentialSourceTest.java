@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.rondo.base.error.RondoException;
+import io.rondo.testing.Conditions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -153,10 +153,9 @@ class CredentialSourceTest {
         assertEquals("first", access.key().accessKeyId());
         Path file = write("sales", "aws_access_key_id = second; aws_secret_access_key = s");
         Files.setLastModifiedTime(file, FileTime.from(Instant.now().plusSeconds(60)));
-        while (!access.key().accessKeyId().equals("second")) { // the SDK looks once a second
-            LockSupport.parkNanos(10_000_000);
-            assertFalse(Thread.interrupted(), "the first key is still used");
-        }
+        Conditions.until(
+                "the SDK, which looks once a second, has the second key",
+                () -> access.key().accessKeyId().equals("second"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.rondo.tests.hadoop;
 
 import io.rondo.base.fault.FaultHook;
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.testing.Conditions;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -9,7 +10,9 @@ import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * Stops other processes at a fault point, task processes too, which inherit only a class path. The first process that
@@ -55,19 +58,16 @@ public final class Gates implements FaultHook {
     }
 
     /** Waits until a process is at the gate. */
-    ProcessHandle awaitHeld() throws InterruptedException {
-        while (true) {
-            for (String name : Objects.requireNonNull(gates.toFile().list())) {
-                if (name.startsWith(HELD)) {
-                    return ProcessHandle.of(Long.parseLong(name.substring(HELD.length())))
-                            .orElseThrow();
-                }
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
-            if (Thread.interrupted()) {
-                throw new InterruptedException("no process has reached the gate");
-            }
-        }
+    ProcessHandle awaitHeld() {
+        Conditions.until("a process reaches the gate", () -> held().isPresent());
+        return ProcessHandle.of(Long.parseLong(held().orElseThrow().substring(HELD.length())))
+                .orElseThrow();
+    }
+
+    private Optional<String> held() {
+        return Stream.of(Objects.requireNonNull(gates.toFile().list()))
+                .filter(name -> name.startsWith(HELD))
+                .findAny();
     }
 
     void open(ProcessHandle held) throws IOException {

@@ -21,6 +21,7 @@ import io.rondo.iceberg.Iceberg;
 import io.rondo.iceberg.IcebergTable;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jdbc.WriteMode;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.database.Clients;
 import io.rondo.testing.postgres.Postgres;
 import io.rondo.tests.jdbc.Databases.Kind;
@@ -33,6 +34,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -431,11 +433,11 @@ class MirrorTest extends ReadDatabases {
     @Test
     void fewTablesAreCommittedAtOnce() throws Exception {
         AtomicInteger most = new AtomicInteger();
+        List<Thread> ofOtherTests = threadsInSteps().toList();
         Iceberg lake = Iceberg.jdbc("jdbc:sqlite:" + directory.resolve("catalog.db"), directory.toString())
                 .password(() -> {
-                    long steps = Thread.getAllStackTraces().values().stream()
-                            .filter(stack -> Stream.of(stack)
-                                    .anyMatch(frame -> frame.getClassName().endsWith(".SinkStep")))
+                    long steps = threadsInSteps()
+                            .filter(thread -> !ofOtherTests.contains(thread))
                             .count();
                     most.accumulateAndGet((int) steps, Math::max);
                     return null;
@@ -447,6 +449,13 @@ class MirrorTest extends ReadDatabases {
                             none.write(lake.table("db.t" + i).append(Id.class).creatingTable()));
         });
         assertTrue(most.get() > 0 && most.get() < 8, most::toString);
+    }
+
+    private static Stream<Thread> threadsInSteps() {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> Stream.of(thread.getValue())
+                        .anyMatch(frame -> frame.getClassName().endsWith(".SinkStep")))
+                .map(Map.Entry::getKey);
     }
 
     record Sized(String code, String name, LocalDateTime seen) {}
@@ -553,10 +562,10 @@ class MirrorTest extends ReadDatabases {
     private static void awaitReplay(Postgres standby) throws Exception {
         String written = Postgres.sql(databases.url(Kind.POSTGRES), "SELECT pg_current_wal_lsn()")
                 .get(0);
-        while (Postgres.sql(standby.url(), "SELECT pg_last_wal_replay_lsn() < '" + written + "'")
-                .contains("t")) {
-            Thread.onSpinWait();
-        }
+        Conditions.until(
+                "the standby has caught up",
+                () -> !Postgres.sql(standby.url(), "SELECT pg_last_wal_replay_lsn() < '" + written + "'")
+                        .contains("t"));
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.rondo.base.log.Warnings;
 import io.rondo.engine.executed.connector.HeldResources;
 import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.jdbc.Jdbc;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.database.Clients;
 import io.rondo.tests.jdbc.Databases.Kind;
 import java.sql.Connection;
@@ -101,11 +102,11 @@ class ReadHiddenRowsTest extends ReadDatabases {
             Clients.sql(other, change);
             FutureTask<List<Integer>> reader = new FutureTask<>(reading);
             new Thread(reader).start();
-            while (!reader.isDone()
-                    && Clients.sql(other, "SELECT 1 FROM pg_locks WHERE NOT granted")
-                            .isEmpty()) {
-                Thread.onSpinWait();
-            }
+            Conditions.until(
+                    "the reader ends or waits for a lock",
+                    () -> reader.isDone()
+                            || !Clients.sql(other, "SELECT 1 FROM pg_locks WHERE NOT granted")
+                                    .isEmpty());
             other.commit();
             return reader.get();
         }

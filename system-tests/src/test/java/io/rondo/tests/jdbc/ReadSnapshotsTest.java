@@ -17,6 +17,7 @@ import io.rondo.jdbc.Jdbc;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.database.Clients;
 import io.rondo.testing.postgres.PgBouncer;
 import io.rondo.testing.postgres.Postgres;
@@ -91,10 +92,10 @@ class ReadSnapshotsTest extends ReadDatabases {
             assertOneSnapshotWhileHeld(standby.url(), "mirrored", () -> {
                 String written = Postgres.sql(databases.url(Kind.POSTGRES), "SELECT pg_current_wal_lsn()")
                         .get(0);
-                while (Postgres.sql(standby.url(), "SELECT pg_last_wal_replay_lsn() < '" + written + "'")
-                        .contains("t")) {
-                    Thread.onSpinWait();
-                }
+                Conditions.until(
+                        "the standby has caught up",
+                        () -> !Postgres.sql(standby.url(), "SELECT pg_last_wal_replay_lsn() < '" + written + "'")
+                                .contains("t"));
                 return null;
             });
         }
@@ -164,8 +165,10 @@ class ReadSnapshotsTest extends ReadDatabases {
 
     private static void awaitNo(String session) throws Exception {
         try (Connection watcher = DriverManager.getConnection(databases.url(Kind.POSTGRES))) {
-            String query = "SELECT pg_sleep(0.02) FROM pg_stat_activity WHERE application_name = 'job' AND " + session;
-            while (!Clients.sql(watcher, query).isEmpty()) {}
+            String query = "SELECT 1 FROM pg_stat_activity WHERE application_name = 'job' AND " + session;
+            Conditions.until(
+                    "no session has " + session,
+                    () -> Clients.sql(watcher, query).isEmpty());
         }
     }
 

@@ -17,6 +17,7 @@ import io.rondo.engine.planned.io.ConnectorRefusal;
 import io.rondo.formats.row.Column;
 import io.rondo.jdbc.Jdbc;
 import io.rondo.jdbc.WriteMode;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.database.Clients;
 import io.rondo.testing.database.MariaDb;
 import io.rondo.testing.postgres.PgBouncer;
@@ -40,7 +41,6 @@ import java.util.Random;
 import java.util.TimeZone;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -600,9 +600,9 @@ class WritingTest {
                 Clients.sql(other, statement);
             }
             new Thread(task).start();
-            while (!task.isDone() && Clients.sql(watcher, waiting).isEmpty()) {
-                LockSupport.parkNanos(2_000_000);
-            }
+            Conditions.until(
+                    "the task ends or waits for a lock",
+                    () -> task.isDone() || !Clients.sql(watcher, waiting).isEmpty());
             Clients.sql(other, last);
             other.commit();
         }
@@ -951,11 +951,10 @@ class WritingTest {
                 "CREATE TABLE fresh",
                 () -> write("fresh", Sale.class, APPEND.creatingTable(), List.of()));
         write(WriteMode.replaceWhere("country = 'BE'"), sale(3, "BE", 3));
-        long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-        while (!Postgres.sql(replica, "SELECT amount FROM sales ORDER BY id").equals(List.of("11", "3"))) {
-            assertFalse(System.nanoTime() - end > 0, "the subscriber has stopped");
-            LockSupport.parkNanos(20_000_000);
-        }
+        Conditions.until(
+                "the subscriber has the rows",
+                () -> Postgres.sql(replica, "SELECT amount FROM sales ORDER BY id")
+                        .equals(List.of("11", "3")));
         Postgres.sql(replica, "DROP SUBSCRIPTION everything");
     }
 

@@ -35,6 +35,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.Rounds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +50,10 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -136,7 +140,11 @@ class GarbageAfterKillsTest {
         for (int round = 0; round < ROUNDS && System.nanoTime() < until; round++) {
             for (int i = 0; i < WRITERS; i++) {
                 writers.add(WriterProcess.start(
-                        cluster.addresses(), SETTINGS, "/w/" + round + "-" + i, directory.resolve("logs/writer.log")));
+                        cluster.addresses(),
+                        SETTINGS,
+                        "/w/" + round + "-" + i,
+                        random.nextLong(),
+                        directory.resolve("logs/writer.log")));
             }
             remote.store().mkdirs("/w");
             remote.store().directoryAdmin().takeSnapshot("/w", "s" + round);
@@ -239,17 +247,15 @@ class GarbageAfterKillsTest {
 
     private int leadingNode() {
         namespace.call(new NamespaceRequest.GetTable(Long.MAX_VALUE)); // answered only if there is a leader
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (System.nanoTime() < deadline) {
-            String leader = describe().namespaceLeader();
-            for (int node = 0; node < NODES; node++) {
-                if (cluster.storageAddress(node).toString().equals(leader)) {
-                    return node;
-                }
-            }
-            pause(50);
-        }
-        throw new AssertionError("no namespace leader is elected, seed " + SEED);
+        List<String> nodes = IntStream.range(0, NODES)
+                .mapToObj(node -> cluster.storageAddress(node).toString())
+                .toList();
+        AtomicInteger leader = new AtomicInteger();
+        Conditions.until("a namespace leader is elected, seed " + SEED, () -> {
+            leader.set(nodes.indexOf(describe().namespaceLeader()));
+            return leader.get() >= 0;
+        });
+        return leader.get();
     }
 
     private ClusterProtocol.ClusterView describe() {
@@ -298,20 +304,15 @@ class GarbageAfterKillsTest {
     }
 
     private void awaitHealed() {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
+        AtomicReference<String> last = new AtomicReference<>();
+        Conditions.until(() -> "the store heals: " + last + ", seed " + SEED, () -> {
             StoreCheck.Result result = StoreCheck.of(namespace, remote.store(), remote.rpc(), "/");
             NamespaceReply.Ring ring = (NamespaceReply.Ring) namespace.call(new NamespaceRequest.DescribeRing());
-            if (result.healthy()
+            last.set(result.findings() + " with " + ring.nodes());
+            return result.healthy()
                     && ring.table().nodes().size() == NODES
-                    && !ring.table().handingOff()) {
-                return;
-            }
-            assertTrue(
-                    System.nanoTime() < deadline,
-                    () -> "not healed: " + result.findings() + " with " + ring.nodes() + ", seed " + SEED);
-            pause(100);
-        }
+                    && !ring.table().handingOff();
+        });
     }
 
     /**
@@ -320,40 +321,36 @@ class GarbageAfterKillsTest {
      */
     private void assertNoGarbage() {
         for (int node = 0; node < NODES; node++) {
-            swept += sweep(cluster.storageAddress(node));
+            sweep(cluster.storageAddress(node));
         }
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
+        AtomicReference<OrphanCheck.Result> last = new AtomicReference<>();
+        Conditions.until(() -> "no garbage is left: " + last + ", seed " + SEED, () -> {
             OrphanCheck.Result result = OrphanCheck.of(namespace, remote.store(), remote.rpc());
-            if (result.orphans().isEmpty()
+            last.set(result);
+            return result.orphans().isEmpty()
                     && result.open() == 0
-                    && result.silentNodes().isEmpty()) {
-                maxLeaderChunks = Math.max(maxLeaderChunks, result.leaders());
-                return;
-            }
-            assertTrue(System.nanoTime() < deadline, () -> "garbage is left: " + result + ", seed " + SEED);
-            pause(100);
-        }
+                    && result.silentNodes().isEmpty();
+        });
+        maxLeaderChunks = Math.max(maxLeaderChunks, last.get().leaders());
     }
 
-    private long sweep(Address node) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (true) {
+    private void sweep(Address node) {
+        Conditions.until(node + " has started, seed " + SEED, () -> {
             try {
                 StorageReply.OrphansSwept found = (StorageReply.OrphansSwept) remote.rpc()
                         .client(node)
                         .call(StorageProtocol.CALL, new StorageRequest.SweepOrphans(0), TIMEOUT)
                         .join();
-                return found.chunks();
+                swept += found.chunks();
+                return true;
             } catch (CompletionException e) {
                 assertTrue(
-                        System.nanoTime() < deadline
-                                && e.getCause() instanceof RondoException failure
+                        e.getCause() instanceof RondoException failure
                                 && failure.code().equals("starting"),
                         () -> "not swept: " + e + ", seed " + SEED);
-                pause(100);
+                return false;
             }
-        }
+        });
     }
 
     private void assertFiles() {

@@ -306,21 +306,16 @@ class StoreFaultsTest {
 
     private void awaitHealed() {
         long begun = System.nanoTime();
-        while (true) {
-            StoreCheck.Result result = StoreCheck.of(namespace, remote.store(), remote.rpc(), "/");
+        AtomicReference<StoreCheck.Result> last = new AtomicReference<>();
+        Conditions.until(() -> "the store heals: " + last + ", seed " + SEED, () -> {
+            last.set(StoreCheck.of(namespace, remote.store(), remote.rpc(), "/"));
             NamespaceReply.Ring ring = (NamespaceReply.Ring) namespace.call(new NamespaceRequest.DescribeRing());
-            if (result.healthy()
+            return last.get().healthy()
                     && ring.table().nodes().size() == NODES
-                    && !ring.table().handingOff()) {
-                System.out.println("healed after " + (System.nanoTime() - begun) / 1_000_000 + " ms: " + result.chunks()
-                        + " chunks, " + result.bytes() + " bytes");
-                return;
-            }
-            assertTrue(
-                    System.nanoTime() - begun < TIMEOUT.toNanos(),
-                    () -> "not healed: " + result.findings() + ", seed " + SEED);
-            pause(100);
-        }
+                    && !ring.table().handingOff();
+        });
+        System.out.println("healed after " + (System.nanoTime() - begun) / 1_000_000 + " ms: "
+                + last.get().chunks() + " chunks, " + last.get().bytes() + " bytes");
     }
 
     @Test

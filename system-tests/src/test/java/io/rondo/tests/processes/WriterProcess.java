@@ -35,7 +35,8 @@ final class WriterProcess {
     }
 
     /** Starts a process that writes to its own directory. */
-    static WriterProcess start(String cluster, Settings settings, String directory, Path log) throws IOException {
+    static WriterProcess start(String cluster, Settings settings, String directory, long seed, Path log)
+            throws IOException {
         List<String> words = ChildJvm.command(
                 "-Xmx128m",
                 WriterProcess.class.getName(),
@@ -43,7 +44,8 @@ final class WriterProcess {
                 directory,
                 settings.given().entrySet().stream()
                         .map(entry -> entry.getKey() + "=" + entry.getValue())
-                        .collect(Collectors.joining(",")));
+                        .collect(Collectors.joining(",")),
+                Long.toString(seed));
         Path output =
                 // a file, since a pipe is closed when its process is killed
                 Files.createTempFile(log.getParent(), "writer", ".out");
@@ -100,7 +102,7 @@ final class WriterProcess {
                 .collect(Collectors.toMap(
                         pair -> pair.substring(0, pair.indexOf('=')), pair -> pair.substring(pair.indexOf('=') + 1)));
         RemoteStore remote = RemoteStore.open(PeerRole.CLIENT, args[0], Settings.of(given));
-        Random random = new Random();
+        Random random = new Random(Long.parseLong(args[3]));
         for (int i = 0; ; i++) {
             try {
                 write(remote.store(), args[1], "f" + i, random);

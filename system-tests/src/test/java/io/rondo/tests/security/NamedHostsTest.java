@@ -1,6 +1,5 @@
 package io.rondo.tests.security;
 
-import static io.rondo.tests.security.SecureCluster.WAIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rondo.authority.Authority;
@@ -12,6 +11,7 @@ import io.rondo.examples.WordCount;
 import io.rondo.minicluster.Machines;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
+import io.rondo.testing.Conditions;
 import io.rondo.tests.commands.Commands;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -105,7 +105,7 @@ class NamedHostsTest {
                 "srvr");
 
         Path log = directory.resolve("cluster/logs/" + server + ".log");
-        WAIT.until(
+        Conditions.until(
                 "the cause is in " + log,
                 () -> Files.readString(log).matches("(?s).*was refused: Its TLS handshake has failed: [^\n]*PKIX.*"));
     }

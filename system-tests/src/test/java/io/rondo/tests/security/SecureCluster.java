@@ -67,6 +67,7 @@ import java.util.TreeMap;
 final class SecureCluster implements AutoCloseable {
     static final int WORKER_USER = 869_999;
     static final Duration TIMEOUT = Duration.ofSeconds(90);
+    /** For the end of a process, a file or a connection, which idleness or a timeout would also bring about. */
     static final Conditions.Wait WAIT = Conditions.within(TIMEOUT).everyMillis(100);
 
     private final Closer closer = new Closer();
@@ -170,7 +171,7 @@ final class SecureCluster implements AutoCloseable {
                 "-Drondo.slots=4",
                 "-Drondo.drain-timeout=0s",
                 "-Drondo.task-users=" + (isolating ? users : ""));
-        WAIT.until("the worker registers", () -> !jobs("admin").workers().isEmpty());
+        Conditions.until("the worker registers", () -> !jobs("admin").workers().isEmpty());
     }
 
     void copyWorkersBundle() throws Exception {

@@ -53,6 +53,7 @@ import io.rondo.jobmaster.client.protocol.QueueProtocol;
 import io.rondo.jobmaster.client.protocol.QueueRule;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.submit.Artifacts;
+import io.rondo.testing.Conditions;
 import io.rondo.worker.shuffle.ShuffleRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -125,7 +126,7 @@ class SecureClusterTest {
         String job = cluster.jobs(person)
                 .submit(cluster.prepare(
                         person, ShellJob.class, WAITING_SCRIPT, "rondo:/" + person + "/" + UUID.randomUUID()));
-        WAIT.until("the job's script runs", () -> {
+        Conditions.until("the job's script runs", () -> {
             JobStatus status = cluster.jobs(person).show(job).status();
             assertNull(status.failure());
             return Files.exists(workspace(job).resolve("note"));
@@ -178,7 +179,7 @@ class SecureClusterTest {
         Optional<CertifiedKey> worker = RawTls.key(cluster.bundle("worker").resolve("worker.pem"));
         for (String daemon : List.of("zookeeper-0", "storage-0", "master-0")) {
             Address port = Address.parse(cluster.daemons.metrics(daemon).getAuthority());
-            WAIT.until(
+            Conditions.until(
                     daemon + " is healthy",
                     () -> RawTls.get(port, Optional.empty(), "/health").endsWith("yes\n"));
             assertTrue(RawTls.get(port, Optional.empty(), "/metrics").startsWith("HTTP/1.1 403"), daemon);
@@ -358,7 +359,8 @@ class SecureClusterTest {
         cluster.store("admin").mkdirs("/tmp", 01777);
         String job = cluster.jobs("eve")
                 .submit(cluster.prepare("eve", ShellJob.class, "mkfifo note; cat note", "rondo:/tmp/ann/data"));
-        WAIT.until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
+        Conditions.until(
+                "the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
         cluster.store("ann").mkdirs("/tmp/ann/data", 0700);
         Files.writeString(workspace(job).resolve("note"), "go on");
         assertEquals(
@@ -373,7 +375,8 @@ class SecureClusterTest {
         String script = "test $(id -u) -gt " + SecureCluster.WORKER_USER
                 + " || exit; echo $$ > pid; mv pid note; while :; do kill -STOP -1; done";
         String job = cluster.jobs("eve").submit(cluster.prepare("eve", ShellJob.class, script, "rondo:/eve/stubborn"));
-        WAIT.until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
+        Conditions.until(
+                "the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
         Path process = Path.of(
                 "/proc", Files.readString(workspace(job).resolve("note")).strip(), "exe");
         kill(job);
@@ -519,7 +522,7 @@ class SecureClusterTest {
     @Test
     void aJobThatBlocksItsPipeHoldsUpNoOtherAndIsKilled() throws Exception {
         String job = cluster.jobs("eve").submit(cluster.prepare("eve", PipeBlockingJob.class, "rondo:/eve/blocked"));
-        WAIT.until("the pipe is full", () -> {
+        Conditions.until("the pipe is full", () -> {
             assertNull(cluster.jobs("eve").show(job).status().failure());
             return Files.exists(workspace(job).resolve("note"));
         });
@@ -609,18 +612,19 @@ class SecureClusterTest {
     void bothAuthoritiesAreReplacedWhileAllDaemonsAndAJobRun() throws Exception {
         String job = cluster.jobs("ann")
                 .submit(cluster.prepare("ann", ShellJob.class, "mkfifo note; cat note", "rondo:/ann/lasting"));
-        WAIT.until("the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
+        Conditions.until(
+                "the job's script runs", () -> Files.exists(workspace(job).resolve("note")));
         Optional<CertifiedKey> old = RawTls.key(cluster.bundle("master-0").resolve("zookeeper.pem"));
         for (ReplacementStep step : ReplacementStep.values()) {
             cluster.secrets("replace", "zookeeper");
             cluster.secrets("replace", "cluster");
             cluster.copyWorkersBundle();
             if (step == ReplacementStep.NEW_ISSUES) {
-                WAIT.until("all ports show new certificates", SecureClusterTest::allPortsHaveNewIssuers);
+                Conditions.until("all ports show new certificates", SecureClusterTest::allPortsHaveNewIssuers);
             }
         }
         Address zooKeeper = cluster.ports().get("zookeeper-0");
-        WAIT.until(
+        Conditions.until(
                 "ZooKeeper refuses the old authority",
                 () -> RawTls.ask(zooKeeper, old, "srvr").startsWith("failed"));
         work("with new authorities");
@@ -660,7 +664,7 @@ class SecureClusterTest {
             for (int node = 0; node < 2; node++) {
                 cluster.daemons.startStorage(node);
             }
-            WAIT.until("the nodes report", () -> !cluster.dataPorts().equals(before));
+            Conditions.until("the nodes report", () -> !cluster.dataPorts().equals(before));
             byte[] read = new byte[1];
             anns.read(0, read, 0, 1);
             assertEquals(42, read[0]);

@@ -2,6 +2,7 @@ package io.rondo.worker.host;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rondo.testing.Conditions;
 import java.io.ByteArrayInputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
@@ -20,9 +21,9 @@ class LogTailTest {
         FutureTask<String> tail = new FutureTask<>(() -> log.tail(Duration.ofMinutes(1)));
         Thread asking = new Thread(tail);
         asking.start();
-        while (asking.getState() == Thread.State.NEW || asking.getState() == Thread.State.RUNNABLE) {
-            Thread.onSpinWait();
-        }
+        Conditions.until(
+                "the caller waits",
+                () -> asking.getState() != Thread.State.NEW && asking.getState() != Thread.State.RUNNABLE);
         log.run();
         assertEquals("first\nlast words", tail.get());
     }

@@ -10,6 +10,7 @@ import com.github.luben.zstd.Zstd;
 import io.rondo.base.config.Settings;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ThreadCluster;
+import io.rondo.testing.Conditions;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -20,8 +21,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.hdfs.protocol.HdfsConstants;
@@ -201,11 +200,8 @@ class FsShellTest {
         run("-rm", "/trashed");
         String home = "/user/" + System.getProperty("user.name");
         assertEquals(0, shell(cluster, "-test", "-d", home + "/.Trash").code());
-        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        while (!run("-ls", home + "/.Trash").out().isEmpty()) {
-            assertTrue(System.nanoTime() < deadline, "the trash is emptied");
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
-        }
+        Conditions.until(
+                "the trash is emptied", () -> run("-ls", home + "/.Trash").out().isEmpty());
     }
 
     @Test

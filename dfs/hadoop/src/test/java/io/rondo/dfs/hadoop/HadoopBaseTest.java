@@ -1,10 +1,9 @@
 package io.rondo.dfs.hadoop;
 
+import io.rondo.testing.Conditions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.PrivilegedExceptionAction;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSMainOperationsBaseTest;
 import org.apache.hadoop.fs.FileContext;
@@ -147,9 +146,8 @@ class HadoopBaseTest {
             try (OutputStream out = store().create(new Path("/kept"), true)) {
                 out.write(1);
             }
-            while (store().getStatus().getUsed() == 0) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-            }
+            Conditions.until(
+                    "the used space is reported", () -> store().getStatus().getUsed() != 0);
         }
     }
 }

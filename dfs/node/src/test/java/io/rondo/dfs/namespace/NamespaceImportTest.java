@@ -43,8 +43,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -258,11 +256,7 @@ class NamespaceImportTest {
         assertEquals(Optional.empty(), store.status("/later"));
         write("/new");
         assertTrue(sweep() > 0, "chunks written after the export are orphans");
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (sweep() > 0) {
-            assertTrue(System.nanoTime() < deadline, "it is not deleted");
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
+        Conditions.until("the orphans are deleted", () -> sweep() == 0);
         for (String path : List.of("/stays", "/removed-later", "/d/.snapshot/s/only-in-a-snapshot", "/new")) {
             assertThere(path);
         }
@@ -292,11 +286,7 @@ class NamespaceImportTest {
         export(file);
         store.delete("/removed-later", false);
         store.directoryAdmin().dropSnapshot("/d", "s");
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (isThere(chunk)) {
-            assertTrue(System.nanoTime() < deadline, "it is not deleted");
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
+        Conditions.until("the chunk is deleted", () -> !isThere(chunk));
         loseZooKeeper();
 
         importFile(false);
@@ -339,11 +329,7 @@ class NamespaceImportTest {
         byte[] old = SmallSnapshots.put(store.snapshots(), "keeper", 0, new byte[100_000]);
         store.snapshots().discard(old);
         try (Coordination session = service.connect()) {
-            long deadline = System.nanoTime() + TIMEOUT.toNanos();
-            while (isStored(old)) {
-                assertTrue(System.nanoTime() < deadline, "it is not deleted");
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-            }
+            Conditions.until("the snapshot is deleted", () -> !isStored(old));
             session.replaceJournal(Role.NAMESPACE, new StoredSnapshot(null, old));
         }
         RondoException refused = assertThrows(

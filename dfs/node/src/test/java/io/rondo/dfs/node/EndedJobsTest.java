@@ -1,7 +1,6 @@
 package io.rondo.dfs.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.disk.DiskOperations;
 import io.rondo.coordination.memory.MemoryService;
@@ -11,6 +10,7 @@ import io.rondo.dfs.node.orders.EndedTransactions;
 import io.rondo.dfs.node.orders.OrderCheckpoint;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.disk.DiskCall;
 import io.rondo.testing.disk.DiskFaults;
 import io.rondo.testing.disk.FaultyDisk;
@@ -18,11 +18,8 @@ import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** At the end of a job, nodes look for its leftovers among all their chunks. Large nodes need seconds for that. */
 class EndedJobsTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     Path directory;
@@ -99,14 +95,10 @@ class EndedJobsTest {
             node.ask(new NamespaceRequest.Finish("j1"));
             node.ask(new NamespaceRequest.Reserve("j2", List.of()));
             node.ask(new NamespaceRequest.Finish("j2"));
-            assertTrue(listing.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS), "the node looks for leftovers");
+            listing.await();
             long before = reportedChunks(node);
             write(node, "/after");
-            long deadline = System.nanoTime() + TIMEOUT.toNanos();
-            while (reportedChunks(node) <= before) {
-                assertTrue(System.nanoTime() < deadline, "the node is silent");
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-            }
+            Conditions.until("the node reports", () -> reportedChunks(node) > before);
         } finally {
             released.countDown();
         }

@@ -2,7 +2,6 @@ package io.rondo.dfs.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.disk.DiskOperations;
 import io.rondo.base.transfer.BulkSink;
@@ -14,22 +13,19 @@ import io.rondo.dfs.node.orders.EndedTransactions;
 import io.rondo.dfs.node.orders.OrderCheckpoint;
 import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.disk.DiskFaults;
 import io.rondo.testing.disk.FaultyDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A delete order that cannot be carried out keeps a node from nothing else. */
 class FailingOrdersTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     Path directory;
@@ -61,11 +57,7 @@ class FailingOrdersTest {
         faults.fail(call -> call.kind().changes() && call.file().toString().contains("orders"), DiskFaults.FULL);
         try (SingleNode node =
                 new SingleNode(directory, new FaultyDisk(DiskOperations.REAL, faults), new MemoryService())) {
-            long deadline = System.nanoTime() + TIMEOUT.toNanos();
-            while (repairedTable(node) == 0) {
-                assertTrue(System.nanoTime() < deadline, "the node has no slot table");
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-            }
+            Conditions.until("the node has a slot table", () -> repairedTable(node) != 0);
         }
     }
 

@@ -2,9 +2,7 @@ package io.rondo.dfs.node;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.leader.Guard;
 import io.rondo.base.leader.SnapshotStore;
@@ -18,6 +16,7 @@ import io.rondo.dfs.client.RondoFileStore;
 import io.rondo.dfs.protocol.StorageProtocol;
 import io.rondo.dfs.protocol.StorageReply;
 import io.rondo.dfs.protocol.StorageRequest;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.leader.SmallSnapshots;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,8 +30,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -124,8 +121,7 @@ class OrphanedSnapshotTest {
                 @Override
                 public void ended(Term over) {}
             });
-            term = granted.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            assertNotNull(term, "no leader was elected");
+            term = granted.take();
             recovered = SmallSnapshots.of(term.journal().recover());
         }
 
@@ -168,11 +164,7 @@ class OrphanedSnapshotTest {
     }
 
     private void awaitStored(Set<String> writerIds) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!stored().equals(writerIds)) {
-            assertTrue(System.nanoTime() < deadline, () -> "there are " + stored() + " and not " + writerIds);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-        }
+        Conditions.until(() -> "there are " + writerIds + " and not " + stored(), () -> stored().equals(writerIds));
     }
 
     private OrphanCheck.Result check() {

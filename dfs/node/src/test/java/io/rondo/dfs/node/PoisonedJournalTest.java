@@ -1,7 +1,6 @@
 package io.rondo.dfs.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.rondo.base.leader.Guard;
 import io.rondo.base.wire.Wire;
@@ -15,11 +14,9 @@ import io.rondo.dfs.protocol.NamespaceReply;
 import io.rondo.dfs.protocol.NamespaceRequest;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A journal of an earlier version with a record that no leader can apply. */
 @Tag("slow")
 class PoisonedJournalTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** This many names do not fit into a journal's head, so the snapshot goes to the store, which has no leader yet. */
     private static final int DIRECTORIES = 900;
 
@@ -48,8 +44,7 @@ class PoisonedJournalTest {
                 @Override
                 public void ended(Term term) {}
             });
-            Term term = granted.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            assertNotNull(term, "no leader was elected");
+            Term term = granted.take();
             term.journal().recover();
             byte[] record =
                     Wire.of(NamespaceRecord.class).encode(new NamespaceRecord.Removed("r", "/never-there", 1, 0));

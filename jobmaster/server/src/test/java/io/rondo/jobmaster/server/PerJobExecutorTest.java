@@ -1,7 +1,6 @@
 package io.rondo.jobmaster.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
@@ -9,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +34,7 @@ class PerJobExecutorTest {
             done.add("b1");
             gate.complete(null);
         });
-        last.get(10, TimeUnit.SECONDS);
+        last.get();
         assertEquals(List.of("b1", "a1", "a2"), done);
     }
 
@@ -53,7 +51,7 @@ class PerJobExecutorTest {
         }
         gate.complete(null);
 
-        assertTrue(all.await(10, TimeUnit.SECONDS));
+        all.await();
         assertEquals(2, used.size());
     }
 
@@ -66,6 +64,6 @@ class PerJobExecutorTest {
             throw new OutOfMemoryError("expected by the test");
         });
         queues.run("a", () -> last.complete(null));
-        last.get(10, TimeUnit.SECONDS);
+        last.get();
     }
 }

@@ -1,7 +1,6 @@
 package io.rondo.dfs.node.repair;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.disk.DiskOperations;
 import io.rondo.base.transfer.BulkSink;
@@ -20,7 +19,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,7 +80,7 @@ class ScrubberTest {
 
     private static void await(CountDownLatch latch) {
         try {
-            assertTrue(latch.await(1, TimeUnit.MINUTES), "the scrubber reads that many chunks");
+            latch.await();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

@@ -15,6 +15,7 @@ import io.rondo.base.leader.SumCore.Command;
 import io.rondo.base.wire.FeatureLevels;
 import io.rondo.base.wire.Since;
 import io.rondo.base.wire.Wire;
+import io.rondo.testing.Conditions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +62,7 @@ class GroupCommitLoopTest {
     }
 
     private static Object get(CompletableFuture<Object> reply) throws Exception {
-        return reply.get(ManualJournal.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return reply.get();
     }
 
     private static RondoException failure(CompletableFuture<Object> reply) {
@@ -94,7 +94,7 @@ class GroupCommitLoopTest {
         assertNull(effects.peek());
         journal.finish(append);
         assertEquals(5L, get(reply));
-        assertEquals("added 5", effects.poll(ManualJournal.TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        assertEquals("added 5", effects.take());
     }
 
     @Test
@@ -184,7 +184,7 @@ class GroupCommitLoopTest {
 
     private int finishAllUntil(CompletableFuture<Object> reply) {
         AtomicInteger batches = new AtomicInteger();
-        Await.until("the reply", () -> {
+        Conditions.until("the reply comes", () -> {
             Append append = journal.appends.poll();
             if (append != null) {
                 batches.incrementAndGet();
@@ -206,7 +206,7 @@ class GroupCommitLoopTest {
         assertEquals(1L, get(chain));
         List<String> out = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
-            out.add(effects.poll(ManualJournal.TIMEOUT_SECONDS, TimeUnit.SECONDS));
+            out.add(effects.take());
         }
         assertEquals(List.of("added 1", "added 1", "added 1", "next"), out);
         assertEquals(3L, read());
@@ -273,9 +273,7 @@ class GroupCommitLoopTest {
             assertEquals("not-leader", failure(each).code());
             assertEquals(ErrorKind.RETRYABLE, failure(each).kind());
         }
-        assertEquals(
-                "not-leader",
-                end.get(ManualJournal.TIMEOUT_SECONDS, TimeUnit.SECONDS).code());
+        assertEquals("not-leader", end.get().code());
         assertNull(effects.peek());
         assertEquals("not-leader", failure(loop.submit(new Command.Read())).code());
     }
@@ -399,7 +397,7 @@ class GroupCommitLoopTest {
         assertEquals(3, snapshot.end());
         assertEquals(6, snapshot.sum());
         snapshot.done().complete(null);
-        started.get(ManualJournal.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        started.get();
         assertEquals(0, journal.tailLength());
         assertEquals(6L, read());
         assertEquals(1, get(loop.submit(new Command.CountSetAside())));
@@ -427,12 +425,12 @@ class GroupCommitLoopTest {
         Snapshot snapshot = journal.nextSnapshot();
         addDurably();
         snapshot.done().complete(null);
-        Await.until("a snapshot in place of the tail", () -> journal.tailLength() <= 1);
+        Conditions.until("a snapshot replaces the tail", () -> journal.tailLength() <= 1);
         loop.close();
         effects.clear();
         start();
         assertEquals(3L, read());
-        assertEquals("resumed at 3", effects.poll(ManualJournal.TIMEOUT_SECONDS, TimeUnit.SECONDS));
+        assertEquals("resumed at 3", effects.take());
     }
 
     @Test
@@ -457,7 +455,7 @@ class GroupCommitLoopTest {
             captured = core.captured.get() > 0; // it is stored when this append is durable
             add(1);
             int before = appends; // so some decision is always in flight
-            Await.until("the next decision", () -> core.decided.get() > before);
+            Conditions.until("the next command is decided", () -> core.decided.get() > before);
             journal.finish(append);
         }
         Snapshot snapshot = journal.nextSnapshot();
@@ -486,7 +484,7 @@ class GroupCommitLoopTest {
         for (int i = 0; i < full; i++) {
             addDurably();
         }
-        Await.until("another try", () -> {
+        Conditions.until("it tries again", () -> {
             clock.advance(Duration.ofSeconds(1));
             loop.submit(new Command.Read()).join();
             return journal.refused.get() > 1;
@@ -501,13 +499,13 @@ class GroupCommitLoopTest {
         assertFalse(end.isDone());
 
         journal.refusing = false;
-        Await.until("another snapshot", () -> {
+        Conditions.until("another snapshot is taken", () -> {
             clock.advance(Duration.ofSeconds(1));
             loop.submit(new Command.Read()).join();
             return !journal.snapshots.isEmpty();
         });
         journal.nextSnapshot().done().complete(null);
-        Await.until("a snapshot in place of the tail", () -> journal.tailLength() < full);
+        Conditions.until("a snapshot replaces the tail", () -> journal.tailLength() < full);
         addDurably();
         assertEquals(41L, read());
     }
@@ -535,7 +533,7 @@ class GroupCommitLoopTest {
         CountDownLatch until = new CountDownLatch(1);
         CompletableFuture<Object> hanging = loop.submit(new Command.Hang(until));
         CompletableFuture<Object> next = loop.submit(new Command.Read());
-        Await.until("the end of the loop", () -> {
+        Conditions.until("the loop ends", () -> {
             clock.advance(stall);
             return end.isDone();
         });

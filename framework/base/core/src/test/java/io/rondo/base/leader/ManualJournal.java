@@ -1,7 +1,5 @@
 package io.rondo.base.leader;
 
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-
 import io.rondo.base.wire.FeatureLevels;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -12,12 +10,10 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A journal whose appends and compactions wait until the test completes them. */
 final class ManualJournal implements Journal {
-    static final int TIMEOUT_SECONDS = 10;
 
     /** An append that waits for the test. */
     record Append(byte[] batch, Guard guard, CompletableFuture<Outcome> done) {}
@@ -101,15 +97,11 @@ final class ManualJournal implements Journal {
     }
 
     Append next() throws InterruptedException {
-        Append append = appends.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        assertNotNull(append, "nothing was appended");
-        return append;
+        return appends.take();
     }
 
     Snapshot nextSnapshot() throws InterruptedException {
-        Snapshot pending = snapshots.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        assertNotNull(pending, "no snapshot was taken");
-        return pending;
+        return snapshots.take();
     }
 
     synchronized void put(byte[] batch) {

@@ -1,7 +1,5 @@
 package io.rondo.base.lifecycle;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -18,7 +16,7 @@ class RepeatedTaskTest {
             throw new OutOfMemoryError("simulated");
         };
         executor.scheduleWithFixedDelay(RepeatedTask.loggingFailures(work), 0, 1, TimeUnit.MILLISECONDS);
-        assertTrue(runs.await(20, TimeUnit.SECONDS));
+        runs.await();
         executor.shutdownNow();
     }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
-import io.rondo.base.leader.Await;
+import io.rondo.testing.Conditions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
@@ -147,7 +147,7 @@ public abstract class RpcContract {
         Caller caller = waiting.get(LONG.toSeconds(), TimeUnit.SECONDS);
         assertEquals(call.isDone(), caller.gone().getAsBoolean());
         assertThrows(CompletionException.class, call::join);
-        Await.until("the end of the call is seen", caller.gone());
+        Conditions.until("the end of the call is seen", caller.gone()::getAsBoolean);
     }
 
     @Test
