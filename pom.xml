@@ -937,7 +937,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.6.1</version>
           <configuration>
             <forkCount>${rondo.test.forks}</forkCount>
             <argLine>-Xmx1g "-Duser.home=${project.build.directory}" ${rondo.test.pages} ${rondo.test.jvm} ${argLine}</argLine>
