@@ -19,14 +19,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class MonitoringServerTest {
-    private final MonitoredParts parts = new MonitoredParts(Duration.ofSeconds(2));
+    private final MonitoredParts parts = new MonitoredParts(Duration.ofHours(1));
     private final MonitoringServer server = listen("127.0.0.1", 0);
-    private final int port = URI.create(server.url()).getPort();
+    private final int port = portOf(server);
+
+    private static int portOf(MonitoringServer server) {
+        return URI.create(server.url()).getPort();
+    }
 
     private MonitoringServer listen(String host, Integer... ports) {
         return new MonitoringServer(host, List.of(ports), Optional.empty(), parts);
@@ -39,6 +43,10 @@ class MonitoringServerTest {
     }
 
     private void assertReply(String path, String host, String... expected) throws IOException {
+        assertReply(port, path, host, expected);
+    }
+
+    private static void assertReply(int port, String path, String host, String... expected) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             socket.getOutputStream()
                     .write(("GET " + path + " HTTP/1.1\r\nHost: " + host + ":" + port + "\r\n\r\n")
@@ -51,22 +59,37 @@ class MonitoringServerTest {
     }
 
     @Test
-    void partsThatHangOrFailAreLeftOutAndTakeOneThread() throws IOException {
-        AtomicInteger threads = new AtomicInteger();
+    void aPartThatFailsIsLeftOut() throws IOException {
+        parts.add(
+                "a", List.of(new DiskSpace(Path.of("/no/such/disk"), 0), out -> out.counter("good_total", "Good.", 7)));
+        for (int i = 0; i < 3; i++) {
+            assertReply("/metrics", "localhost", "good_total{daemon=\"a\"} 7", "rondo_unread_parts 1");
+        }
+    }
+
+    /** The timeout holds for all parts, so none here has to answer in time. */
+    @Test
+    void partsThatHangOrFailAreLeftOutAndTakeOneThread() throws IOException, InterruptedException {
+        Semaphore threads = new Semaphore(0);
         Monitored hanging = out -> {
-            threads.incrementAndGet();
+            threads.release();
             new CountDownLatch(1).await();
         };
-        parts.add(
-                "a",
-                List.of(
-                        hanging,
-                        new DiskSpace(Path.of("/no/such/disk"), 0),
-                        out -> out.counter("good_total", "Good.", 7)));
-        for (int i = 0; i < 3; i++) {
-            assertReply("/metrics", "localhost", "good_total{daemon=\"a\"} 7", "rondo_unread_parts 2");
+        CountDownLatch nextIsRead = new CountDownLatch(1);
+        Monitored failing = out -> {
+            nextIsRead.countDown();
+            throw new IOException("It fails.");
+        };
+        try (MonitoredParts hasty = new MonitoredParts(Duration.ofMillis(50));
+                MonitoringServer second = new MonitoringServer("127.0.0.1", List.of(0), Optional.empty(), hasty)) {
+            hasty.add("a", List.of(hanging, failing));
+            for (int i = 0; i < 3; i++) {
+                assertReply(portOf(second), "/metrics", "localhost", "rondo_healthy 1", "rondo_unread_parts 2");
+            }
+            nextIsRead.await();
+            threads.acquire();
+            assertEquals(0, threads.availablePermits(), "further threads");
         }
-        assertEquals(1, threads.get());
     }
 
     @Test

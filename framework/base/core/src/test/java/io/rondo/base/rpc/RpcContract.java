@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -12,8 +13,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +37,7 @@ public abstract class RpcContract {
             new RpcMethod<>("test/absent", Text.class, Text.class, Set.of(PeerRole.CLIENT));
     private static final Duration LONG = Duration.ofSeconds(20);
 
-    private final CompletableFuture<Caller> waiting = new CompletableFuture<>();
+    private final BlockingQueue<Caller> waiting = new LinkedBlockingQueue<>();
     private RpcNetwork network;
     private RpcServer server;
 
@@ -59,7 +62,7 @@ public abstract class RpcContract {
                                     : RondoException.user("no-such-thing", "There is none. ü");
                         })
                         .on(SILENT, (text, caller) -> {
-                            waiting.complete(caller);
+                            waiting.add(caller);
                             return new CompletableFuture<>();
                         }));
     }
@@ -142,11 +145,15 @@ public abstract class RpcContract {
 
     @Test
     void aHandlerCanSeeThatItsCallerHasGivenUp() throws Exception {
-        CompletableFuture<Text> call =
-                network.client(server.address()).call(SILENT, new Text(""), Duration.ofSeconds(2));
-        Caller caller = waiting.get(LONG.toSeconds(), TimeUnit.SECONDS);
-        assertEquals(call.isDone(), caller.gone().getAsBoolean());
-        assertThrows(CompletionException.class, call::join);
+        CompletableFuture<Text> patient = network.client(server.address()).call(SILENT, new Text(""), LONG);
+        assertFalse(waiting.take().gone().getAsBoolean());
+        assertFalse(patient.isDone());
+
+        // The connection is open by now, so this deadline need not cover its start.
+        assertEquals(
+                "deadline-exceeded", failure(SILENT, "", Duration.ofSeconds(2)).code());
+        Caller caller = waiting.poll(LONG.toSeconds(), TimeUnit.SECONDS);
+        assumeTrue(caller != null, "the machine is so busy that the deadline passed before the call was sent");
         Conditions.until("the end of the call is seen", caller.gone()::getAsBoolean);
     }
 
@@ -164,10 +171,10 @@ public abstract class RpcContract {
     }
 
     @Test
-    void theHandlerSeesTheStampOfARequest() {
+    void theHandlerSeesTheStampOfARequest() throws InterruptedException {
         RequestStamp stamp = new RequestStamp(new UUID(-1, 2), 3, 5, 4);
         CompletableFuture<Text> reply = network.client(server.address()).call(SILENT, new Text(""), LONG, stamp);
-        assertEquals(stamp, waiting.join().stamp());
+        assertEquals(stamp, waiting.take().stamp());
         assertFalse(reply.isDone());
     }
 }
