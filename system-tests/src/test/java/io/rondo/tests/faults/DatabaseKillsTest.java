@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DatabaseKillsTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final int KILLS = Integer.getInteger("rondo.kills", 8);
-    /** A restarted cluster waits for its old sessions to expire, so several take turns. */
+    /** A restarted cluster waits until its old worker counts as lost, so several take turns. */
     private static final int CLUSTERS = Integer.getInteger("rondo.faults.clusters", 4);
 
     @TempDir

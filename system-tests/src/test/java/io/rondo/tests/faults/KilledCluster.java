@@ -3,6 +3,7 @@ package io.rondo.tests.faults;
 import io.rondo.api.local.TestJob;
 import io.rondo.base.config.Settings;
 import io.rondo.base.fault.FaultPoint;
+import io.rondo.base.security.Secrets;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;
@@ -32,14 +33,18 @@ final class KilledCluster {
     /** Holds the job that its user kills when the database has prepared. */
     private volatile CompletableFuture<String> doomed;
 
-    private KilledCluster(Path directory, String url) {
+    private KilledCluster(Path directory, String url) throws IOException {
         this.directory = directory;
         this.url = url;
-        Settings settings = Settings.of(Map.of("rondo.session-timeout", "2s", "rondo.slots", "2"));
+        Path data = directory.resolve("cluster");
+        if (Files.exists(data)) {
+            DeadSessions.expireAll(
+                    data.resolve("zookeeper"),
+                    Secrets.load(data.resolve("secrets/all")).zooKeeper());
+        }
+        Settings settings = Settings.of(Map.of("rondo.session-timeout", DeadSessions.TIMEOUT, "rondo.slots", "2"));
         this.cluster = Faults.under(
-                this::reached,
-                () -> MiniCluster.start(
-                        new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings)));
+                this::reached, () -> MiniCluster.start(new MiniClusterSettings(data, false, 1, 1, 1, settings)));
     }
 
     /** The arguments are the directory and the database's URL. */

@@ -24,6 +24,7 @@ import io.rondo.jobmaster.client.submit.JobPreparation;
 import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import io.rondo.testing.Rounds;
+import io.rondo.tests.faults.DeadSessions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -62,6 +63,12 @@ class KilledProcessesTest {
     private static final long SEED = Long.getLong("rondo.seed", System.nanoTime());
     private static final int WORDS = 2_000_000;
 
+    /** For the tests that assert that no output is lost: a busy machine does not trip this worker timeout. */
+    private static final String KEEPING_WORKERS = "45s";
+
+    /** For the tests that wait until a killed worker counts as lost. They also pass if a living one does. */
+    private static final String LOSING_WORKERS = "4s";
+
     @TempDir
     static Path directory;
 
@@ -69,14 +76,12 @@ class KilledProcessesTest {
     private ProcessCluster cluster;
     private RemoteStore remote;
     private JobClient jobs;
+    private byte[] zooKeeperSecret;
 
     @BeforeAll
     void start() throws IOException {
         System.out.println("seed " + SEED);
-        Settings settings = Settings.of(
-                Map.of("rondo.chunk-size", "2m", "rondo.session-timeout", "3s", "rondo.worker-timeout", "4s"));
-        cluster = ProcessCluster.start(new MiniClusterSettings(directory, false, 2, 3, 2, settings));
-        connect(settings);
+        startCluster(KEEPING_WORKERS);
         try (FileStore.StoreOutput out = remote.store().create("/in", false)) {
             StringBuilder text = new StringBuilder();
             for (int i = 0; i < WORDS; i++) {
@@ -87,10 +92,34 @@ class KilledProcessesTest {
         }
     }
 
-    private void connect(Settings settings) {
+    private void startCluster(String workerTimeout) {
+        Settings settings = Settings.of(Map.of(
+                "rondo.chunk-size",
+                "2m",
+                "rondo.session-timeout",
+                DeadSessions.TIMEOUT,
+                "rondo.worker-timeout",
+                workerTimeout));
+        cluster = ProcessCluster.start(new MiniClusterSettings(directory, false, 2, 3, 2, settings));
+        zooKeeperSecret = cluster.zooKeeperSettings(Duration.ZERO).secret();
         remote =
                 RemoteStore.open(PeerRole.CLIENT, cluster.addresses(), settings).mustAnswer();
         jobs = JobClient.connect(remote.addresses(), remote.rpc());
+    }
+
+    /** Kills a master or a storage node, and expires its session. */
+    private void kill(String name, Address address) throws IOException {
+        cluster.kill(name);
+        DeadSessions.expire(cluster.zooKeepers(), zooKeeperSecret, address.toString());
+    }
+
+    private void killAllAndStartAgain() throws IOException {
+        for (String name : List.copyOf(cluster.processes().keySet())) {
+            cluster.kill(name);
+        }
+        stop();
+        DeadSessions.expireAll(directory.resolve("zookeeper"), zooKeeperSecret);
+        startCluster(LOSING_WORKERS);
     }
 
     @AfterAll
@@ -199,7 +228,7 @@ class KilledProcessesTest {
             int master = leadingMaster();
             String job = submit("/master-" + round);
             awaitRandomProgress(job);
-            cluster.kill("master-" + master);
+            kill("master-" + master, remote.addresses().get(master));
             awaitSuccess(job);
             assertAllWords("/master-" + round);
             assertTrue(
@@ -214,14 +243,15 @@ class KilledProcessesTest {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     void aJobOutlivesAWorkerAndAStorageNode() throws IOException {
+        killAllAndStartAgain(); // for the short worker timeout
         for (int round = 0; round < ROUNDS; round++) {
             String job = submit("/worker-" + round);
             awaitRandomProgress(job);
             cluster.kill("worker-0");
             int node = random.nextInt(3);
-            cluster.kill("storage-" + node);
+            kill("storage-" + node, cluster.storageAddress(node));
             awaitSuccess(job);
             assertAllWords("/worker-" + round);
             cluster.startStorage(node);
@@ -230,6 +260,7 @@ class KilledProcessesTest {
     }
 
     @Test
+    @Order(2)
     void aStoppedWorkerHandsItsMapOutputsOverAndNoMapRunsAgain() throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             String job = submit("/stop-" + round);
@@ -297,15 +328,7 @@ class KilledProcessesTest {
         String job = submit(output);
         awaitStatus(job, status -> status.state() != JobState.RUNNING && status.state() != JobState.RESERVING);
         LockSupport.parkNanos(random.nextInt(60_000_000)); // the steps of the commit take about this time
-        for (String name : List.copyOf(cluster.processes().keySet())) {
-            cluster.kill(name);
-        }
-        remote.close();
-        cluster.close();
-        Settings settings = Settings.of(
-                Map.of("rondo.chunk-size", "2m", "rondo.session-timeout", "3s", "rondo.worker-timeout", "4s"));
-        cluster = ProcessCluster.start(new MiniClusterSettings(directory, false, 2, 3, 2, settings));
-        connect(settings);
+        killAllAndStartAgain();
         return jobs.await(job, status -> {});
     }
 }
