@@ -2,11 +2,11 @@ package io.rondo.tests.faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.testing.Conditions;
 import io.rondo.tests.faults.Daemon.Kind;
 import io.rondo.tests.faults.FaultCase.Outputs;
 import java.io.IOException;
@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,13 +27,6 @@ class CutLinksTest {
     Path directory;
 
     private FaultCluster cluster;
-    private TrialDirectories directories;
-
-    @BeforeEach
-    void start() throws IOException {
-        cluster = new FaultCluster(directory);
-        directories = TrialDirectories.prepare(cluster, directory.resolve("files"), null);
-    }
 
     @AfterEach
     void stop() {
@@ -43,6 +35,8 @@ class CutLinksTest {
 
     /** Runs a job. Makes the cut when a daemon reaches the point, and restores the links after {@code meanwhile}. */
     private void cutAt(Kind kind, FaultPoint point, Cut cut, Cut meanwhile, boolean workersDied) throws Exception {
+        cluster = FaultCluster.patient(directory, workersDied);
+        TrialDirectories directories = TrialDirectories.prepare(cluster, directory.resolve("files"), null);
         try (Trial trial = new Trial(cluster, directories, "out", Outputs.STORE, false)) {
             FaultTrap trap = cluster.set(new FaultTrap(point, kind, 1, comer -> {
                 try {
@@ -52,7 +46,7 @@ class CutLinksTest {
                 }
             }));
             String job = cluster.jobs.submit(trial.submission);
-            assertTrue(trap.await(30_000));
+            Conditions.until("the links are cut", trap::sprung);
             meanwhile.of(trap.caught());
             cluster.fabric().mend();
             JobStatus end = trial.end(job);
@@ -72,7 +66,8 @@ class CutLinksTest {
                 FaultPoint.STORE_PREPARING,
                 master -> cluster.link(master).cut(true),
                 master -> {
-                    FaultCluster.WAIT.until("another leads", () -> cluster.leader(Kind.MASTER) != master);
+                    cluster.expire(master);
+                    Conditions.until("another leads", () -> cluster.leader(Kind.MASTER) != master);
                     cluster.link(master).cut(false);
                 },
                 false);
@@ -105,7 +100,8 @@ class CutLinksTest {
                     deposed = old;
                 },
                 worker -> {
-                    FaultCluster.WAIT.until("another leads", () -> cluster.leader(Kind.MASTER) != deposed);
+                    cluster.expire(deposed);
+                    Conditions.until("another leads", () -> cluster.leader(Kind.MASTER) != deposed);
                     assertNotEquals(deposed, cluster.leader(Kind.MASTER));
                     cluster.link(deposed).cut(false);
                 },
@@ -124,7 +120,7 @@ class CutLinksTest {
                     cluster.fabric().cut((from, to) -> from.kind == Kind.WORKER && to == old);
                     deposed = old;
                 },
-                worker -> FaultCluster.WAIT.until("another leads", () -> cluster.leader(Kind.MASTER) != deposed),
+                worker -> Conditions.until("another leads", () -> cluster.leader(Kind.MASTER) != deposed),
                 true);
     }
 

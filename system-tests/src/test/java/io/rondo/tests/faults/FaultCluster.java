@@ -50,6 +50,10 @@ final class FaultCluster implements AutoCloseable {
     static final int WORKERS = 2;
     private static final Duration SESSION = Duration.ofSeconds(4);
     private static final Duration WORKER_TIMEOUT = Duration.ofSeconds(6);
+    private static final Duration LONG_SESSION = Duration.ofSeconds(60);
+    /** A master holds a poll for a third of this, and a worker waits 20 seconds for the reply. */
+    private static final Duration LONG_WORKER_TIMEOUT = Duration.ofSeconds(45);
+
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
     static final Conditions.Wait WAIT = Conditions.within(Duration.ofMinutes(1)).everyMillis(5);
     private static final Duration FOR_EVER = Duration.ofHours(1);
@@ -58,6 +62,8 @@ final class FaultCluster implements AutoCloseable {
     private static final Duration HISTORY = Duration.ofDays(1);
 
     private final Path directory;
+    private final Duration session;
+    private final Duration workerTimeout;
     private final Fabric fabric = new Fabric();
     private final BulkFabric bulk = new BulkFabric(fabric);
     private final EmbeddedZooKeeper zooKeeper;
@@ -80,8 +86,24 @@ final class FaultCluster implements AutoCloseable {
     /** A daemon, its connection to ZooKeeper if it has one, and its resources. */
     record Running(Daemon daemon, ZooKeeperLink link, Closer parts) {}
 
+    /** A cluster for the experiments, which also wait until sessions expire by themselves. */
     FaultCluster(Path directory) {
+        this(directory, SESSION, WORKER_TIMEOUT);
+    }
+
+    /**
+     * A cluster whose timeouts no busy machine trips. A session ends only by {@link #expire}.
+     *
+     * @param losesWorkers whether the test waits until a worker counts as lost; a living one may then do so too
+     */
+    static FaultCluster patient(Path directory, boolean losesWorkers) {
+        return new FaultCluster(directory, LONG_SESSION, losesWorkers ? WORKER_TIMEOUT : LONG_WORKER_TIMEOUT);
+    }
+
+    private FaultCluster(Path directory, Duration session, Duration workerTimeout) {
         this.directory = directory;
+        this.session = session;
+        this.workerTimeout = workerTimeout;
         zooKeeper = EmbeddedZooKeeper.start(directory.resolve("zookeeper"), 0);
         witness = ZooKeeperCoordination.connect(ZooKeeperSettings.open(zooKeeper.connectString(), TIMEOUT));
         for (int i = 0; i < NODES; i++) {
@@ -89,7 +111,7 @@ final class FaultCluster implements AutoCloseable {
         }
         store = store(client);
         storages = new Storages(store);
-        WAIT.until("all nodes have joined", () -> table().nodes().size() == NODES);
+        Conditions.until("all nodes have joined", () -> table().nodes().size() == NODES);
         for (int i = 0; i < MASTERS; i++) {
             startMaster(i);
         }
@@ -97,7 +119,7 @@ final class FaultCluster implements AutoCloseable {
             startWorker();
         }
         jobs = JobClient.connect(masters(), fabric.of(client));
-        WAIT.until("a master leads", () -> leaders.containsKey(Kind.MASTER));
+        Conditions.until("a master leads", () -> leaders.containsKey(Kind.MASTER));
     }
 
     private io.rondo.dfs.placement.SlotTable table() {
@@ -154,8 +176,8 @@ final class FaultCluster implements AutoCloseable {
         void start(Daemon daemon, ZooKeeperLink link, Closer parts);
     }
 
-    private static Coordination connect(ZooKeeperLink link) {
-        return ZooKeeperCoordination.connect(ZooKeeperSettings.open(link.connectString(), SESSION));
+    private Coordination connect(ZooKeeperLink link) {
+        return ZooKeeperCoordination.connect(ZooKeeperSettings.open(link.connectString(), session));
     }
 
     void startNode(int number) {
@@ -191,7 +213,7 @@ final class FaultCluster implements AutoCloseable {
                             new Address(Address.IN_PROCESS, port(name)),
                             "host",
                             4,
-                            WORKER_TIMEOUT,
+                            workerTimeout,
                             KEEP_JOBS,
                             HISTORY),
                     fabric.of(daemon),

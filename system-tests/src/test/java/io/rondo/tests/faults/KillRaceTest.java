@@ -40,7 +40,7 @@ class KillRaceTest {
 
     @Test
     void aKillDuringTheCommitIsDecidedOnce() throws Exception {
-        try (FaultCluster cluster = new FaultCluster(directory)) {
+        try (FaultCluster cluster = FaultCluster.patient(directory, false)) {
             TrialDirectories directories = TrialDirectories.prepare(cluster, directory.resolve("files"), null);
             for (Moment moment : MOMENTS) {
                 try (Trial trial = new Trial(cluster, directories, "kill-" + moment.point(), moment.outputs(), false)) {

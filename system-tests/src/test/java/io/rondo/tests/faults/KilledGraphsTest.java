@@ -42,7 +42,7 @@ class KilledGraphsTest {
     @Test
     @Tag("full")
     void resultsAndCountersAreExactWhateverIsKilled() throws Exception {
-        try (FaultCluster cluster = new FaultCluster(directory.resolve("cluster"))) {
+        try (FaultCluster cluster = FaultCluster.patient(directory.resolve("cluster"), true)) {
             for (long seed = SEED; seed < SEED + Integer.getInteger("rondo.programs", 2); seed++) {
                 run(seed, cluster);
             }
