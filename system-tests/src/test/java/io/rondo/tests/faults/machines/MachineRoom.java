@@ -151,7 +151,7 @@ final class MachineRoom implements AutoCloseable {
 
     private Coordination.LeaderHint hint(Role role) {
         Coordination.LeaderHint[] found = new Coordination.LeaderHint[1];
-        WAIT.until("somebody leads", () -> {
+        Conditions.until("somebody leads", () -> {
             found[0] = witness.leader(role).orElse(null);
             return found[0] != null;
         });
@@ -163,7 +163,7 @@ final class MachineRoom implements AutoCloseable {
     }
 
     void untilAnotherLeads(Role role, long than) {
-        WAIT.until(
+        Conditions.until(
                 "a term begins after number " + than + " of " + role,
                 () -> witness.leader(role).filter(hint -> hint.epoch() > than).isPresent());
     }
@@ -257,7 +257,7 @@ final class MachineRoom implements AutoCloseable {
     /** The value of a job's decision. Waits until ZooKeeper answers. */
     String decision(String job) {
         String[] read = new String[1];
-        WAIT.until("ZooKeeper answers", () -> {
+        Conditions.until("ZooKeeper answers", () -> {
             try {
                 read[0] = witness.readOnce("decisions/" + job)
                         .map(bytes -> new String(bytes, java.nio.charset.StandardCharsets.US_ASCII))

@@ -25,6 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
  * off, cut in one direction, stopped and killed while a job writes to our store and to {@code file:} and a reader
  * checks both outputs. Each fault happens {@code -Drondo.rounds=N} times; {@code -Drondo.seed=N} sets the random
  * choices.
+ *
+ * <p>Sessions expire by their real timeout here. A leader that is cut off or stopped still lives, and trusts its lease
+ * for half of that time, so a forced expiry would make two leaders that answer.
  */
 @Tag("full")
 class MachinesTest {

@@ -7,6 +7,7 @@ import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.AttemptInfo;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
+import io.rondo.testing.Conditions;
 import io.rondo.tests.faults.CountJob;
 import io.rondo.tests.faults.JobOutput;
 import io.rondo.tests.faults.OutputWatch;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -36,7 +36,6 @@ final class WatchedJob implements AutoCloseable {
     private static final int DIFFERENT = 20;
     private static final int PARTS = 2;
     private static final int SPLIT_BYTES = 1 << 10;
-    private static final long END_SECONDS = 120;
 
     private final MachineRoom room;
     private final List<JobOutput> outputs;
@@ -90,7 +89,7 @@ final class WatchedJob implements AutoCloseable {
 
     /** Waits until the job has reached a state. */
     void until(String what, Predicate<JobStatus> reached) {
-        MachineRoom.WAIT.until(what, () -> reached.test(room.jobs.show(id).status()));
+        Conditions.until(what, () -> reached.test(room.jobs.show(id).status()));
     }
 
     void untilMapsAreDone(int number) {
@@ -111,13 +110,13 @@ final class WatchedJob implements AutoCloseable {
      */
     void assertSucceeds(boolean workersDied) throws Exception {
         JobStatus end = CompletableFuture.supplyAsync(() -> room.jobs.await(id, status -> {}))
-                .get(END_SECONDS, TimeUnit.SECONDS);
+                .get(); // the test's timeout ends this wait
         assertEquals(JobState.SUCCEEDED, end.state(), () -> String.valueOf(end.failure()));
         assertEquals("COMMIT", room.decision(id));
         assertEquals(List.of(), watch.end(true));
         assertEquals(List.of(), ranAgain(workersDied));
         for (JobOutput output : outputs) {
-            MachineRoom.WAIT.until(
+            Conditions.until(
                     "nothing but the output is left at " + output.uri(),
                     () -> leftovers(output).isEmpty());
         }
