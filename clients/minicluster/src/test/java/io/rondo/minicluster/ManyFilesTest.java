@@ -98,10 +98,11 @@ class ManyFilesTest {
     void theNumberOfCallsDoesNotGrowWithTheNumberOfFiles() throws IOException {
         fill("/few", 10);
         fill("/many", 400);
+        callsToCount("/few", "/of-first"); // creates the files and directories that are needed once
         int few = callsToCount("/few", "/of-few");
         int many = callsToCount("/many", "/of-many");
         assertEquals("a line\t360\n", result("/of-many"));
-        assertTrue(many <= few + 10, "400 files cost " + many + " calls, 10 cost " + few);
+        assertTrue(many <= few, "400 files cost " + many + " calls, 10 cost " + few);
     }
 
     @Test
@@ -118,7 +119,7 @@ class ManyFilesTest {
                 storage().open(slice).close();
             }
         }
-        assertTrue(calls() - before <= 2, "calls: " + (calls() - before));
+        assertEquals(1, calls() - before);
     }
 
     private static Storage storage() {

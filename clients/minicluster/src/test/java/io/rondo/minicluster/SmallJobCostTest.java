@@ -9,6 +9,7 @@ import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Text;
+import io.rondo.base.config.Settings;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.InProcessNetwork;
 import io.rondo.base.transfer.InProcessBulkNetwork;
@@ -34,8 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upper bounds for the cost of a word count of one megabyte: calls, ZooKeeper transactions and forced writes. They
- * leave a little room for the cluster's own activity.
+ * Upper bounds for the cost of a word count of one megabyte: calls, ZooKeeper transactions and forced writes. Work that
+ * follows the clock is left out: see {@link CountingNetwork}.
  */
 @Tag("slow")
 class SmallJobCostTest {
@@ -81,7 +82,9 @@ class SmallJobCostTest {
         CountingNetwork rpc = new CountingNetwork(new InProcessNetwork());
         InProcessBulkNetwork bulk = new InProcessBulkNetwork();
         Networks networks = new Networks(role -> rpc, role -> bulk, new Address(Address.IN_PROCESS, 0));
-        MiniClusterSettings shape = MiniClusterSettings.small();
+        // An idle worker asks again after a third of this timeout.
+        MiniClusterSettings shape =
+                MiniClusterSettings.small().with(Settings.of(Map.of("rondo.worker-timeout", "45s")));
         try (MiniCluster cluster = MiniCluster.start(shape, networks);
                 Recording forces = new Recording()) {
             NamespaceClient leader = cluster.protocols().namespace();
@@ -89,6 +92,7 @@ class SmallJobCostTest {
                     "the new leader has audited the store",
                     () -> ((NamespaceReply.Ring) leader.call(new NamespaceRequest.DescribeRing())).lostChunks()
                             != null);
+            rpc.withholdOrders();
             // creates the files and directories that are needed once
             assertEquals(JobState.SUCCEEDED, run(cluster, input, output + "/first"));
             Map<String, Integer> before = Map.copyOf(rpc.calls());
@@ -142,13 +146,10 @@ class SmallJobCostTest {
         atMost(1, cost.calls("jobmaster/describe-job"), cost);
         atMost(1, cost.calls("jobmaster/locate-maps"), cost);
         atMost(3, cost.calls("jobmaster/report"), cost); // one for each task, and perhaps a late one of the first job
-        atMost(10, cost.calls("jobmaster/ask-for-work"), cost);
-        atMost(14, cost.calls("keeper/call"), cost);
-        atMost(21, cost.transactions(), cost);
-        atMost(
-                28,
-                cost.forces("storage-0"),
-                cost); // 14: five objects with their directories; the rest is the deletion of the first job's
+        atMost(7, cost.calls("jobmaster/ask-for-work"), cost);
+        atMost(11, cost.calls("keeper/call"), cost);
+        atMost(18, cost.transactions(), cost);
+        atMost(16, cost.forces("storage-0"), cost); // 15: five objects with their directories
     }
 
     @Test
@@ -158,10 +159,10 @@ class SmallJobCostTest {
         atMost(1, cost.calls("jobmaster/describe-job"), cost);
         atMost(1, cost.calls("jobmaster/locate-maps"), cost);
         atMost(7, cost.calls("jobmaster/report"), cost); // two tasks, the output's four steps, and perhaps a late one
-        atMost(16, cost.calls("jobmaster/ask-for-work"), cost);
-        atMost(11, cost.calls("keeper/call"), cost);
-        atMost(26, cost.transactions(), cost);
-        atMost(12, cost.forces("storage-0"), cost);
+        atMost(11, cost.calls("jobmaster/ask-for-work"), cost);
+        atMost(7, cost.calls("keeper/call"), cost);
+        atMost(23, cost.transactions(), cost);
+        atMost(7, cost.forces("storage-0"), cost);
         atMost(16, cost.forces("out"), cost);
     }
 
