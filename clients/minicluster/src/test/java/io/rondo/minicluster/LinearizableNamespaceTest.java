@@ -1,21 +1,22 @@
 package io.rondo.minicluster;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.rondo.base.config.Settings;
-import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.dfs.client.ClusterProtocol;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.RemoteStore;
+import io.rondo.testing.Conditions;
 import io.rondo.testing.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,24 +87,22 @@ class LinearizableNamespaceTest {
     }
 
     private static int leadingNode(ProcessCluster cluster, RemoteStore remote) {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (System.nanoTime() < end) {
+        List<String> nodes = IntStream.range(0, NODES)
+                .mapToObj(node -> cluster.storageAddress(node).toString())
+                .toList();
+        AtomicInteger leading = new AtomicInteger();
+        Conditions.until("a namespace leader is elected, seed " + SEED, () -> {
             try {
-                String leader = remote.rpc()
+                leading.set(nodes.indexOf(remote.rpc()
                         .client(remote.addresses().get(0))
                         .call(ClusterProtocol.DESCRIBE, new ClusterProtocol.Describe(), Duration.ofSeconds(10))
                         .join()
-                        .namespaceLeader();
-                for (int node = 0; node < NODES && !leader.isEmpty(); node++) {
-                    if (cluster.storageAddress(node).equals(Address.parse(leader))) {
-                        return node;
-                    }
-                }
+                        .namespaceLeader()));
+                return leading.get() >= 0;
             } catch (CompletionException e) {
-                continue;
+                return false;
             }
-        }
-        assertTrue(false, "no namespace leader is elected, seed " + SEED);
-        return -1;
+        });
+        return leading.get();
     }
 }

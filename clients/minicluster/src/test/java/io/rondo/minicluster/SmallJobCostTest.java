@@ -36,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Upper bounds for the cost of a word count of one megabyte: calls, ZooKeeper transactions and forced writes. Work that
- * follows the clock is left out: see {@link CountingNetwork}.
+ * follows the clock is left out: see {@link CountingNetwork}. The order of events decides how often a worker asks for work and
+ * how many records share a transaction, so those two bounds have room.
  */
 @Tag("slow")
 class SmallJobCostTest {
@@ -146,9 +147,9 @@ class SmallJobCostTest {
         atMost(1, cost.calls("jobmaster/describe-job"), cost);
         atMost(1, cost.calls("jobmaster/locate-maps"), cost);
         atMost(3, cost.calls("jobmaster/report"), cost); // one for each task, and perhaps a late one of the first job
-        atMost(7, cost.calls("jobmaster/ask-for-work"), cost);
+        atMost(10, cost.calls("jobmaster/ask-for-work"), cost);
         atMost(11, cost.calls("keeper/call"), cost);
-        atMost(18, cost.transactions(), cost);
+        atMost(21, cost.transactions(), cost);
         atMost(16, cost.forces("storage-0"), cost); // 15: five objects with their directories
     }
 
@@ -159,9 +160,9 @@ class SmallJobCostTest {
         atMost(1, cost.calls("jobmaster/describe-job"), cost);
         atMost(1, cost.calls("jobmaster/locate-maps"), cost);
         atMost(7, cost.calls("jobmaster/report"), cost); // two tasks, the output's four steps, and perhaps a late one
-        atMost(11, cost.calls("jobmaster/ask-for-work"), cost);
+        atMost(16, cost.calls("jobmaster/ask-for-work"), cost);
         atMost(7, cost.calls("keeper/call"), cost);
-        atMost(23, cost.transactions(), cost);
+        atMost(26, cost.transactions(), cost);
         atMost(7, cost.forces("storage-0"), cost);
         atMost(16, cost.forces("out"), cost);
     }

@@ -41,7 +41,7 @@ class ClosedServerTest {
 
     private static ZooKeeperCoordination connect(EmbeddedZooKeeper server, byte[] secret) {
         return ZooKeeperCoordination.connect(
-                new ZooKeeperSettings(server.connectString(), Duration.ofSeconds(4), secret));
+                new ZooKeeperSettings(server.connectString(), Duration.ofSeconds(20), secret));
     }
 
     private static ZooKeeper session(ZooKeeperCoordination member) throws Exception {

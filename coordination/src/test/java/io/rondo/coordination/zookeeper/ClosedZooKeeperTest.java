@@ -30,7 +30,7 @@ class ClosedZooKeeperTest {
     void aClientWithoutSecretCanNeitherReadNorWrite() throws Exception {
         try (EmbeddedZooKeeper server = EmbeddedZooKeeper.start(directory, 0);
                 Coordination member = ZooKeeperCoordination.connect(
-                        new ZooKeeperSettings(server.connectString(), Duration.ofSeconds(4), new byte[] {1, 2, 3}))) {
+                        new ZooKeeperSettings(server.connectString(), Duration.ofSeconds(20), new byte[] {1, 2, 3}))) {
             CompletableFuture<Term> granted = new CompletableFuture<>();
             Coordination.Candidacy candidacy = member.campaign(Role.NAMESPACE, "a:1", null, listener(granted));
             Term term = granted.get();

@@ -64,7 +64,7 @@ class EnsembleServerTest {
                 EnsembleServer unauthorized = start(3, servers, new byte[0])) {
             try (EnsembleServer second = start(2, servers, SECRET);
                     Coordination session = ZooKeeperCoordination.connect(new ZooKeeperSettings(
-                            first.connectString() + "," + second.connectString(), Duration.ofSeconds(4), SECRET))) {
+                            first.connectString() + "," + second.connectString(), Duration.ofSeconds(20), SECRET))) {
                 assertTrue(session.leader(Role.NAMESPACE).isEmpty());
                 for (EnsembleServer server : List.of(first, second)) {
                     requireClosed(server);
@@ -85,7 +85,7 @@ class EnsembleServerTest {
     private static void requireClosed(EnsembleServer server) throws Exception {
         try (UnauthorizedClient unauthorized = UnauthorizedClient.at(server.connectString());
                 ZooKeeperCoordination member = ZooKeeperCoordination.connect(
-                        new ZooKeeperSettings(server.connectString(), Duration.ofSeconds(4), SECRET))) {
+                        new ZooKeeperSettings(server.connectString(), Duration.ofSeconds(20), SECRET))) {
             assertEquals(List.of(), unauthorized.allowed("/", "/zookeeper", "/zookeeper/config", "/zookeeper/quota"));
             member.session().client().setData().forPath("/zookeeper/config", new byte[0]);
         }

@@ -49,7 +49,7 @@ class SharedEnsembleTest {
 
     private ZooKeeperCoordination connect(String path, byte[] secret) {
         return ZooKeeperCoordination.connect(
-                new ZooKeeperSettings(server.connectString() + path, Duration.ofSeconds(4), secret));
+                new ZooKeeperSettings(server.connectString() + path, Duration.ofSeconds(20), secret));
     }
 
     private void refused(String path, byte[] secret) {

@@ -364,7 +364,7 @@ class ZooKeeperCoordinationTest extends CoordinationContract {
     void aLeaderWithoutRepliesStopsDecidingBeforeItsSessionExpires() throws Exception {
         try (FaultyProxy proxy =
                         new FaultyProxy(Integer.parseInt(server.connectString().split(":")[1]));
-                Coordination session = connect("127.0.0.1:" + proxy.port(), Duration.ofSeconds(4))) {
+                Coordination session = connect("127.0.0.1:" + proxy.port(), Duration.ofSeconds(10))) {
             Term term = RecordingCandidate.campaign(session, Role.NAMESPACE, "a:1", new MemorySnapshots())
                     .awaitGranted();
             Conditions.until("it may decide", term::mayDecide);

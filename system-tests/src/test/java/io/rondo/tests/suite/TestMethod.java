@@ -31,8 +31,8 @@ import javax.tools.ToolProvider;
  * @param tags those of the method, of its class, and of that class's enclosing classes and superclasses
  */
 record TestMethod(String file, String name, Set<String> tags) {
-    private static final Set<String> TEST_ANNOTATIONS = Set.of(
-            "Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "Property", "Example", "OnDatabases");
+    private static final Set<String> TEST_ANNOTATIONS =
+            Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "Property", "Example", "OnDatabases");
 
     static List<TestMethod> findAll(Path root) throws IOException {
         Map<String, ClassTree> classesByFile = parse(root);

@@ -37,7 +37,7 @@ class OnSparkTest {
     @Tag("smoke")
     void programsGiveTheSameResultsAsElsewhere() throws Exception {
         String seed = String.valueOf(Long.getLong("rondo.seed", System.nanoTime()));
-System.out.println("-Drondo.seed=" + seed);
+        System.out.println("-Drondo.seed=" + seed);
         try (SparkProcess spark = new SparkProcess(
                 LAUNCHER,
                 directory,

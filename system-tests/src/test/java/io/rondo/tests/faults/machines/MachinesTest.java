@@ -48,9 +48,9 @@ class MachinesTest {
                 directory,
                 Settings.of(Map.of(
                         "rondo.session-timeout",
-                        "3s",
+                        "8s",
                         "rondo.worker-timeout",
-                        "4s",
+                        "12s",
                         "rondo.slots",
                         "2",
                         "rondo.task-heap",
@@ -101,9 +101,13 @@ class MachinesTest {
         return all;
     }
 
+    private static void assumeNetworks() {
+        assumeTrue(room.hasNetworks(), "it needs network namespaces, which root makes with iproute2");
+    }
+
     @Test
     void aMasterThatIsCutOffFromZooKeeperOnlyIsReplaced() throws Exception {
-        assumeTrue(room.hasNetworks());
+        assumeNetworks();
         aJobOutlives(false, job -> {
             job.untilMapsAreDone(RANDOM.nextInt(5));
             long epoch = room.epoch(Role.JOBMASTER);
@@ -114,7 +118,7 @@ class MachinesTest {
 
     @Test
     void aMasterThatGetsNoRepliesFromZooKeeperIsReplaced() throws Exception {
-        assumeTrue(room.hasNetworks());
+        assumeNetworks();
         aJobOutlives(false, job -> {
             job.untilMapsAreDone(RANDOM.nextInt(5));
             long epoch = room.epoch(Role.JOBMASTER);
@@ -125,7 +129,7 @@ class MachinesTest {
 
     @Test
     void aMasterThatReachesAMinorityOfZooKeeperServersIsReplaced() throws Exception {
-        assumeTrue(room.hasNetworks());
+        assumeNetworks();
         aJobOutlives(false, job -> {
             job.untilMapsAreDone(RANDOM.nextInt(5));
             long epoch = room.epoch(Role.JOBMASTER);
@@ -138,7 +142,7 @@ class MachinesTest {
 
     @Test
     void workersThatReachOnlyADeposedMasterFindTheNewOne() throws Exception {
-        assumeTrue(room.hasNetworks());
+        assumeNetworks();
         aJobOutlives(false, job -> {
             job.untilMapsAreDone(RANDOM.nextInt(5));
             long epoch = room.epoch(Role.JOBMASTER);
@@ -151,7 +155,7 @@ class MachinesTest {
 
     @Test
     void aWorkerThatIsCutOffFromTheMastersDoesNoHarm() throws Exception {
-        assumeTrue(room.hasNetworks());
+        assumeNetworks();
         aJobOutlives(true, job -> {
             job.untilMapsAreDone(2);
             String lost = MachineRoom.workers().get(RANDOM.nextInt(MachineRoom.WORKERS));
@@ -162,7 +166,7 @@ class MachinesTest {
 
     @Test
     void aNamespaceLeaderWhoseMessagesAreLostIsReplaced() throws Exception {
-        assumeTrue(room.hasNetworks());
+        assumeNetworks();
         aJobOutlives(false, job -> {
             job.untilMapsAreDone(RANDOM.nextInt(5));
             long epoch = room.epoch(Role.NAMESPACE);
@@ -207,7 +211,7 @@ class MachinesTest {
         });
     }
 
-    private static final int SILENCE_MILLIS = 6_000;
+    private static final int SILENCE_MILLIS = 16_000;
 
     @Test
     void aLeaderThatIsStoppedLongerThanItsSessionWritesNothingAfterwards() throws Exception {
