@@ -18,7 +18,6 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -72,11 +71,10 @@ class DocumentsTest {
     }
 
     private static List<Path> files(Path directory, int depth, String ending) throws IOException {
-        try (Stream<Path> all = Files.walk(directory, depth)) {
-            return all.filter(path -> path.toString().endsWith(ending) && Files.isRegularFile(path))
-                    .filter(path -> !path.toString().contains("/target/"))
-                    .toList();
-        }
+        return TestSources.filesBelow(directory).stream()
+                .filter(path -> path.toString().endsWith(ending)
+                        && directory.relativize(path).getNameCount() <= depth)
+                .toList();
     }
 
     @Test

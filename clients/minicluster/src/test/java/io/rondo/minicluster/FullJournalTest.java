@@ -11,14 +11,13 @@ import io.rondo.base.error.RondoException;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.testing.disk.LiveFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,11 +34,10 @@ class FullJournalTest {
     Path data;
 
     private long bytes() throws IOException {
-        try (Stream<Path> files = Files.walk(data)) {
-            return files.filter(file -> file.toString().contains("storage-"))
-                    .mapToLong(file -> file.toFile().length())
-                    .sum();
-        }
+        return LiveFiles.below(data)
+                .filter(file -> file.toString().contains("storage-"))
+                .mapToLong(file -> file.toFile().length())
+                .sum();
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.rondo.testing.clock.FastClock;
 import io.rondo.testing.disk.DiskCall.Kind;
 import io.rondo.testing.disk.DiskFaults;
 import io.rondo.testing.disk.FaultyDisk;
+import io.rondo.testing.disk.LiveFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -94,12 +94,9 @@ class VolumeFailureTest {
     }
 
     private static long chunks(Path volume) {
-        try (Stream<Path> files = Files.walk(volume.resolve("chunks"))) {
-            return files.filter(file -> file.getFileName().toString().startsWith("i"))
-                    .count();
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-        }
+        return LiveFiles.below(volume.resolve("chunks"))
+                .filter(file -> file.getFileName().toString().startsWith("i"))
+                .count();
     }
 
     @Test

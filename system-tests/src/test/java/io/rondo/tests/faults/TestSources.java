@@ -1,9 +1,11 @@
 package io.rondo.tests.faults;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -23,16 +25,28 @@ public final class TestSources {
         return directory;
     }
 
-    private static synchronized Map<String, Path> files() {
+    /** The files in and below a directory. Enters no hidden directory and no {@code target}, where other tests are at work. */
+    public static List<Path> filesBelow(Path directory) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(directory)) {
+            for (Path entry : entries.sorted().toList()) {
+                if (Files.isRegularFile(entry)) {
+                    found.add(entry);
+                } else if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                        && !entry.getFileName().toString().matches("target|\\..*")) {
+                    found.addAll(filesBelow(entry));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static synchronized Map<String, Path> files() throws IOException {
         if (files == null) {
             files = new TreeMap<>();
-            try (Stream<Path> all = Files.walk(root())) {
-                all.filter(path -> path.toString().endsWith(".java"))
-                        .filter(path -> !path.toString().contains("/target/"))
-                        .forEach(path -> files.put(path.getFileName().toString().replace(".java", ""), path));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            filesBelow(root()).stream()
+                    .filter(path -> path.toString().endsWith(".java"))
+                    .forEach(path -> files.put(path.getFileName().toString().replace(".java", ""), path));
         }
         return files;
     }

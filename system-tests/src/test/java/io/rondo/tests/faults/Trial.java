@@ -15,11 +15,10 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.testing.disk.LiveFiles;
 import io.rondo.tests.faults.FaultCase.Outputs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -188,13 +187,10 @@ final class Trial implements AutoCloseable {
     private Set<String> chunksOnDisk(String job) throws IOException {
         Set<String> names = new HashSet<>();
         for (int node = 0; node < FaultCluster.NODES; node++) {
-            try (Stream<Path> files = Files.walk(cluster.data(node).resolve("chunks"))) {
-                files.map(file -> file.getFileName().toString())
-                        .filter(file -> file.startsWith("t" + job + "_"))
-                        .forEach(names::add);
-            } catch (java.io.UncheckedIOException e) {
-                names.add("something that was being deleted"); // checked again later
-            }
+            LiveFiles.below(cluster.data(node).resolve("chunks"))
+                    .map(file -> file.getFileName().toString())
+                    .filter(file -> file.startsWith("t" + job + "_"))
+                    .forEach(names::add);
         }
         return names;
     }

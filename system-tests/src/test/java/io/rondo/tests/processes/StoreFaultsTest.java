@@ -18,6 +18,7 @@ import io.rondo.minicluster.MiniClusterSettings;
 import io.rondo.minicluster.ProcessCluster;
 import io.rondo.testing.Conditions;
 import io.rondo.testing.Rounds;
+import io.rondo.testing.disk.LiveFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -41,7 +42,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -280,14 +280,10 @@ class StoreFaultsTest {
      * repaired.
      */
     private void flipABit(Path chunks) throws IOException {
-        List<Path> files;
-        try (Stream<Path> all = Files.walk(chunks)) {
-            files = all.filter(file -> file.getFileName().toString().startsWith("i"))
-                    .sorted()
-                    .toList();
-        } catch (java.io.UncheckedIOException e) {
-            return; // a file was deleted during the listing
-        }
+        List<Path> files = LiveFiles.below(chunks)
+                .filter(file -> file.getFileName().toString().startsWith("i"))
+                .sorted()
+                .toList();
         if (files.isEmpty()) {
             return;
         }

@@ -7,9 +7,9 @@ import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ModifiersTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
+import io.rondo.tests.faults.TestSources;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -55,17 +54,19 @@ record TestMethod(String file, String name, Set<String> tags) {
         return Path.of(file).getFileName().toString().replace(".java", "");
     }
 
+    String module() {
+        return file.replaceFirst("/src/test/.*", "");
+    }
+
     @Override
     public String toString() {
         return className() + "#" + name;
     }
 
     private static Map<String, ClassTree> parse(Path root) throws IOException {
-        List<Path> sources;
-        try (Stream<Path> all = Files.walk(root)) {
-            sources = all.filter(path -> isTestSource(root.relativize(path).toString()))
-                    .toList();
-        }
+        List<Path> sources = TestSources.filesBelow(root).stream()
+                .filter(path -> isTestSource(root.relativize(path).toString()))
+                .toList();
         Map<String, ClassTree> classes = new HashMap<>();
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files =
@@ -86,9 +87,7 @@ record TestMethod(String file, String name, Set<String> tags) {
 
     /** The tests in {@code examples/new-job} are a template for the user's project. */
     private static boolean isTestSource(String file) {
-        return file.matches("[^.].*/src/test/java/.*\\.java")
-                && !file.contains("target/")
-                && !file.startsWith("examples/new-job/");
+        return file.matches(".*/src/test/java/.*\\.java") && !file.startsWith("examples/new-job/");
     }
 
     private static void collect(

@@ -17,11 +17,10 @@ import io.rondo.dfs.protocol.StorageProtocol;
 import io.rondo.dfs.protocol.StorageReply;
 import io.rondo.dfs.protocol.StorageRequest;
 import io.rondo.testing.Conditions;
+import io.rondo.testing.disk.LiveFiles;
 import io.rondo.testing.leader.SmallSnapshots;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -31,7 +30,6 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -145,14 +143,11 @@ class OrphanedSnapshotTest {
 
     /** The writer ids of the snapshots' chunks on the node's disk. */
     private Set<String> stored() {
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.matches("s[a-z]+.*_.*_.*_.*"))
-                    .map(name -> name.substring(0, name.indexOf('_')))
-                    .collect(Collectors.toSet());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return LiveFiles.below(directory)
+                .map(file -> file.getFileName().toString())
+                .filter(name -> name.matches("s[a-z]+.*_.*_.*_.*"))
+                .map(name -> name.substring(0, name.indexOf('_')))
+                .collect(Collectors.toSet());
     }
 
     private long sweep() {

@@ -17,9 +17,9 @@ import io.rondo.dfs.client.RondoFileStore;
 import io.rondo.dfs.client.StoreSettings;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.protocol.NamespaceRequest;
+import io.rondo.testing.disk.LiveFiles;
 import io.rondo.testing.fault.InterceptedNetwork;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +28,6 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -93,14 +92,9 @@ class SyncedFileTest {
     }
 
     private List<Path> chunkFiles() throws IOException {
-        while (true) {
-            try (Stream<Path> files = Files.walk(directory)) {
-                return files.filter(file -> file.getFileName().toString().matches("i\\d+_.*"))
-                        .toList();
-            } catch (UncheckedIOException e) {
-                continue; // the node has just deleted a file
-            }
-        }
+        return LiveFiles.below(directory)
+                .filter(file -> file.getFileName().toString().matches("i\\d+_.*"))
+                .toList();
     }
 
     @Test

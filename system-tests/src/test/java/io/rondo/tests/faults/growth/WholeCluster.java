@@ -9,16 +9,15 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.minicluster.MiniCluster;
 import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.testing.disk.LiveFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
-import java.util.stream.Stream;
 
 /** Repeats appends, syncs and jobs in a cluster in this JVM, with a real ZooKeeper, sockets and files. */
 final class WholeCluster implements AutoCloseable {
@@ -95,11 +94,10 @@ final class WholeCluster implements AutoCloseable {
     /** Size of each leader's last snapshot. Its chunks are named by role and term. */
     private long snapshotBytes() throws IOException {
         Map<String, Path> last = new HashMap<>();
-        try (Stream<Path> files = Files.walk(shape.data().resolve("storage-0/chunks"))) {
-            files.filter(file -> file.getFileName().toString().startsWith(ChunkSnapshotStore.WRITER_ID))
-                    .sorted(Comparator.comparing(file -> file.toFile().lastModified()))
-                    .forEach(file -> last.put(file.getFileName().toString().split("-")[0], file));
-        }
+        LiveFiles.below(shape.data().resolve("storage-0/chunks"))
+                .filter(file -> file.getFileName().toString().startsWith(ChunkSnapshotStore.WRITER_ID))
+                .sorted(Comparator.comparing(file -> file.toFile().lastModified()))
+                .forEach(file -> last.put(file.getFileName().toString().split("-")[0], file));
         return last.values().stream().mapToLong(file -> file.toFile().length()).sum();
     }
 
