@@ -19,6 +19,7 @@ find_packages() {
   if ! command -v chromium >/dev/null || ! command -v chromedriver >/dev/null; then missing+=(chromium chromium-driver); fi
   if ! command -v prometheus >/dev/null || ! command -v promtool >/dev/null; then missing+=(prometheus); fi
   if ! command -v shellcheck >/dev/null; then missing+=(shellcheck); fi
+  if ! command -v ip >/dev/null; then missing+=(iproute2); fi
   if ! command -v zsh >/dev/null; then missing+=(zsh); fi
   if ! command -v python3 >/dev/null; then missing+=(python3); fi
   install_packages ${missing[@]+"${missing[@]}"}

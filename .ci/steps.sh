@@ -13,19 +13,24 @@ logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
 touch "$logs/errors" "$logs/results"
 
+has_errors() { # what a step has printed
+  if grep -aq 'BUILD SUCCESS' "$1" && ! grep -aq 'Tests run: [1-9]' "$1"; then echo '[ERROR] No test has run.' >>"$1"; fi
+  grep -aq '^\[ERROR\]' "$1"
+}
+
 step() { # name, command
   local name=$1 began=$SECONDS result=passed
-  if ! "${@:2}" 2>&1 | tee "$logs/step" || grep -aq '^\[ERROR\]' "$logs/step"; then
+  if ! "${@:2}" 2>&1 | tee "$logs/$name.log" || has_errors "$logs/$name.log"; then
     result=FAILED
     {
       printf '\nErrors of %s:\n' "$name"
-      grep -aE '^\[ERROR\] +[^ ]|^\[WARNING\] .*\.java:\[' "$logs/step" || tail -n 20 "$logs/step"
+      grep -aE '^\[ERROR\] +[^ ]|^\[WARNING\] .*\.java:\[' "$logs/$name.log" || tail -n 20 "$logs/$name.log"
     } >>"$logs/errors"
   fi
   awk -v name="$name" -v result=$result -v seconds=$((SECONDS - began)) '
     /^\[[A-Z]+\] Tests run: .* Skipped: [0-9]+$/ { tests += $4; skipped += $NF }
     END { printf "%-10s %s %5d s%s\n", name, result, seconds, tests ? ", " tests " tests, " skipped " skipped" : "" }
-  ' "$logs/step" | tee -a "$logs/results"
+  ' "$logs/$name.log" | tee -a "$logs/results"
 }
 
 report() { # fails if a step has failed

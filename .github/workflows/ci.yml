@@ -23,6 +23,7 @@ jobs:
           persist-credentials: false
       - name: List the gate, and the parts if they are due
         id: list
+        shell: bash # with pipefail
         run: |
           commands=$({
             echo .ci/run
@@ -43,7 +44,7 @@ jobs:
     timeout-minutes: 60
     container:
       image: debian:12 # the scripts install Debian's packages
-      options: --init # reaps the processes that tests kill
+      options: --init --privileged # reaps the processes that tests kill; lets tests mount disks and make network namespaces
     env:
       LANG: C.UTF-8
     steps:

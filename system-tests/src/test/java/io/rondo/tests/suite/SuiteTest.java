@@ -56,9 +56,11 @@ class SuiteTest {
     @Test
     void eachTestIsInAModuleOfTheBuild() throws IOException {
         Set<String> modules = matches("pom.xml", "<module>(.*)</module>");
+        assertNone(test -> !modules.contains(test.module()), "Add the modules of these tests to pom.xml");
+        Set<String> withoutProfile = matches("pom.xml", "(?m)^ {4}<module>(.*)</module>");
         assertNone(
-                test -> !modules.contains(test.file().replaceFirst("/src/test/.*", "")),
-                "Add the modules of these tests to pom.xml");
+                test -> !withoutProfile.contains(test.module()) && test.tags().isEmpty(),
+                "./mvnw verify does not build the modules of these tests, so the gate runs them only with the tag slow");
     }
 
     @Test
