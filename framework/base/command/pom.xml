@@ -50,5 +50,10 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.rondo</groupId>
+      <artifactId>rondo-simulation</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -10,10 +10,12 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What scripts and mrjob ask of {@code bin/hadoop} without a cluster. */
+@Tag("own-jvm")
 class HadoopCommandTest {
     private static String output(String line) throws Exception {
         return Commands.run(0, "hadoop " + line).path("output").asText();

@@ -39,6 +39,7 @@ public final class DeadSessions {
         }
     }
 
+    @SuppressWarnings("try") // close may throw InterruptedException
     private static void expire(String zooKeeper, byte[] secret, Predicate<Node> ofTheDead) throws IOException {
         byte[] credential = ("rondo:" + HexFormat.of().formatHex(secret)).getBytes(StandardCharsets.US_ASCII);
         try (ZooKeeper client = new ZooKeeper(zooKeeper, OWN_SESSION_MILLIS, event -> {}, 0, credential)) {

@@ -86,7 +86,7 @@ final class FaultCluster implements AutoCloseable {
     /** A daemon, its connection to ZooKeeper if it has one, and its resources. */
     record Running(Daemon daemon, ZooKeeperLink link, Closer parts) {}
 
-    /** A cluster for the experiments, which also wait until sessions expire by themselves. */
+    /** A cluster with short timeouts, for tests that pause a daemon until its session expires by itself. */
     FaultCluster(Path directory) {
         this(directory, SESSION, WORKER_TIMEOUT);
     }

@@ -257,7 +257,7 @@ final class MachineRoom implements AutoCloseable {
     /** The value of a job's decision. Waits until ZooKeeper answers. */
     String decision(String job) {
         String[] read = new String[1];
-        Conditions.until("ZooKeeper answers", () -> {
+        WAIT.until("ZooKeeper answers", () -> {
             try {
                 read[0] = witness.readOnce("decisions/" + job)
                         .map(bytes -> new String(bytes, java.nio.charset.StandardCharsets.US_ASCII))

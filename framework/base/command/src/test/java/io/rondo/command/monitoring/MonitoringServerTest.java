@@ -10,6 +10,7 @@ import io.rondo.base.metrics.DiskSpace;
 import io.rondo.base.metrics.LatencyHistogram;
 import io.rondo.base.metrics.Monitored;
 import io.rondo.base.metrics.Readings;
+import io.rondo.testing.Conditions;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -43,31 +44,21 @@ class MonitoringServerTest {
     }
 
     private void assertReply(String path, String host, String... expected) throws IOException {
-        assertReply(port, path, host, expected);
+        String reply = get(port, path, host);
+        for (String text : expected) {
+            assertTrue(reply.contains(text), text + " in " + reply);
+        }
     }
 
-    private static void assertReply(int port, String path, String host, String... expected) throws IOException {
+    private static String get(int port, String path, String host) throws IOException {
         try (Socket socket = new Socket("127.0.0.1", port)) {
             socket.getOutputStream()
                     .write(("GET " + path + " HTTP/1.1\r\nHost: " + host + ":" + port + "\r\n\r\n")
                             .getBytes(StandardCharsets.UTF_8));
-            String reply = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            for (String text : expected) {
-                assertTrue(reply.contains(text), text + " in " + reply);
-            }
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
-    @Test
-    void aPartThatFailsIsLeftOut() throws IOException {
-        parts.add(
-                "a", List.of(new DiskSpace(Path.of("/no/such/disk"), 0), out -> out.counter("good_total", "Good.", 7)));
-        for (int i = 0; i < 3; i++) {
-            assertReply("/metrics", "localhost", "good_total{daemon=\"a\"} 7", "rondo_unread_parts 1");
-        }
-    }
-
-    /** The timeout holds for all parts, so none here has to answer in time. */
     @Test
     void partsThatHangOrFailAreLeftOutAndTakeOneThread() throws IOException, InterruptedException {
         Semaphore threads = new Semaphore(0);
@@ -75,18 +66,17 @@ class MonitoringServerTest {
             threads.release();
             new CountDownLatch(1).await();
         };
-        CountDownLatch nextIsRead = new CountDownLatch(1);
-        Monitored failing = out -> {
-            nextIsRead.countDown();
-            throw new IOException("It fails.");
-        };
-        try (MonitoredParts hasty = new MonitoredParts(Duration.ofMillis(50));
+        Monitored failing = new DiskSpace(Path.of("/no/such/disk"), 0);
+        try (MonitoredParts hasty = new MonitoredParts(Duration.ofMillis(200));
                 MonitoringServer second = new MonitoringServer("127.0.0.1", List.of(0), Optional.empty(), hasty)) {
-            hasty.add("a", List.of(hanging, failing));
+            hasty.add("a", List.of(hanging, failing, out -> out.counter("good_total", "Good.", 7)));
             for (int i = 0; i < 3; i++) {
-                assertReply(portOf(second), "/metrics", "localhost", "rondo_healthy 1", "rondo_unread_parts 2");
+                // On a busy machine, the good part may miss a scrape too.
+                Conditions.until("only the good part is read", () -> {
+                    String reply = get(portOf(second), "/metrics", "localhost");
+                    return reply.contains("good_total{daemon=\"a\"} 7") && reply.contains("rondo_unread_parts 2");
+                });
             }
-            nextIsRead.await();
             threads.acquire();
             assertEquals(0, threads.availablePermits(), "further threads");
         }

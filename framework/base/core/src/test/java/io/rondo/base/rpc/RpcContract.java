@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
@@ -17,7 +16,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -149,12 +147,14 @@ public abstract class RpcContract {
         assertFalse(waiting.take().gone().getAsBoolean());
         assertFalse(patient.isDone());
 
-        // The connection is open by now, so this deadline need not cover its start.
-        assertEquals(
-                "deadline-exceeded", failure(SILENT, "", Duration.ofSeconds(2)).code());
-        Caller caller = waiting.poll(LONG.toSeconds(), TimeUnit.SECONDS);
-        assumeTrue(caller != null, "the machine is so busy that the deadline passed before the call was sent");
-        Conditions.until("the end of the call is seen", caller.gone()::getAsBoolean);
+        // On a busy machine, a deadline may pass before its call is sent.
+        Conditions.until("a call that timed out has reached the handler", () -> {
+            assertEquals(
+                    "deadline-exceeded",
+                    failure(SILENT, "", Duration.ofSeconds(1)).code());
+            return !waiting.isEmpty();
+        });
+        Conditions.until("the end of the call is seen", waiting.take().gone()::getAsBoolean);
     }
 
     @Test
