@@ -51,8 +51,8 @@ final class FaultCluster implements AutoCloseable {
     private static final Duration SESSION = Duration.ofSeconds(4);
     private static final Duration WORKER_TIMEOUT = Duration.ofSeconds(6);
     private static final Duration LONG_SESSION = Duration.ofSeconds(60);
-    /** A master holds a poll for a third of this, and a worker waits 20 seconds for the reply. */
-    private static final Duration LONG_WORKER_TIMEOUT = Duration.ofSeconds(45);
+    /** Not longer, since a job that is killed in its commit may take a third of this to end. */
+    private static final Duration LONG_WORKER_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
     static final Conditions.Wait WAIT = Conditions.within(Duration.ofMinutes(1)).everyMillis(5);
