@@ -142,6 +142,17 @@ class WritingTest {
         assertSales();
     }
 
+    @OnDatabases
+    void aRepeatedPublicationChangesNothing(Kind kind) throws Exception {
+        use(kind);
+        WriteMode adding = WriteMode.upsert("id").adding("amount");
+        try (Job<Sale> job = new Job<>(Jdbc.database(schema.url()).table("sales", Sale.class, adding))) {
+            job.prepare(List.of(sale(1, "NL", 5))).publish();
+            job.publish();
+        }
+        assertSales("1 NL 15 old", "2 BE 20 old");
+    }
+
     @OnDatabases({"POSTGRES", "POSTGRES_XA"})
     void theStagingTableBecomesANewTable(Kind kind) throws Exception {
         use(kind);
