@@ -11,29 +11,24 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Fills a record's fields past its constructor. Reflection does not allow that, so this takes the JDK's own lookup from
- * the factory that {@code jdk.unsupported} offers to serialisers. It is first used when a constructor has changed a value
- * that it made itself, so other programs do not depend on it.
+ * Fills a record's fields past its constructor. Reflection does not allow that, so this needs {@link TrustedAccess}. It
+ * is first used when a constructor has changed a value that it made itself, so other programs do not depend on it.
  *
  * @param blank calls no constructor but that of Object
  * @param setters by component; each takes two Objects
  */
 record RecordFields(Constructor<?> blank, List<MethodHandle> setters) {
-    private static final int TRUSTED = -1;
-
     private static final ClassValue<RecordFields> KNOWN = new ClassValue<>() {
         @Override
         protected RecordFields computeValue(Class<?> type) {
             try {
-                Lookup lookup = (Lookup) unchecked(
-                                Lookup.class, Lookup.class.getDeclaredConstructor(Class.class, Class.class, int.class))
-                        .newInstance(Object.class, null, TRUSTED);
+                Lookup lookup = TrustedAccess.lookup();
                 List<MethodHandle> setters = new ArrayList<>();
                 for (RecordComponent component : type.getRecordComponents()) {
                     setters.add(lookup.findSetter(type, component.getName(), component.getType())
                             .asType(MethodType.methodType(void.class, Object.class, Object.class)));
                 }
-                return new RecordFields(unchecked(type, Object.class.getConstructor()), setters);
+                return new RecordFields(TrustedAccess.constructor(type, Object.class.getConstructor()), setters);
             } catch (ReflectiveOperationException | RuntimeException denied) {
                 throw new IllegalPlan(
                         "The constructor of " + type.getName()
@@ -48,12 +43,6 @@ record RecordFields(Constructor<?> blank, List<MethodHandle> setters) {
     /** Throws IllegalPlan if this JVM does not allow it. */
     static RecordFields of(Class<?> record) {
         return KNOWN.get(record);
-    }
-
-    private static Constructor<?> unchecked(Class<?> type, Constructor<?> called) throws ReflectiveOperationException {
-        Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
-        return (Constructor<?>) factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
-                .invoke(factory.getMethod("getReflectionFactory").invoke(null), type, called);
     }
 
     /** @param record one that nobody else has seen yet; null for a new one */
