@@ -8,6 +8,7 @@ import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.wire.Wire;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.StoreUri;
+import io.rondo.engine.data.codec.CodecLevel;
 import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.executed.attempt.SharedObjects;
 import io.rondo.engine.planned.job.JobPlanner;
@@ -164,6 +165,7 @@ public final class JobCode implements AutoCloseable {
      */
     JobPlan plan(ClassLoader classes) {
         Thread.currentThread().setContextClassLoader(classes);
+        CodecLevel.set(classes, submission.level());
         JobPlan plan = define(classes);
         JobPlanner.requireSame(submission.fingerprint(), plan);
         return plan;
