@@ -13,6 +13,9 @@
  * {@code Comparator.reverseOrder()}, {@code String.CASE_INSENSITIVE_ORDER}, or a static class or an enum of yours. A
  * comparator that is a lambda, or comes from {@code Comparator.comparing}, fails the job.
  *
+ * <p>A subclass of a collection keeps its contents and its own fields. If it has a transient field and overrides
+ * {@code add} or {@code put}, that method is called for each element first, so that an index in the field is rebuilt.
+ *
  * <h2>Dates and strings</h2>
  *
  * <p>A value that is declared as {@code Date} keeps its exact time: a {@code java.sql.Timestamp} that is finer than a

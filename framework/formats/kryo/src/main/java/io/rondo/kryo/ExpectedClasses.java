@@ -3,36 +3,55 @@ package io.rondo.kryo;
 import com.esotericsoftware.kryo.Registration;
 import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.util.DefaultClassResolver;
-import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.net.URI;
-import java.util.Collection;
+import java.sql.Time;
+import java.sql.Timestamp;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Date;
+import java.util.GregorianCalendar;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
+import java.util.SimpleTimeZone;
+import java.util.TimeZone;
 import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
  * Admits the classes that a value may hold besides the registered ones: the JDK's collections and plain values, and the
- * job's own classes, unless Kryo would lose some of their fields. The answer depends on nothing but the class.
+ * job's own classes, unless Kryo would lose some of their fields. The answer depends on nothing but the class and the job's feature level.
  */
 final class ExpectedClasses extends DefaultClassResolver {
     private static final Set<String> PLAIN_PACKAGES = Set.of("java.time", "java.math");
     private static final Set<Class<?>> PLAIN =
             Set.of(String.class, UUID.class, URI.class, Date.class, Locale.class, Optional.class);
 
+    /** Workers that write no {@linkplain Encoding exact} values refuse these. */
+    private static final Set<Class<?>> WITH_EXACT_VALUES = Set.of(
+            java.sql.Date.class,
+            Time.class,
+            Timestamp.class,
+            GregorianCalendar.class,
+            SimpleTimeZone.class,
+            TimeZone.getTimeZone("UTC").getClass(),
+            Properties.class,
+            BitSet.class);
+
     private final ClassLoader job;
     private final Predicate<Class<?>> hasCodec;
+    private final boolean exact;
 
-    /** @param job the loader of the job's own classes */
-    ExpectedClasses(ClassLoader job, Predicate<Class<?>> hasCodec) {
+    /**
+     * @param job the loader of the job's own classes
+     * @param exact whether the job may write exact values
+     */
+    ExpectedClasses(ClassLoader job, Predicate<Class<?>> hasCodec, boolean exact) {
         this.job = job;
         this.hasCodec = hasCodec;
+        this.exact = exact;
     }
 
     @Override
@@ -62,6 +81,7 @@ final class ExpectedClasses extends DefaultClassResolver {
         } else if (type.isEnum()
                 || hasCodec.test(type)
                 || PLAIN.contains(type)
+                || (exact && WITH_EXACT_VALUES.contains(type))
                 || PLAIN_PACKAGES.contains(type.getPackageName())) {
             return true;
         } else if (type.getClassLoader() == null) {
@@ -70,20 +90,12 @@ final class ExpectedClasses extends DefaultClassResolver {
         return type.getClassLoader() == job && !type.isHidden() && isWrittenWhole(type);
     }
 
-    /** Kryo leaves out what an inner class has captured, and all that a subclass adds to a collection or a date. */
-    private static boolean isWrittenWhole(Class<?> type) {
-        Class<?> level = type;
-        for (;
-                level.getClassLoader() != null;
-                level = Objects.requireNonNullElse(level.getSuperclass(), Object.class)) {
-            for (Field field : level.getDeclaredFields()) {
-                if (field.isSynthetic() && !Modifier.isStatic(field.getModifiers())) {
-                    return false;
-                }
-            }
-        }
-        return (level == Object.class || level == Record.class)
-                && !Collection.class.isAssignableFrom(type)
-                && !Map.class.isAssignableFrom(type);
+    /** Kryo leaves out what an inner class has captured, and cannot see into most superclasses of the JDK. */
+    private boolean isWrittenWhole(Class<?> type) {
+        Subclass subclass = Subclass.of(type);
+        return !subclass.captures()
+                && (subclass.isMistakenForBase()
+                        ? exact && (subclass.hasWholeBase() || subclass.isItsFields())
+                        : subclass.base() == Object.class || subclass.base() == Record.class);
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.kryo;
 
 import com.esotericsoftware.kryo.Kryo;
+import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.SerializerFactory;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
@@ -11,7 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /** Makes Kryo's usual serializers, which write the same bytes but lose no {@link TransientFields} in silence. */
-final class FieldSerializers extends SerializerFactory.BaseSerializerFactory<FieldSerializer<Object>> {
+final class FieldSerializers extends SerializerFactory.BaseSerializerFactory<Serializer<Object>> {
     /** During a copy, the objects with transient fields in the order in which they are read. */
     private final Queue<Object> originals = new ArrayDeque<>();
 
@@ -28,19 +29,29 @@ final class FieldSerializers extends SerializerFactory.BaseSerializerFactory<Fie
         }
     }
 
-    @Override
-    @SuppressWarnings("rawtypes") // as Kryo declares it
-    public FieldSerializer<Object> newSerializer(Kryo kryo, Class type) {
-        TransientFields fields = new TransientFields(type);
-        return fields.isEmpty() ? new FieldSerializer<>(kryo, type) : new Checking(kryo, type, fields);
+    /** Forgets the objects of a pass whose bytes are discarded. */
+    void reset() {
+        originals.clear();
     }
 
-    private final class Checking extends FieldSerializer<Object> {
+    @Override
+    @SuppressWarnings("rawtypes") // as Kryo declares it
+    public Serializer<Object> newSerializer(Kryo kryo, Class type) {
+        return checking(new FieldSerializer<>(kryo, type), new TransientFields(type));
+    }
+
+    /** Applies the rules for transient fields to a serializer that skips them. */
+    Serializer<Object> checking(Serializer<Object> serializer, TransientFields fields) {
+        return fields.isEmpty() ? serializer : new Checking(serializer, fields);
+    }
+
+    private final class Checking extends Serializer<Object> {
+        private final Serializer<Object> serializer;
         private final TransientFields transients;
         private Object blank;
 
-        Checking(Kryo kryo, Class<?> type, TransientFields transients) {
-            super(kryo, type);
+        Checking(Serializer<Object> serializer, TransientFields transients) {
+            this.serializer = serializer;
             this.transients = transients;
         }
 
@@ -54,7 +65,7 @@ final class FieldSerializers extends SerializerFactory.BaseSerializerFactory<Fie
                 }
                 transients.checkEncoding(object, blank);
             }
-            super.write(kryo, output, object);
+            serializer.write(kryo, output, object);
         }
 
         @Override
@@ -63,7 +74,7 @@ final class FieldSerializers extends SerializerFactory.BaseSerializerFactory<Fie
             if (original != null) {
                 originals.add(original); // the codec may read the whole value twice
             }
-            Object object = super.read(kryo, input, type);
+            Object object = serializer.read(kryo, input, type);
             if (original != null) {
                 transients.complete(object, original);
             }

@@ -37,15 +37,17 @@ public final class KryoCodecs implements FallbackCodecs {
         return Optional.of(new KryoCodec<>(type));
     }
 
-    private static Kryo kryo(Class<?> type, FieldSerializers fields, TimestampSerializer timestamps) {
+    private static Kryo kryo(
+            Class<?> type, FieldSerializers fields, TimestampSerializer timestamps, Encoding encoding) {
         List<RegisteredCodec> registered = RegisteredCodec.all(RegisteredCodec.jobLoader());
         Predicate<Class<?>> hasCodec =
                 one -> registered.stream().anyMatch(codec -> codec.type().isAssignableFrom(one));
         ClassLoader job = type.getClassLoader() == null ? RegisteredCodec.jobLoader() : type.getClassLoader();
-        ExpectedClasses classes = new ExpectedClasses(job, hasCodec);
-        Kryo kryo = new Kryo(classes, null);
+        ExpectedClasses classes = new ExpectedClasses(job, hasCodec, encoding.mayBeExact());
+        Set<Class<?>> reachable = new LinkedHashSet<>();
+        collect(type, hasCodec, reachable);
+        Kryo kryo = new ExactKryo(classes, reachable, fields, encoding);
         kryo.setRegistrationRequired(false);
-        kryo.setDefaultSerializer(fields);
         JdkSerializers.addTo(kryo);
         for (RegisteredCodec codec : registered) {
             if (codec.type().isAssignableFrom(type)) {
@@ -59,8 +61,6 @@ public final class KryoCodecs implements FallbackCodecs {
         kryo.setReferences(true);
         kryo.setClassLoader(job);
         kryo.setInstantiatorStrategy(new DefaultInstantiatorStrategy(new StdInstantiatorStrategy()));
-        Set<Class<?>> reachable = new LinkedHashSet<>();
-        collect(type, hasCodec, reachable);
         reachable.forEach(one -> classes.serializerOf(one)
                 .ifPresentOrElse(own -> kryo.register(one, own), () -> register(one, type, kryo)));
         for (Class<?> common : new Class<?>[] {
@@ -112,12 +112,16 @@ public final class KryoCodecs implements FallbackCodecs {
         /** Precedes the name of a subclass. Kryo begins an object with this byte only if it is null, which no value is. */
         private static final byte SUBCLASS = 0;
 
+        /** Precedes an {@linkplain Encoding exact} value. To Kryo it would be a reference, with which no value begins. */
+        private static final byte EXACT = 2;
+
         /** The values that pass before method handles are made, so that a small job does not wait for them. */
         private static final int BEFORE_FLAT = 4096;
 
         private final Class<T> type;
         private final FieldSerializers fields = new FieldSerializers();
         private final TimestampSerializer timestamps = new TimestampSerializer();
+        private final Encoding encoding = new Encoding();
         private final Kryo kryo;
         private final Output output = new Output(256, -1);
         private final Input input = new Input();
@@ -129,7 +133,7 @@ public final class KryoCodecs implements FallbackCodecs {
 
         KryoCodec(Class<T> type) {
             this.type = type;
-            this.kryo = kryo(type, fields, timestamps);
+            this.kryo = kryo(type, fields, timestamps, encoding);
         }
 
         private boolean isFlat() {
@@ -141,28 +145,41 @@ public final class KryoCodecs implements FallbackCodecs {
 
         @Override
         public void write(T value, ByteOutput out) {
-            output.reset();
-            timestamps.reset();
             try {
                 if (value.getClass() == type && isFlat()) {
+                    output.reset();
                     flat.write(value);
-                } else if (value.getClass() != type
-                        && kryo.getRegistration(value.getClass()) != kryo.getRegistration(type)) {
-                    output.writeByte(SUBCLASS);
-                    kryo.writeClassAndObject(output, value);
                 } else {
-                    kryo.writeObject(output, value);
+                    encoding.write(() -> writeObject(value));
                 }
             } catch (KryoException | IllegalArgumentException e) {
                 throw refusal(e);
             }
-            timestamps.writeTrailer(output);
             out.write(output.getBuffer(), 0, output.position());
+        }
+
+        private void writeObject(T value) {
+            output.reset();
+            timestamps.reset();
+            fields.reset();
+            if (encoding.isExact()) {
+                output.writeByte(EXACT);
+            }
+            if (value.getClass() != type && kryo.getRegistration(value.getClass()) != kryo.getRegistration(type)) {
+                output.writeByte(SUBCLASS);
+                kryo.writeClassAndObject(output, value);
+            } else {
+                kryo.writeObject(output, value);
+            }
+            timestamps.writeTrailer(output);
         }
 
         @Override
         public T read(ByteInput in) {
             timestamps.reset();
+            boolean exact = in.remaining() > 0 && in.bytes[in.position] == EXACT;
+            in.position += exact ? 1 : 0;
+            encoding.beginReading(exact);
             T value = readObject(in);
             if (timestamps.readTrailer(input)) {
                 value = readObject(in);
@@ -191,15 +208,7 @@ public final class KryoCodecs implements FallbackCodecs {
         }
 
         private IllegalArgumentException refusal(RuntimeException e) {
-            Throwable reason = e.getCause() instanceof IllegalArgumentException ? e.getCause() : e;
-            return new IllegalArgumentException(
-                    notSerialisable(
-                            type,
-                            String.valueOf(reason.getMessage())
-                                    .lines()
-                                    .findFirst()
-                                    .orElse("")),
-                    e);
+            return new IllegalArgumentException(notSerialisable(type, Encoding.reasonOf(e)), e);
         }
 
         @Override

@@ -105,7 +105,7 @@ class KryoCodecsTest {
 
     @SuppressWarnings("serial")
     static final class Counts extends HashMap<String, Long> {
-        String label = "";
+        final Runnable listener = () -> {};
     }
 
     static final class Zoo {

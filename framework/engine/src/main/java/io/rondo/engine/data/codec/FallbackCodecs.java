@@ -1,5 +1,6 @@
 package io.rondo.engine.data.codec;
 
+import io.rondo.base.log.Warnings;
 import java.util.Optional;
 
 /**
@@ -7,4 +8,9 @@ import java.util.Optional;
  */
 public interface FallbackCodecs {
     <T> Optional<Codec<T>> find(Class<T> type);
+
+    /** Tells the job's author what such a codec does not keep. */
+    static void noticeLoss(String loss) {
+        Warnings.notice(loss + ". To keep it in a shuffle or a join, register a ValueCodec for the class.");
+    }
 }

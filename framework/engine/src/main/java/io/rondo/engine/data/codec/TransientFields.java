@@ -30,8 +30,17 @@ public final class TransientFields {
     private boolean noticed;
 
     public TransientFields(Class<?> type) {
+        this(type, null);
+    }
+
+    /** Those that a class adds to a superclass which the codec writes by other means. */
+    public static TransientFields below(Class<?> superclass, Class<?> type) {
+        return new TransientFields(type, superclass);
+    }
+
+    private TransientFields(Class<?> type, Class<?> end) {
         this.type = type;
-        for (Class<?> level = type; level != null; level = level.getSuperclass()) {
+        for (Class<?> level = type; level != end; level = level.getSuperclass()) {
             for (Field field : level.getDeclaredFields()) {
                 if ((field.getModifiers() & (Modifier.TRANSIENT | Modifier.STATIC)) == Modifier.TRANSIENT
                         && field.trySetAccessible()
@@ -40,7 +49,9 @@ public final class TransientFields {
                 }
             }
         }
-        contents = fields.stream().filter(field -> isWritten(type, field)).toList();
+        contents = end != null
+                ? List.of()
+                : fields.stream().filter(field -> isWritten(type, field)).toList();
     }
 
     private static boolean isWritten(Class<?> type, Field field) {

@@ -1,0 +1,170 @@
+package io.rondo.kryo;
+
+import com.esotericsoftware.kryo.Kryo;
+import com.esotericsoftware.kryo.KryoException;
+import com.esotericsoftware.kryo.Serializer;
+import com.esotericsoftware.kryo.io.Input;
+import com.esotericsoftware.kryo.io.Output;
+import com.esotericsoftware.kryo.serializers.CollectionSerializer;
+import com.esotericsoftware.kryo.serializers.MapSerializer;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The {@linkplain ExactForm exact form} of a job's subclass of a collection, a date or a number: its own fields, and a
+ * {@linkplain JdkFields#slice slice} with the rest. The slice is copied back field by field, so that an overridden
+ * {@code put} or {@code removeEldestEntry} does not act a second time.
+ *
+ * <pre>
+ * object     rebuilt [usual bytes] field... [slice]
+ * field      present [class and object]
+ * </pre>
+ *
+ * An object is first <em>rebuilt</em> in Kryo's usual way if only its own code can restore what is not written, such as a
+ * transient index that {@code add} maintains.
+ */
+final class SubclassSerializer extends Serializer<Object> {
+    private record Part(Field field, String name) {}
+
+    private final Subclass subclass;
+    private final Serializer<Object> usual;
+    private final Encoding encoding;
+    private final boolean declared;
+    private final List<Part> parts;
+
+    /** The part that stands for all fields of a collection whose base holds nothing, since they depend on each other. */
+    private final String allFields;
+
+    private final boolean itsFields;
+    private final boolean hasTransientFields;
+    private final boolean hasOwnRebuilding;
+
+    /** Null where Kryo's serializer of the base will do. */
+    private final Serializer<?> ofSlice;
+
+    /** @param declared whether a field has this type. Only then may the object pass without some of its fields */
+    SubclassSerializer(Subclass subclass, Serializer<Object> usual, Encoding encoding, boolean declared) {
+        this.subclass = subclass;
+        this.usual = usual;
+        this.encoding = encoding;
+        this.declared = declared;
+        String name = subclass.type().getName();
+        this.parts = subclass.fields().stream()
+                .filter(field ->
+                        !field.isSynthetic() && !Modifier.isTransient(field.getModifiers()) && field.trySetAccessible())
+                .map(field -> new Part(field, "The field " + field.getName() + " of " + name))
+                .toList();
+        this.allFields = "What a " + name + " holds besides its elements";
+        this.itsFields = subclass.isItsFields();
+        this.hasTransientFields = subclass.hasTransientFields();
+        // For a sorted collection, a date or a number, Kryo calls a constructor with parameters.
+        boolean needsArguments = usual.getClass() != MapSerializer.class
+                && usual.getClass() != CollectionSerializer.class
+                && Stream.of(subclass.type().getDeclaredConstructors()).noneMatch(one -> one.getParameterCount() == 0);
+        this.hasOwnRebuilding = subclass.overridesAdding() || (declared && needsArguments);
+        this.ofSlice = growing(subclass.base());
+    }
+
+    /** Kryo sizes a hash table in advance, which gives another order than that of a table that has grown. */
+    private static Serializer<?> growing(Class<?> base) {
+        if (base == HashMap.class) {
+            return new MapSerializer<HashMap<?, ?>>() {
+                @Override
+                protected HashMap<?, ?> create(Kryo kryo, Input input, Class<? extends HashMap<?, ?>> type, int size) {
+                    return new HashMap<>();
+                }
+            };
+        } else if (base == HashSet.class) {
+            return new CollectionSerializer<HashSet<?>>() {
+                @Override
+                protected HashSet<?> create(Kryo kryo, Input input, Class<? extends HashSet<?>> type, int size) {
+                    return new HashSet<>();
+                }
+            };
+        }
+        return null;
+    }
+
+    /** Whether the present value writes objects of the class in this form. */
+    boolean applies() {
+        if (subclass.hasEmptyBase() && !itsFields) {
+            encoding.notice(allFields + " is not serialised");
+            return false;
+        }
+        return !encoding.omits(allFields);
+    }
+
+    private void attempt(String part, Runnable write) {
+        if (declared) {
+            encoding.attempt(part, write);
+        } else {
+            write.run();
+        }
+    }
+
+    @Override
+    public void write(Kryo kryo, Output output, Object object) {
+        boolean rebuilt = !itsFields
+                && (!subclass.hasWholeBase()
+                        || (hasOwnRebuilding
+                                && (hasTransientFields || parts.stream().anyMatch(part -> encoding.omits(part.name)))));
+        output.writeBoolean(rebuilt);
+        if (rebuilt) {
+            usual.write(kryo, output, object);
+        }
+        for (Part part : parts) {
+            boolean present = !encoding.omits(part.name);
+            output.writeBoolean(present);
+            if (present) {
+                attempt(itsFields ? allFields : part.name, () -> kryo.writeClassAndObject(output, get(part, object)));
+            }
+        }
+        if (subclass.hasWholeBase()) {
+            kryo.writeObject(output, JdkFields.slice(object, subclass.base()), ofSlice(kryo));
+        }
+    }
+
+    @Override
+    public Object read(Kryo kryo, Input input, Class<?> type) {
+        Object object;
+        if (input.readBoolean()) {
+            object = usual.read(kryo, input, type);
+        } else {
+            object = kryo.newInstance(type);
+            kryo.reference(object);
+        }
+        for (Part part : parts) {
+            if (input.readBoolean()) {
+                set(part, object, kryo.readClassAndObject(input));
+            }
+        }
+        if (subclass.hasWholeBase()) {
+            JdkFields.copy(subclass.base(), kryo.readObject(input, subclass.base(), ofSlice(kryo)), object);
+        }
+        return object;
+    }
+
+    private Serializer<?> ofSlice(Kryo kryo) {
+        return ofSlice == null ? kryo.getSerializer(subclass.base()) : ofSlice;
+    }
+
+    private static Object get(Part part, Object object) {
+        try {
+            return part.field.get(object);
+        } catch (IllegalAccessException e) {
+            throw new KryoException(e);
+        }
+    }
+
+    private static void set(Part part, Object object, Object value) {
+        try {
+            part.field.set(object, value);
+        } catch (IllegalAccessException e) {
+            throw new KryoException(e);
+        }
+    }
+}
