@@ -21,7 +21,7 @@ public record FeatureLevels(int oldest, int newest) {
      * The levels of this version. A new kind of record needs a higher {@code newest}, and the annotation {@link
      * Since}.
      */
-    public static final FeatureLevels SUPPORTED = new FeatureLevels(1, 7);
+    public static final FeatureLevels SUPPORTED = new FeatureLevels(1, 8);
 
     /** What nearly every request announces. */
     private static final String OWN = SUPPORTED.announced();
