@@ -42,6 +42,12 @@ final class ReadProgress {
             return source.length();
         }
 
+        /** A look at the headers is no progress. */
+        @Override
+        public int largestChunk() throws IOException {
+            return source.largestChunk();
+        }
+
         @Override
         public InputStream open() throws IOException {
             return new CountingStream(source.open());

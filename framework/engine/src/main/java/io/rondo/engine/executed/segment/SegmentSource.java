@@ -22,6 +22,24 @@ public interface SegmentSource {
         return false;
     }
 
+    /** The length of its largest chunk, for which it reads all headers. */
+    default int largestChunk() throws IOException {
+        SegmentHeader header = new SegmentHeader();
+        int largest = 0;
+        try (InputStream in = open()) {
+            long left = length();
+            for (int chunk = header.read(in); chunk > 0; chunk = header.read(in)) {
+                left -= (long) SegmentHeader.BYTES + chunk;
+                if (left < 0) {
+                    throw new CorruptSegment("it ends too early");
+                }
+                in.skipNBytes(chunk);
+                largest = Math.max(largest, chunk);
+            }
+        }
+        return largest;
+    }
+
     /** A segment of a file. */
     static SegmentSource inFile(Path file, MapOutput.Segment segment) {
         return new Opened(segment.length(), () -> new FileSegmentStream(file, segment.offset(), segment.length()));

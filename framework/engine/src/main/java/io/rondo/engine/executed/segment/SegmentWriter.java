@@ -43,9 +43,10 @@ public final class SegmentWriter {
     private final SegmentHeader header = new SegmentHeader();
     private final List<Block> blocks = new ArrayList<>();
     private long rows;
+    private int largestChunk;
 
     /** A segment, which can be read once its bytes are sealed. */
-    public record Written(SegmentSource source, long rows, int digest) {}
+    public record Written(SegmentSource source, long rows, int digest, int largestChunk) {}
 
     public SegmentWriter(PagedBytes bytes) {
         this.bytes = bytes;
@@ -55,12 +56,13 @@ public final class SegmentWriter {
         byte[] header = new SegmentHeader()
                 .of(0, SegmentCursor.NO_BUCKET, new ByteView(new byte[END_BYTES]), SegmentHeader.FORMAT);
         byte[] all = Arrays.copyOf(header, EMPTY_BYTES);
-        return new Written(new SegmentSource.Opened(EMPTY_BYTES, () -> new ByteArrayInputStream(all)), 0, 0);
+        return new Written(new SegmentSource.Opened(EMPTY_BYTES, () -> new ByteArrayInputStream(all)), 0, 0, 0);
     }
 
     public void write(int bucket, ByteView chunk) throws IOException {
         append(chunk.length, bucket, chunk);
         rows += Chunks.recordsOf(chunk);
+        largestChunk = Math.max(largestChunk, chunk.length);
     }
 
     private void append(int statedLength, int bucket, ByteView content) throws IOException {
@@ -96,6 +98,7 @@ public final class SegmentWriter {
             length += lengths[i];
         }
         PagedBytes all = bytes;
-        return new Written(new SegmentSource.Opened(length, () -> all.read(starts, lengths)), rows, digest);
+        return new Written(
+                new SegmentSource.Opened(length, () -> all.read(starts, lengths)), rows, digest, largestChunk);
     }
 }

@@ -53,7 +53,9 @@ public final class Partition implements Closeable {
     public enum Order {
         AS_SENT,
         SORT,
-        MERGE
+        MERGE,
+        /** A merge of rows that their senders have folded, and that may thus be very large. */
+        MERGE_FOLDED
     }
 
     public Partition(List<SegmentSource> segments, Order order, FlatRows flat, Codec<?> keys, DataSettings settings) {
@@ -84,9 +86,9 @@ public final class Partition implements Closeable {
             return new Partition(
                     segments, Order.SORT, flat, keys, new KeyRecoding(flat.withLists(), format.keys(), keys), settings);
         }
-        Order order = shuffle.content() != Shuffle.Content.RECORDS
-                ? Order.AS_SENT
-                : shuffle.presorted() ? Order.MERGE : Order.SORT;
+        Order merge = format.fold().isPresent() ? Order.MERGE_FOLDED : Order.MERGE;
+        Order order =
+                shuffle.content() != Shuffle.Content.RECORDS ? Order.AS_SENT : shuffle.presorted() ? merge : Order.SORT;
         return new Partition(segments, order, flat, format.keys(), settings);
     }
 
@@ -141,7 +143,9 @@ public final class Partition implements Closeable {
             return new StoredRun(segments, flat.schema());
         }
         sorter = new Sorter(flat, keys, settings);
-        Run sorted = order == Order.SORT ? sorter.sort(segments, recoding) : sorter.merge(segments);
+        Run sorted = order == Order.SORT
+                ? sorter.sort(segments, recoding)
+                : order == Order.MERGE ? sorter.merge(segments) : sorter.mergeFolded(segments);
         return flat.layout().values().isPacked() ? new UngroupedRun(sorted) : sorted;
     }
 

@@ -28,6 +28,9 @@ import java.util.function.UnaryOperator;
  * <p>It loads a first megabyte, estimates from that what all rows will take, and asks for so much memory. If it gets
  * less, it sorts what fits, spills that as a run, and goes on. The runs are merged with the rows that are left in memory.
  * If a table needs that memory, a sorter that is loading spills at its next chunk, and sorted rows are revoked.
+ *
+ * <p>A row may take a good part of that memory, as the folded values of a large group do. Fewer rows are then loaded, and
+ * fewer runs are merged at once.
  */
 public final class Sorter implements Closeable {
     private static final long FIRST_BYTES = 1 << 20;
@@ -37,6 +40,12 @@ public final class Sorter implements Closeable {
 
     /** Later rows may be a little larger, or more, than the first ones suggest. */
     private static final double MARGIN = 1.1;
+
+    /** The margins of the memory leave room for chunks up to about this size. */
+    private static final int USUAL_CHUNK = 1 << 20;
+
+    /** A larger one needs room for its copies: in a batch, and twice as it is encoded or decoded. */
+    private static final int COPIES = 3;
 
     private final FlatRows flat;
     private final Codec<?> keys;
@@ -48,6 +57,10 @@ public final class Sorter implements Closeable {
     private long granted;
 
     private long rows;
+
+    /** That of the runs, as far as it is known. */
+    private int largestChunk;
+
     private Run result;
 
     /** Null unless rows have been sorted. */
@@ -74,7 +87,8 @@ public final class Sorter implements Closeable {
             while (reader.next()) {
                 settings.progress().run();
                 boolean yields = granted > 0 && settings.share().isOverdrawn();
-                if (yields || load.isLopsided() || (load.isFull() && !load.grow())) {
+                int large = reader.chunk().length > USUAL_CHUNK ? reader.chunk().length : 0;
+                if (yields || load.isLopsided() || (load.isFull(large) && !load.grow(large))) {
                     runs.add(spill(new SortedRun(load.buffer, keys)));
                     load = new Load(load.expected - load.encoded);
                 }
@@ -84,6 +98,11 @@ public final class Sorter implements Closeable {
                 load.add(change.apply(reader.chunk()), reader.chunk().length);
                 rows += Chunks.recordsOf(reader.chunk());
             }
+        }
+        if (largestChunk > USUAL_CHUNK) { // the merge needs the memory of the last rows
+            runs.add(spill(new SortedRun(load.buffer, keys)));
+            releaseGrant();
+            return merge(runs);
         }
         keep(new SortedRun(load.buffer, keys));
         result = readingAhead(runs.isEmpty() ? inMemory : merged(fewEnough(runs), List.of(inMemory)));
@@ -123,6 +142,17 @@ public final class Sorter implements Closeable {
         return result;
     }
 
+    /** The same if a row may be as large as the table in which its sender has folded it. */
+    public Run mergeFolded(List<? extends SegmentSource> segments) throws IOException {
+        for (SegmentSource segment : segments) {
+            if (segment.length() > USUAL_CHUNK) {
+                settings.progress().run();
+                largestChunk = Math.max(largestChunk, segment.largestChunk());
+            }
+        }
+        return merge(segments);
+    }
+
     /** The records that {@link #sort} has loaded. */
     public long rows() {
         return rows;
@@ -157,17 +187,19 @@ public final class Sorter implements Closeable {
             return buffer.allocated() > FIRST_BYTES + (settings.memoryBytes() + granted) / 4 * 5;
         }
 
-        boolean isFull() {
-            return bytes() > maxBytes || buffer.size() > maxRows;
+        /** @param large the bytes of the next chunk if it is unusually large, and else 0 */
+        boolean isFull(int large) {
+            return (encoded > 0 && bytes() + large > maxBytes) || buffer.size() > maxRows;
         }
 
         /** Returns false if there is too little memory to be worth new arrays. */
-        boolean grow() {
+        boolean grow(int large) {
             long wanted = (long) Math.min(MAX_BYTES, MARGIN * bytes() * expected / encoded);
-            granted += settings.share().acquireUpTo(Math.max(0, wanted - settings.memoryBytes() - granted));
-            maxBytes = Math.min(wanted, settings.memoryBytes() + granted);
+            long copies = (long) COPIES * large;
+            granted += settings.share().acquireUpTo(Math.max(0, wanted + copies - settings.memoryBytes() - granted));
+            maxBytes = Math.min(wanted, settings.memoryBytes() + granted - copies);
             double factor = (double) maxBytes / bytes();
-            if (factor < MARGIN) {
+            if (factor < MARGIN || bytes() + large > maxBytes) {
                 return false;
             }
             buffer.reserveTimes(factor);
@@ -176,11 +208,23 @@ public final class Sorter implements Closeable {
         }
     }
 
+    /** Each open run holds a chunk, so fewer may be open if rows are large. */
+    private int fanIn(int runs) {
+        if (largestChunk <= USUAL_CHUNK) {
+            return settings.fanIn();
+        }
+        long wanted = (long) (Math.min(runs, settings.fanIn()) + COPIES) * largestChunk;
+        granted += settings.share().acquireUpTo(Math.max(0, wanted - settings.memoryBytes()));
+        long fitting = (settings.memoryBytes() + granted) / largestChunk - COPIES;
+        return (int) Math.max(2, Math.min(settings.fanIn(), fitting));
+    }
+
     /** Merges neighbouring runs until all may be open at once. */
     private List<SegmentSource> fewEnough(List<SegmentSource> runs) throws IOException {
-        while (runs.size() > settings.fanIn()) {
+        int fanIn = fanIn(runs.size());
+        while (runs.size() > fanIn) {
             MergeWindow step = MergeWindow.cheapest(
-                    runs.stream().mapToLong(SegmentSource::length).toArray(), settings.fanIn());
+                    runs.stream().mapToLong(SegmentSource::length).toArray(), fanIn);
             List<SegmentSource> window = runs.subList(step.from(), step.to());
             SegmentSource longer = spill(merged(window, List.of()));
             for (SegmentSource run : window) {
@@ -210,6 +254,7 @@ public final class Sorter implements Closeable {
             SegmentWriter.Written written = write(run, file);
             file.seal();
             spills.put(written.source(), file);
+            largestChunk = Math.max(largestChunk, written.largestChunk());
             settings.timer().spilledSorted(file.inFile(), written.rows());
             settings.timer().switchTo(before);
             return written.source();
