@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Tag;
@@ -29,13 +30,17 @@ class SmallHeapTest {
     Path temporary;
 
     private void submit(String... words) throws IOException, InterruptedException {
+        submitProgram(List.of("examples"), words);
+    }
+
+    private void submitProgram(List<String> program, String... words) throws IOException, InterruptedException {
         List<String> command = ChildJvm.command(
                 "-XX:+UseParallelGC",
                 "-Xmx64m",
                 "-Djava.io.tmpdir=" + temporary,
                 "io.rondo.cli.SubmitCommand",
-                "--quiet",
-                "examples");
+                "--quiet");
+        command.addAll(program);
         command.addAll(List.of(words));
         Path log = temporary.resolve("log");
         Process process = new ProcessBuilder(command)
@@ -124,5 +129,30 @@ class SmallHeapTest {
             }
         }
         assertEquals(WORDS, lines);
+    }
+
+    @Test
+    void aGroupWithMoreValuesThanTheHeapHoldsHasItsMedianAndItsDistinctCount() throws Exception {
+        Path program = Files.writeString(temporary.resolve("Middle.java"), """
+                import static io.rondo.api.Aggregates.*;
+                import io.rondo.api.*;
+
+                public final class Middle implements Program {
+                    public void define(Plan plan, Args args) {
+                        plan.read(Range.of(4_000_000, 4))
+                                .mapWithKey((n, none) -> n)
+                                .groupBy(n -> "all")
+                                .aggregate(median(Long::longValue), countDistinct((Long n) -> n % 3_000_000),
+                                        (median, distinct) -> median + " " + distinct)
+                                .write(Text.table(args.get(0)));
+                    }
+                }
+                """);
+        submitProgram(
+                List.of("-D", "rondo.slots=1", program.toString()),
+                temporary.resolve("middle").toString());
+        assertEquals(
+                "all\t1999999.5 3000000\n",
+                parts("middle").stream().map(SmallHeapTest::read).collect(Collectors.joining()));
     }
 }

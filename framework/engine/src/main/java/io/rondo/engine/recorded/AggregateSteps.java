@@ -80,13 +80,17 @@ record AggregateSteps(
         return new Object[] {aggregates, result.orElse(null)};
     }
 
+    private Statistics statistics(Flow input) {
+        return new Statistics(aggregates, result, input.plan().spills());
+    }
+
     Flow ofEach(GroupSteps groups) {
         if (onlyCountsDistinct() && groups.needsOwnShuffle()) {
             Flow distinct = distinctPairs(extracted(groups.input()));
             return counting().ofEach(new GroupSteps(distinct, null, groups.grouping()));
         }
         StepTypes types = groups.input().types().withValues(type);
-        return groups.aggregate(VERB, new Statistics(aggregates, result).aggregation(), types, functions());
+        return groups.aggregate(VERB, statistics(groups.input()).aggregation(), types, functions());
     }
 
     /** All records are one group of the only reducer, which thus knows if there were none. */
@@ -97,7 +101,7 @@ record AggregateSteps(
                 null,
                 new Form.KeyBy(value -> null),
                 (key, value, out) -> out.emit(null, value));
-        Statistics statistics = new Statistics(aggregates, result);
+        Statistics statistics = statistics(input);
         return ofEach(new GroupSteps(keyless, null, Grouping.NONE.reducers(1)))
                 .then(
                         VERB,
@@ -107,8 +111,8 @@ record AggregateSteps(
     }
 
     /**
-     * Whether a first shuffle can remove the repeated values and a second one count the rest. Then no task holds all
-     * values of a group, and all tasks share those of a large one.
+     * Whether a first shuffle can remove the repeated values and a second one count the rest. Then all tasks share the
+     * values of a large group.
      */
     private boolean onlyCountsDistinct() {
         return aggregates.size() == 1

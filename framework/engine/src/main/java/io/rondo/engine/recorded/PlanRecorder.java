@@ -16,6 +16,7 @@ import io.rondo.api.io.Sink;
 import io.rondo.api.io.Source;
 import io.rondo.base.config.SettingKey;
 import io.rondo.engine.data.codec.DataType;
+import io.rondo.engine.recorded.aggregate.Spills;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.Call;
 import io.rondo.engine.recorded.graph.InputPlan;
@@ -214,6 +215,10 @@ final class PlanRecorder implements Plan {
     public Counter counter(String group, String counterName) {
         CounterLimits.check(CounterNames.of(group, counterName), 0);
         return binding.counter(group, counterName);
+    }
+
+    Spills spills() {
+        return binding.spills();
     }
 
     void postpone(Runnable later) {

@@ -2,6 +2,7 @@ package io.rondo.engine.executed.attempt;
 
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.operator.BatchHost;
+import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.planned.physical.Shuffle;
 import java.io.IOException;
@@ -65,6 +66,11 @@ final class AttemptBatches implements BatchHost {
     @Override
     public void reserve(long bytes) {
         task.reserve(bytes);
+    }
+
+    @Override
+    public DataSettings sortSettings() {
+        return task.settings(true);
     }
 
     @Override

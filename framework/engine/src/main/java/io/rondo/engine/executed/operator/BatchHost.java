@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.operator;
 
 import io.rondo.engine.data.loop.Cursor;
+import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.segment.SegmentSource;
 import io.rondo.engine.executed.table.ParallelWork;
 import io.rondo.engine.planned.physical.Shuffle;
@@ -41,6 +42,9 @@ public interface BatchHost {
 
     /** Takes memory for a table until the attempt ends. */
     default void reserve(long bytes) {}
+
+    /** Takes the least memory of one more sort until the attempt ends, and returns what that sort may use. */
+    DataSettings sortSettings();
 
     /** Charges the table of a shuffle, which attempts share, before it is loaded and again when its size is known. */
     default void pinTable(Shuffle shuffle, long bytes) {}

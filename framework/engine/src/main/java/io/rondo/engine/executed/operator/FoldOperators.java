@@ -47,7 +47,11 @@ final class FoldOperators {
 
     static Operator finalFold(OperatorContext context) {
         return new FoldReceiver(
-                fold(context), ChunkReceiver.tableBytes(context), context.batchHost(), context.batches());
+                fold(context),
+                ChunkReceiver.tableBytes(context),
+                context.plan().binding().spills(),
+                context.batchHost(),
+                context.batches());
     }
 
     static BatchOperator aggregateResults(OperatorContext context) {

@@ -7,12 +7,14 @@ import io.rondo.engine.executed.table.Chunks;
 import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.GroupTable;
 import io.rondo.engine.planned.physical.Fold;
+import io.rondo.engine.recorded.aggregate.Spills;
 import java.io.IOException;
 import java.util.Arrays;
 
 /**
  * Merges the states that the {@link FoldSender}s have sent. If a bucket's groups do not fit into the table, it is
- * emptied into an {@link Overflow} each time that it is full, whose buckets are then merged in the same way.
+ * emptied into an {@link Overflow} each time that it is full, whose buckets are then merged in the same way. No cut
+ * helps a group whose values outgrow the table by themselves, so these spill.
  */
 final class FoldReceiver extends ChunkReceiver {
     /** How often the table is weighed at least, while chunks of its own size arrive. */
@@ -22,6 +24,7 @@ final class FoldReceiver extends ChunkReceiver {
 
     private final GroupTable table;
     private final long maxBytes;
+    private final Spills spills;
     private final BatchOperator next;
     private final Chunks chunks;
     private final ColumnBuffer decoded;
@@ -32,12 +35,13 @@ final class FoldReceiver extends ChunkReceiver {
     private long unweighed;
 
     /** @param next takes the groups as {@link FoldedRows} gives them */
-    FoldReceiver(Fold fold, long maxBytes, BatchHost host, BatchOperator next) {
+    FoldReceiver(Fold fold, long maxBytes, Spills spills, BatchHost host, BatchOperator next) {
         super(host);
         this.keys = fold.keys();
         this.table = GroupTable.ofStates(keys, fold.values(), fold.columnar());
 
         this.maxBytes = maxBytes;
+        this.spills = spills;
         this.next = next;
         this.chunks = new Chunks(table.schema());
         this.decoded = new ColumnBuffer(table.schema().width(), Column.BATCH_ROWS);
@@ -67,6 +71,9 @@ final class FoldReceiver extends ChunkReceiver {
         /** Null while all groups fit. */
         private Overflow overflow;
 
+        /** Whether a group in the table has spilled its values. The table counts as full all the same. */
+        private boolean outgrown;
+
         Bucket(int level) {
             this.level = level;
         }
@@ -85,7 +92,11 @@ final class FoldReceiver extends ChunkReceiver {
                 table.weighAgain();
                 unweighed = 0;
             }
-            if (level <= Overflow.MAX_LEVEL && table.size() > 1 && table.bytes() > maxBytes) {
+            boolean full = table.size() > 1 && (outgrown || table.bytes() > maxBytes);
+            if (full || table.size() == 1) {
+                outgrown |= table.spillLargeGroups(Math.max(Spills.MIN_BYTES, maxBytes), spills);
+            }
+            if (full && level <= Overflow.MAX_LEVEL) {
                 overflow = overflow == null ? new Overflow(host, level, chunk) : overflow;
                 spill();
             }
@@ -94,6 +105,7 @@ final class FoldReceiver extends ChunkReceiver {
         private void spill() throws IOException {
             overflow.write(keys, table.schema(), table.columns(), table.rows());
             table.clear();
+            outgrown = false;
         }
 
         void end() throws Exception {

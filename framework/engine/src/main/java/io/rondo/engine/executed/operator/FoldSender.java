@@ -14,6 +14,8 @@ import io.rondo.engine.executed.table.TextKeys;
 import io.rondo.engine.planned.physical.Fold;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.aggregate.Columnar;
+import io.rondo.engine.recorded.aggregate.Spillable;
+import io.rondo.engine.recorded.aggregate.Spills;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,6 +38,9 @@ final class FoldSender implements BatchOperator {
 
     /** This many tables are filled without a search before the next one tries again. */
     private static final int UNSEARCHED_TABLES = 15;
+
+    /** A partial result is encoded and then put into a chunk, each time in an array with room to grow. */
+    private static final int COPIES = 4;
 
     private final Fold fold;
     private final GroupTable table;
@@ -63,6 +68,9 @@ final class FoldSender implements BatchOperator {
     private long runs;
     private long offered;
     private long emitted;
+
+    /** The most bytes of values that a partial result has kept, or a size that needs no reservation. */
+    private long largest = Spills.MIN_BYTES;
 
     /**
      * @param shuffle the one that {@code out} gives the records to; null if it does something else with them
@@ -197,9 +205,19 @@ final class FoldSender implements BatchOperator {
             for (int row = 0; row < batch.count(); row++) {
                 cursor.row = row;
                 Object key = encodedKey != null ? encoded(keyColumns[0], row) : keys.get(row);
-                out.emit(key, columnar.partial().apply(parts.get(row)));
+                Object partial = columnar.partial().apply(parts.get(row));
+                reserveCopies(Spillable.bytesOf(partial));
+                out.emit(key, partial);
             }
         };
+    }
+
+    /** The values of one group may fill the table, and travel as one row. */
+    private void reserveCopies(long bytes) {
+        if (bytes > largest) {
+            host.reserve(COPIES * (bytes - largest));
+            largest = bytes;
+        }
     }
 
     private EncodedKey encoded(Column keys, int row) {

@@ -7,6 +7,7 @@ import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.shuffle.SortedBatch;
 import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.recorded.aggregate.Spills;
 import io.rondo.engine.recorded.aggregate.WindowAggregate;
 import io.rondo.engine.recorded.aggregate.WindowFunction;
 import io.rondo.engine.recorded.graph.Form;
@@ -34,6 +35,7 @@ import java.util.function.Consumer;
 final class WindowOperator extends ObjectOperator {
     private final Cursor cursor;
     private final boolean byRow;
+    private final Spills spills;
 
     // The batch of the first and of the second step.
     private final SortedRows arriving;
@@ -67,6 +69,7 @@ final class WindowOperator extends ObjectOperator {
         Form.Windows form = context.form(Form.Windows.class);
         this.cursor = context.cursor();
         this.byRow = context.node().operator() == OperatorKind.WINDOW_BY_ROW;
+        this.spills = context.plan().binding().spills();
         this.arriving = new SortedRows(context);
         this.framed = new SortedRows(context);
         this.awaitingTotals = new HeldBatches(arriving.flat(), context.batchHost());
@@ -79,7 +82,7 @@ final class WindowOperator extends ObjectOperator {
             Values values = Values.of(form.readers().get(frames.size()), all);
             Consumer<Object> queue = results.queue(frames.size());
             if (window.kind() == Window.Kind.TOTAL) {
-                Total total = new Total(new WindowAggregate(window.aggregate()), values);
+                Total total = new Total(new WindowAggregate(window.aggregate(), spills), values);
                 totals.add(total);
                 frames.add(new Frame(total, Values.of(List.of(), all), queue));
             } else {
@@ -219,6 +222,7 @@ final class WindowOperator extends ObjectOperator {
                 }
                 cursor.row = row;
                 state = aggregate.add(state, getter.get(row));
+                spills.limit(state, totals.size());
                 summing = true;
             }
             return sums.size() > before;

@@ -8,6 +8,7 @@ import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.table.FlatRows;
+import io.rondo.engine.recorded.aggregate.Spillable;
 import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
@@ -78,7 +79,9 @@ public final class RowCursor<K, V> {
         }
         V folded = takeDetached();
         while (hasRow() && change() == SortedBatch.SAME_KEY) {
-            folded = shape.fold().get().combine(folded, takeDetached());
+            // Such states may be large, and keep no view of their encodings.
+            V next = folded instanceof Spillable ? takeAs(shape.values()) : takeDetached();
+            folded = shape.fold().get().combine(folded, next);
         }
         return folded;
     }

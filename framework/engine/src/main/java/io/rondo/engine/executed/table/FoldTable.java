@@ -9,6 +9,8 @@ import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.loop.StateRows;
 import io.rondo.engine.recorded.aggregate.Columnar;
 import io.rondo.engine.recorded.aggregate.DecimalTotal;
+import io.rondo.engine.recorded.aggregate.Spillable;
+import io.rondo.engine.recorded.aggregate.Spills;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -221,6 +223,31 @@ public final class FoldTable extends GroupTable {
         weighed = 0;
         bytes = 0;
         rowsSinceWeighed = 0;
+    }
+
+    @Override
+    public boolean spillLargeGroups(long maxBytes, Spills spills) {
+        List<Object[]> mutable = parts.stream()
+                .filter(part -> part.shape.type() == Object.class)
+                .map(part -> part.states()[0].objects)
+                .toList();
+        boolean found = false;
+        for (int group = 0; !mutable.isEmpty() && group < size(); group++) {
+            long kept = 0;
+            for (Object[] states : mutable) {
+                kept += Spillable.bytesOf(states[group]);
+            }
+            if (kept > maxBytes) {
+                for (Object[] states : mutable) {
+                    if (states[group] instanceof Spillable values) {
+                        values.spill(spills);
+                    }
+                }
+                weighAgain();
+                found = true;
+            }
+        }
+        return found;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.FoldLoop;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.recorded.aggregate.Columnar;
+import io.rondo.engine.recorded.aggregate.Spills;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -103,6 +104,11 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
 
     /** Says that its states may have grown much, though by few rows. */
     public void weighAgain() {}
+
+    /** Spills the values of each group that keeps more than so many bytes of them. Returns whether there was one. */
+    public boolean spillLargeGroups(long maxBytes, Spills spills) {
+        return false;
+    }
 
     /** Removes all groups, and keeps the arrays. */
     public abstract void clear();

@@ -5,6 +5,7 @@ import io.rondo.base.lifecycle.Closer;
 import io.rondo.engine.data.shuffle.LookupTable;
 import io.rondo.engine.executed.operator.Operator;
 import io.rondo.engine.executed.operator.OperatorContext;
+import io.rondo.engine.executed.operator.ScratchValues;
 import io.rondo.engine.executed.operator.SourceOperator;
 import io.rondo.engine.executed.operator.TaskHost;
 import io.rondo.engine.planned.physical.JoinStrategy;
@@ -36,11 +37,14 @@ public final class Driver implements Closeable {
     /** By the ids of their nodes, so producers come before their consumers. */
     private final NavigableMap<Integer, OperatorContext> operators = new TreeMap<>();
 
+    private final ScratchValues spilledValues;
+
     private boolean finished;
 
     /** Makes a task's operators, which get their tables, partitions and outputs from the host. */
     public Driver(StageGraph graph, Stage stage, int index, TaskHost host) throws Exception {
         this.task = new OperatorContext.Task(graph, stage, index, host, new ArrayList<>(), new HashSet<>());
+        this.spilledValues = ScratchValues.bindTo(task);
         List<PlanNode> nodes =
                 graph.physical().reachedFrom(List.of(graph.head(stage, index).id()), this::isChosen);
         try {
@@ -162,6 +166,7 @@ public final class Driver implements Closeable {
     @Override
     public void close() {
         try (Closer closer = new Closer()) { // which begins with the last that it was given
+            closer.add(spilledValues);
             for (OperatorContext each : operators.descendingMap().values()) {
                 closer.add(each.operator());
             }

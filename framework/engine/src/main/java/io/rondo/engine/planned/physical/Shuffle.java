@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.physical;
 
+import io.rondo.api.Combiner;
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
@@ -134,13 +135,18 @@ public record Shuffle(
         return shape(
                 format,
                 format.keys(),
+                format.fold(),
                 planner == PlanNode.NONE ? boundaries : KeyRanges.decode(choices.apply(planner)));
     }
 
     /** How a task decodes and groups a partition. */
     public ShuffleShape<Object, Object> receiving(JobPlan plan) {
         ShuffleFormat format = format(plan);
-        return shape(format, format.receivedKeys().orElse(format.keys()), List.of());
+        Optional<Combiner<Object>> fold =
+                plan.input(plan.steps().get(step), input).form() instanceof Form.Start start
+                        ? format.fold().map(merge -> start.aggregation().finalMerge())
+                        : format.fold();
+        return shape(format, format.receivedKeys().orElse(format.keys()), fold, List.of());
     }
 
     /**
@@ -150,11 +156,12 @@ public record Shuffle(
         return new ShuffleShape<>(BYTES, BYTES, Optional.empty(), Optional.empty(), List.of(), partitions);
     }
 
-    private ShuffleShape<Object, Object> shape(ShuffleFormat format, Codec<Object> keys, List<byte[]> ranges) {
+    private ShuffleShape<Object, Object> shape(
+            ShuffleFormat format, Codec<Object> keys, Optional<Combiner<Object>> fold, List<byte[]> ranges) {
         return new ShuffleShape<>(
                 keys,
                 format.values(),
-                format.fold(),
+                fold,
                 format.partitioner(),
                 ranges,
                 content == Content.UNRANGED ? 1 : partitions);

@@ -1,5 +1,6 @@
 package io.rondo.engine.recorded.aggregate;
 
+import io.rondo.api.Combiner;
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.engine.data.codec.Codec;
@@ -8,6 +9,7 @@ import java.util.Arrays;
 /** Aggregates without a shuffle, where all records of a key already follow each other in one task. */
 public final class AdjacentAggregation implements Mapper<Object, Object, Object, Object> {
     private final Aggregation aggregation;
+    private final Combiner<Object> merge;
     private final Codec<Object> keys;
     /** The encoded key of the current group; null before the first. */
     private byte[] group;
@@ -16,6 +18,7 @@ public final class AdjacentAggregation implements Mapper<Object, Object, Object,
 
     public AdjacentAggregation(Aggregation aggregation, Codec<Object> keys) {
         this.aggregation = aggregation;
+        this.merge = aggregation.finalMerge();
         this.keys = keys;
     }
 
@@ -24,7 +27,7 @@ public final class AdjacentAggregation implements Mapper<Object, Object, Object,
         byte[] encoded = keys.encode(key);
         Object next = aggregation.start().apply(value);
         if (Arrays.equals(group, encoded)) {
-            partial = aggregation.merge().combine(partial, next);
+            partial = merge.combine(partial, next);
         } else {
             cleanup(out);
             group = encoded;

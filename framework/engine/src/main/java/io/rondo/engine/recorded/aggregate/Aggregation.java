@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param columnar empty if its states cannot be held in columns
  * @param inChunks the same for a hashed shuffle, where no partial result is made and states may have another form
  * @param readers the only functions of the user that are given the values; empty if whole values are kept
+ * @param spills empty unless its partial results are {@link Spillable}
  */
 public record Aggregation(
         Function1<Object, Object> start,
@@ -30,7 +31,8 @@ public record Aggregation(
         Mapper<Object, Object, Object, Object> finish,
         Optional<Columnar> columnar,
         Optional<Columnar> inChunks,
-        Optional<List<Function1<Object, Object>>> readers) {
+        Optional<List<Function1<Object, Object>>> readers,
+        Optional<Spills> spills) {
 
     /** Finishes an aggregation whose partial result is its result. */
     public static final Mapper<Object, Object, Object, Object> AS_IT_IS = (key, partial, out) -> out.emit(key, partial);
@@ -50,7 +52,8 @@ public record Aggregation(
                 AS_IT_IS,
                 columnar,
                 columnar,
-                Optional.of(List.of()));
+                Optional.of(List.of()),
+                Optional.empty());
     }
 
     /** Folds values with the user's function. */
@@ -62,16 +65,23 @@ public record Aggregation(
                 AS_IT_IS,
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
+    }
+
+    /** The merge for a task that finishes its groups. Unlike a sender's, its partial results may spill. */
+    public Combiner<Object> finalMerge() {
+        return spills.isPresent() ? spills.get().limiting(merge) : merge;
     }
 
     /** Aggregates whole groups after a shuffle, in the order of their values. */
     public Reducer<Object, Object, Object, Object> reducer() {
+        Combiner<Object> collect = finalMerge();
         return (key, values, out) -> {
             Iterator<Object> all = values.iterator();
             Object partial = start.apply(all.next());
             while (all.hasNext()) {
-                partial = merge.combine(partial, start.apply(all.next()));
+                partial = collect.combine(partial, start.apply(all.next()));
             }
             finish.map(key, partial, out);
         };

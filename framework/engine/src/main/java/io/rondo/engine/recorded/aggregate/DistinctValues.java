@@ -1,5 +1,6 @@
 package io.rondo.engine.recorded.aggregate;
 
+import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.FunctionCodec;
@@ -8,6 +9,8 @@ import io.rondo.plan.bytes.ByteInput;
 import io.rondo.plan.bytes.ByteOutput;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The different values of a group, encoded as keys are, so that values are equal if keys would be. Two arrays hold them
@@ -15,13 +18,18 @@ import java.util.Optional;
  *
  * <p>The table is made only when a value is added. So the set of a single value, or one that was read in order to be
  * added to another, is no more than its bytes.
+ *
+ * <p>A value that has spilled may be added again. The repetitions are found at the end, by a sort of all values.
  */
-final class DistinctValues implements Accumulator {
+final class DistinctValues extends KeptValues {
     /** A little less than the limit for a component of a record. */
     private static final int MAX_BYTES = 1_000_000_000;
 
     private static final long[] NO_TABLE = {};
     private static final int FIRST_SLOTS = 8;
+
+    /** Begins the encoding of a set that has spilled. Any other begins with its count, which is at least 1. */
+    private static final int SPILLED = 0;
 
     private byte[] entries;
     private int end;
@@ -36,7 +44,7 @@ final class DistinctValues implements Accumulator {
     }
 
     /** For one thread. */
-    static Statistic count(Codec<Object> values) {
+    static Statistic count(Codec<Object> values, Spills spills) {
         ByteOutput value = new ByteOutput(64);
         ByteOutput entry = new ByteOutput(64);
         return new Statistic(
@@ -48,19 +56,32 @@ final class DistinctValues implements Accumulator {
                     entry.write(value.bytes, 0, value.position);
                     return new DistinctValues(Arrays.copyOf(entry.bytes, entry.position), 1);
                 },
-                (left, right) -> ((DistinctValues) left).addAll((DistinctValues) right),
+                (left, right) -> ((DistinctValues) left).addAll((DistinctValues) right, spills),
                 new FunctionCodec<>(
                         "set of " + values.name(),
                         false,
-                        (state, out) -> ((DistinctValues) state).write(out),
-                        DistinctValues::read),
+                        (state, out) -> ((DistinctValues) state).write(out, spills),
+                        in -> read(in, spills)),
                 Optional.empty(),
-                state -> (long) ((DistinctValues) state).count,
+                state -> ((DistinctValues) state).result(spills),
                 Statistic.ZERO,
                 DataType.of(Long.class));
     }
 
-    private DistinctValues addAll(DistinctValues other) {
+    private long result(Spills spills) {
+        if (spilled == null) {
+            return count;
+        }
+        spill(spills);
+        long distinct = spilled.countDistinct();
+        spilled.delete();
+        return distinct;
+    }
+
+    private DistinctValues addAll(DistinctValues other, Spills spills) {
+        if (other.count > 1 || other.spilled != null) {
+            beginMerge(other.spilled, other.end, spills);
+        }
         if (slots.length == 0) {
             slots = new long[Math.max(FIRST_SLOTS, 2 * Integer.highestOneBit(count + count / 2))];
             for (int from = 0, to; from < end; from = to) {
@@ -133,8 +154,8 @@ final class DistinctValues implements Accumulator {
     private void append(byte[] bytes, int from, int length) {
         if (length > entries.length - end) {
             if (length > MAX_BYTES - end) {
-                throw new IllegalStateException("The different values of a group take more than 1 GB, too much for"
-                        + " countDistinct beside other aggregates. Compute it on its own, or use approximateDistinct.");
+                throw new IllegalStateException("The different values of a few rows take more than 1 GB, too much for"
+                        + " countDistinct. Count a hash of each value, or use approximateDistinct.");
             }
             entries = Arrays.copyOf(entries, Math.min(MAX_BYTES, end + Math.max(length, end)));
         }
@@ -143,24 +164,42 @@ final class DistinctValues implements Accumulator {
     }
 
     @Override
-    public boolean knowsMemory() {
-        return true;
+    public long spillableBytes() {
+        return entries.length + (long) Long.BYTES * slots.length;
     }
 
     @Override
-    public long memory() {
-        return OVERHEAD + entries.length + (long) Long.BYTES * slots.length;
+    Stream<ByteView> inMemory() {
+        ByteView entry = new ByteView();
+        return IntStream.iterate(0, from -> from < end, this::endOfEntry)
+                .mapToObj(from -> entry.set(entries, from, endOfEntry(from) - from));
     }
 
-    private void write(ByteOutput out) {
+    @Override
+    void clearMemory() {
+        entries = new byte[0];
+        end = 0;
+        count = 0;
+        slots = NO_TABLE;
+    }
+
+    private void write(ByteOutput out, Spills spills) {
+        if (spilled != null) {
+            out.writeLength(SPILLED);
+            out.writeLength(spills.numberOf(spilled));
+        }
         out.writeLength(count);
         out.write(entries, 0, end);
     }
 
-    private static DistinctValues read(ByteInput in) {
-        int count = in.readLength();
+    private static DistinctValues read(ByteInput in, Spills spills) {
+        int first = in.readLength();
+        SpilledValues spilled = first == SPILLED ? spills.withNumber(in.readLength()) : null;
+        int count = first == SPILLED ? in.readLength() : first;
         byte[] entries = Arrays.copyOfRange(in.bytes, in.position, in.limit);
         in.position = in.limit;
-        return new DistinctValues(entries, count);
+        DistinctValues values = new DistinctValues(entries, count);
+        values.spilled = spilled;
+        return values;
     }
 }

@@ -1,6 +1,7 @@
 package io.rondo.engine.recorded.aggregate;
 
 import io.rondo.api.IllegalPlan;
+import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.FunctionCodec;
 import io.rondo.plan.bytes.ByteInput;
@@ -11,12 +12,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * All numbers of a group, for an exact percentile. They are held in blocks, so that a large group needs neither one huge
- * array nor copies of it.
+ * array nor copies of it. A block spills as one value.
  */
-final class Numbers implements Accumulator {
+final class Numbers extends KeptValues {
     private static final int BLOCK = 1 << 15;
     private static final int SORTED_AT_ONCE = 8;
     private static final int MAX_ROUNDS = 48;
@@ -32,14 +36,15 @@ final class Numbers implements Accumulator {
         this.inTail = numbers.length;
     }
 
-    static Statistic percentile(double fraction) {
+    static Statistic percentile(double fraction, Spills spills) {
         if (!(fraction >= 0 && fraction <= 1)) {
             throw new IllegalPlan("percentile(…, " + fraction + "): give a fraction from 0 to 1, such as 0.95.");
         }
         return new Statistic(
                 one -> new Numbers(((Number) one).doubleValue()),
-                (left, right) -> ((Numbers) left).addAll((Numbers) right),
-                new FunctionCodec<>("numbers", false, (state, out) -> ((Numbers) state).write(out), Numbers::read),
+                (left, right) -> ((Numbers) left).addAll((Numbers) right, spills),
+                new FunctionCodec<>(
+                        "numbers", false, (state, out) -> ((Numbers) state).write(out, spills), in -> read(in, spills)),
                 Optional.empty(),
                 state -> ((Numbers) state).at(fraction),
                 Statistic.NULL,
@@ -47,19 +52,20 @@ final class Numbers implements Accumulator {
     }
 
     /** It lets neither the state of a single row nor its array escape, so that the JIT compiler allocates none. */
-    private Numbers addAll(Numbers other) {
-        if (other.inTail == 1 && other.fullBlocks.isEmpty()) {
+    private Numbers addAll(Numbers other, Spills spills) {
+        if (other.inTail == 1 && other.fullBlocks.isEmpty() && other.spilled == null) {
             if (inTail == tail.length) {
                 makeRoom(1);
             }
             tail[inTail++] = other.tail[0];
         } else {
-            addAll(other.fullBlocks, other.tail, other.inTail);
+            addAll(other.fullBlocks, other.tail, other.inTail, other.spilled, spills);
         }
         return this;
     }
 
-    private void addAll(List<double[]> blocks, double[] numbers, int count) {
+    private void addAll(List<double[]> blocks, double[] numbers, int count, SpilledValues others, Spills spills) {
+        beginMerge(others, Double.BYTES * ((long) BLOCK * blocks.size() + count), spills);
         blocks.forEach(this::addFull);
         for (int done = 0; done < count; ) {
             if (inTail == tail.length) {
@@ -91,13 +97,28 @@ final class Numbers implements Accumulator {
 
     /** Interpolates between the two nearest numbers, as PostgreSQL does. NaN is the largest number. */
     private double at(double fraction) {
-        if (!fullBlocks.isEmpty()) {
-            fullBlocks.forEach(Arrays::sort);
-            Arrays.sort(tail, 0, inTail);
+        long count = inMemoryCount() + (spilled == null ? 0 : spilled.bytes() / Double.BYTES);
+        double rank = fraction * (count - 1);
+        if (count == inTail) {
+            return between(select((int) Math.floor(rank)), select((int) Math.ceil(rank)), rank);
         }
-        double rank = fraction * ((long) BLOCK * fullBlocks.size() + inTail - 1);
-        double below = withRank((long) Math.floor(rank));
-        double above = withRank((long) Math.ceil(rank));
+        RadixSelect below = new RadixSelect((long) Math.floor(rank));
+        RadixSelect above = new RadixSelect((long) Math.ceil(rank));
+        for (int pass = 0; pass < RadixSelect.PASSES; pass++) {
+            forEachBlock((block, length) -> {
+                below.count(block, length);
+                above.count(block, length);
+            });
+            below.endPass();
+            above.endPass();
+        }
+        if (spilled != null) {
+            spilled.delete();
+        }
+        return between(below.result(), above.result(), rank);
+    }
+
+    private static double between(double below, double above, double rank) {
         if (below == above) {
             return below;
         }
@@ -106,30 +127,24 @@ final class Numbers implements Accumulator {
         return Double.isInfinite(distance) ? (1 - share) * below + share * above : below + share * distance;
     }
 
-    /**
-     * The number that would have this index if the sorted blocks were merged. It is the smallest double that more than
-     * {@code rank} numbers are at or below, which a bisection of all doubles finds in 64 rounds.
-     */
-    private double withRank(long rank) {
-        if (fullBlocks.isEmpty()) {
-            return select((int) rank);
+    private long inMemoryCount() {
+        return (long) BLOCK * fullBlocks.size() + inTail;
+    }
+
+    /** The visitor gets each array with the number of its numbers. */
+    private void forEachBlock(ObjIntConsumer<double[]> visitor) {
+        fullBlocks.forEach(block -> visitor.accept(block, BLOCK));
+        visitor.accept(tail, inTail);
+        if (spilled != null) {
+            double[] block = new double[BLOCK];
+            spilled.forEach(bytes -> {
+                int length = bytes.length / Double.BYTES;
+                ByteBuffer.wrap(bytes.bytes, bytes.offset, bytes.length)
+                        .asDoubleBuffer()
+                        .get(block, 0, length);
+                visitor.accept(block, length);
+            });
         }
-        long low = flipNegative(Double.doubleToLongBits(Double.NEGATIVE_INFINITY));
-        long high = Double.doubleToLongBits(Double.NaN);
-        while (low < high) {
-            long middle = low + ((high - low) >>> 1);
-            double bound = Double.longBitsToDouble(flipNegative(middle));
-            long count = countUpTo(bound, tail, inTail);
-            for (double[] block : fullBlocks) {
-                count += countUpTo(bound, block, BLOCK);
-            }
-            if (count > rank) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return Double.longBitsToDouble(flipNegative(low));
     }
 
     /** Quickselect (Hoare, 1961) within the last block. It sorts what is left when the pivots have been poor too often. */
@@ -137,7 +152,7 @@ final class Numbers implements Accumulator {
         int from = 0;
         int to = inTail;
         for (int rounds = 0; to - from > SORTED_AT_ONCE && rounds < MAX_ROUNDS; rounds++) {
-            long pivot = sortable(tail[(from + to) >>> 1]);
+            long pivot = RadixSelect.sortable(tail[(from + to) >>> 1]);
             int below = moveToFront(from, to, pivot - 1);
             if (rank < below) {
                 to = below;
@@ -159,45 +174,44 @@ final class Numbers implements Accumulator {
             double number = tail[i];
             tail[i] = tail[end];
             tail[end] = number;
-            end += sortable(number) <= bound ? 1 : 0;
+            end += RadixSelect.sortable(number) <= bound ? 1 : 0;
         }
         return end;
     }
 
-    private static long sortable(double number) {
-        return flipNegative(Double.doubleToLongBits(number));
+    @Override
+    public long spillableBytes() {
+        return Double.BYTES * ((long) BLOCK * fullBlocks.size() + tail.length);
     }
 
-    /** Turns the bits of doubles into longs that have their order, and back. */
-    private static long flipNegative(long bits) {
-        return bits ^ (bits >> (Long.SIZE - 1) & Long.MAX_VALUE);
+    @Override
+    Stream<ByteView> inMemory() {
+        ByteOutput out = new ByteOutput(0);
+        return IntStream.rangeClosed(0, fullBlocks.size()).mapToObj(index -> {
+            boolean full = index < fullBlocks.size();
+            out.position = 0;
+            write(full ? fullBlocks.get(index) : tail, full ? BLOCK : inTail, out);
+            return new ByteView().set(out.bytes, 0, out.position);
+        });
     }
 
-    private static int countUpTo(double bound, double[] sorted, int length) {
-        int low = 0;
-        int high = length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (Double.compare(sorted[middle], bound) > 0) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
+    @Override
+    void clearMemory() {
+        fullBlocks = List.of();
+        tail = new double[0];
+        inTail = 0;
+    }
+
+    /** The number of what has spilled comes first, as an int. So the length tells whether there is one. */
+    private void write(ByteOutput out, Spills spills) {
+        if (spilled != null) {
+            out.write(
+                    ByteBuffer.allocate(Integer.BYTES)
+                            .putInt(spills.numberOf(spilled))
+                            .array(),
+                    0,
+                    Integer.BYTES);
         }
-        return low;
-    }
-
-    @Override
-    public boolean knowsMemory() {
-        return true;
-    }
-
-    @Override
-    public long memory() {
-        return OVERHEAD + Double.BYTES * ((long) BLOCK * fullBlocks.size() + tail.length);
-    }
-
-    private void write(ByteOutput out) {
         fullBlocks.forEach(block -> write(block, BLOCK, out));
         write(tail, inTail, out);
     }
@@ -209,11 +223,13 @@ final class Numbers implements Accumulator {
         out.position += length;
     }
 
-    private static Numbers read(ByteInput in) {
-        DoubleBuffer all =
-                ByteBuffer.wrap(in.bytes, in.position, in.remaining()).asDoubleBuffer();
+    private static Numbers read(ByteInput in, Spills spills) {
+        ByteBuffer bytes = ByteBuffer.wrap(in.bytes, in.position, in.remaining());
+        SpilledValues spilled = in.remaining() % Double.BYTES == 0 ? null : spills.withNumber(bytes.getInt());
+        DoubleBuffer all = bytes.asDoubleBuffer();
         in.position = in.limit;
         Numbers numbers = new Numbers(new double[all.remaining() % BLOCK]);
+        numbers.spilled = spilled;
         all.get(numbers.tail);
         while (all.hasRemaining()) {
             double[] block = new double[BLOCK];

@@ -28,16 +28,39 @@ final class Pivot {
     /** What the other aggregate has extracted from a value, and the position of the value's column. */
     private record Cell(int column, Object extracted) {}
 
-    private static final class States implements Accumulator {
+    private static final class States extends Spillable {
         /** The bytes of an entry with a small state. */
         private static final int ENTRY = 80;
 
         private final Map<Integer, Object> byColumn = new TreeMap<>();
         private long grown;
+        private long spillable;
 
-        void put(int column, Object state, long before) {
+        void put(int column, Object state) {
             byColumn.put(column, state);
-            grown += memoryOf(state) - before;
+            weigh(state, 1);
+        }
+
+        /** @param sign -1 before a state changes, and 1 after */
+        void weigh(Object state, int sign) {
+            grown += sign * memoryOf(state);
+            spillable += sign * Spillable.bytesOf(state);
+        }
+
+        @Override
+        public long spillableBytes() {
+            return spillable;
+        }
+
+        @Override
+        public void spill(Spills spills) {
+            for (Object state : byColumn.values()) {
+                if (state instanceof Spillable values) {
+                    weigh(values, -1);
+                    values.spill(spills);
+                    weigh(values, 1);
+                }
+            }
         }
 
         static long memoryOf(Object state) {
@@ -50,9 +73,9 @@ final class Pivot {
         }
     }
 
-    private Pivot(Aggregate<?, ?> pivot) {
+    private Pivot(Aggregate<?, ?> pivot, Spills spills) {
         this.columns = columnsOf(pivot);
-        this.inner = Statistic.of(Extractions.inner(pivot));
+        this.inner = Statistic.of(Extractions.inner(pivot), spills);
         this.codec = new Delimited<>(inner.states());
     }
 
@@ -90,8 +113,8 @@ final class Pivot {
         return positions;
     }
 
-    static Statistic statistic(Aggregate<?, ?> aggregate) {
-        Pivot pivot = new Pivot(aggregate);
+    static Statistic statistic(Aggregate<?, ?> aggregate, Spills spills) {
+        Pivot pivot = new Pivot(aggregate, spills);
         return new Statistic(
                 pivot::start,
                 pivot::merge,
@@ -106,7 +129,7 @@ final class Pivot {
     private Object start(Object extracted) throws Exception {
         Cell cell = (Cell) extracted;
         States states = new States();
-        states.put(cell.column, inner.start().apply(cell.extracted), 0);
+        states.put(cell.column, inner.start().apply(cell.extracted));
         return states;
     }
 
@@ -114,9 +137,9 @@ final class Pivot {
         States states = (States) left;
         ((States) right).byColumn.forEach((column, other) -> {
             Object own = states.byColumn.get(column);
-            long before = States.memoryOf(own);
+            states.weigh(own, -1);
             Object merged = own == null ? other : inner.merge().combine(own, other);
-            states.put(column, Objects.requireNonNull(merged, "a fold has returned null"), before);
+            states.put(column, Objects.requireNonNull(merged, "a fold has returned null"));
         });
         return states;
     }
@@ -139,7 +162,7 @@ final class Pivot {
     private Object read(ByteInput in) {
         States states = new States();
         while (in.remaining() > 0) {
-            states.put(in.readLength(), codec.read(in), 0);
+            states.put(in.readLength(), codec.read(in));
         }
         return states;
     }

@@ -46,7 +46,7 @@ record Statistic(
 
     private static final DataType LONG = DataType.of(Long.class);
 
-    static Statistic of(Aggregate<?, ?> aggregate) {
+    static Statistic of(Aggregate<?, ?> aggregate, Spills spills) {
         Function1<?, ?> of = aggregate.of();
         List<Object> arguments = aggregate.arguments();
         return switch (aggregate.kind()) {
@@ -57,14 +57,14 @@ record Statistic(
             case MEAN -> Means.asDouble(ResultTypes.declared(of));
             case DECIMAL_MEAN -> Means.asDecimal(ResultTypes.declared(of), (Integer) arguments.get(0));
             case DEVIATION -> Means.deviation();
-            case PERCENTILE -> Numbers.percentile((Double) arguments.get(0));
-            case COUNT_DISTINCT -> DistinctValues.count(Codecs.key(ResultTypes.of(of, "countDistinct")));
+            case PERCENTILE -> Numbers.percentile((Double) arguments.get(0), spills);
+            case COUNT_DISTINCT -> DistinctValues.count(Codecs.key(ResultTypes.of(of, "countDistinct")), spills);
             case APPROXIMATE_DISTINCT -> approximateDistinct(Codecs.key(ResultTypes.of(of, "approximateDistinct")));
             case FOLD -> fold(ResultTypes.of(of, "fold"), arguments);
             case MIN_BY, MAX_BY -> Extreme.statistic(aggregate);
             case CORR -> Comoments.correlation();
-            case PIVOT -> Pivot.statistic(aggregate);
-            case FILTER -> of(Extractions.inner(aggregate));
+            case PIVOT -> Pivot.statistic(aggregate, spills);
+            case FILTER -> of(Extractions.inner(aggregate), spills);
         };
     }
 

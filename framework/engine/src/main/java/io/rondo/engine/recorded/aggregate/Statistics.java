@@ -19,6 +19,9 @@ public final class Statistics {
     private final Column[] columns;
     private final Optional<Function2<Object, Object[], Object>> result;
 
+    /** Empty if no aggregate keeps values. */
+    private final Optional<Spills> spills;
+
     private record Column(
             Aggregate.Kind kind,
             Function1<Object, Object> of,
@@ -26,10 +29,10 @@ public final class Statistics {
             Statistic inChunks,
             Delimited<Object> codec,
             List<Function1<Object, Object>> readers) {
-        static Column from(Aggregate<?, ?> aggregate) {
+        static Column from(Aggregate<?, ?> aggregate, Spills spills) {
             Function1<Object, Object> of = Extractions.of(aggregate);
             Aggregate<?, ?> unfiltered = Extractions.unfiltered(aggregate);
-            Statistic statistic = Statistic.of(aggregate);
+            Statistic statistic = Statistic.of(aggregate, spills);
             return new Column(
                     unfiltered.kind(),
                     of,
@@ -41,7 +44,7 @@ public final class Statistics {
     }
 
     /** A state for each aggregate; null while it has seen nothing but nulls. */
-    private static final class Row implements Accumulator {
+    private static final class Row extends Spillable {
         /** The bytes of a box or a small record. */
         private static final int SMALL_STATE = 32;
 
@@ -59,20 +62,42 @@ public final class Statistics {
             }
             return bytes;
         }
+
+        @Override
+        public long spillableBytes() {
+            long bytes = 0;
+            for (Object state : states) {
+                bytes += Spillable.bytesOf(state);
+            }
+            return bytes;
+        }
+
+        @Override
+        public void spill(Spills spills) {
+            for (Object state : states) {
+                if (state instanceof Spillable values) {
+                    values.spill(spills);
+                }
+            }
+        }
     }
 
     /**
      * @param result as in {@link Columnar}
      * @throws io.rondo.api.IllegalPlan if the results of a function cannot be aggregated so
      */
-    public Statistics(List<Aggregate<?, ?>> aggregates, Optional<Function2<Object, Object[], Object>> result) {
-        this.columns = aggregates.stream().map(Column::from).toArray(Column[]::new);
+    public Statistics(
+            List<Aggregate<?, ?>> aggregates, Optional<Function2<Object, Object[], Object>> result, Spills spills) {
+        this.columns = aggregates.stream()
+                .map(aggregate -> Column.from(aggregate, spills))
+                .toArray(Column[]::new);
+        this.spills = aggregates.stream().anyMatch(Extractions::keepsValues) ? Optional.of(spills) : Optional.empty();
         this.result = result.map(this::withNaNForPrimitives);
     }
 
     /** The type of an aggregate's results. */
     public static DataType typeOf(Aggregate<?, ?> aggregate) {
-        return Statistic.of(aggregate).type();
+        return Statistic.of(aggregate, new Spills()).type();
     }
 
     /**
@@ -114,7 +139,8 @@ public final class Statistics {
                 columnar(Column::inChunks),
                 Optional.of(Arrays.stream(columns)
                         .flatMap(column -> column.readers.stream())
-                        .toList()));
+                        .toList()),
+                spills);
     }
 
     /** The result of no values, without a key. */

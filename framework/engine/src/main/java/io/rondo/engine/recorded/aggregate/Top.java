@@ -106,6 +106,7 @@ public final class Top {
                 top::finish,
                 Optional.empty(),
                 count > MAX_IN_COLUMNS || Copies.needed(rankType) ? Optional.empty() : Optional.of(inColumns),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -11,10 +11,15 @@ public final class WindowAggregate {
     private final Statistic statistic;
     private final UnaryOperator<Object> copyResult;
 
+    /** One for a frame, whose states are copied and read many times, and so must stay in memory. */
+    WindowAggregate(Aggregate<?, ?> aggregate) {
+        this(aggregate, new Spills());
+    }
+
     /** @throws io.rondo.api.IllegalPlan if the results of its function cannot be aggregated so */
-    public WindowAggregate(Aggregate<?, ?> aggregate) {
+    public WindowAggregate(Aggregate<?, ?> aggregate, Spills spills) {
         this.of = Extractions.of(aggregate);
-        this.statistic = Statistic.of(aggregate);
+        this.statistic = Statistic.of(aggregate, spills);
         this.copyResult = Copies.of(statistic.type());
     }
 

@@ -8,6 +8,7 @@ import io.rondo.api.TaskContext;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.engine.data.bytecode.FieldCode;
 import io.rondo.engine.data.shuffle.LookupTable;
+import io.rondo.engine.recorded.aggregate.Spills;
 import io.rondo.engine.recorded.reject.RefusingSink;
 import io.rondo.plan.cores.IdleCores;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
 public final class TaskBinding {
     private final Map<Integer, BoundTable> tables = new HashMap<>();
     private final Map<Integer, RefusingSink.Judge> judges = new HashMap<>();
+    private final Spills spills = new Spills();
 
     /** This object's monitor guards it, since lent threads make mappers too. */
     private final List<AutoCloseable> open = new ArrayList<>();
@@ -91,6 +93,11 @@ public final class TaskBinding {
     /** Null unless the task has opened the output. */
     public RefusingSink.Judge judge(int output) {
         return judges.get(output);
+    }
+
+    /** Where the program's aggregates spill. */
+    public Spills spills() {
+        return spills;
     }
 
     /** A counter that counts in the bound task. */

@@ -21,6 +21,7 @@ import io.rondo.engine.planned.physical.Fold;
 import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.recorded.aggregate.Aggregation;
 import io.rondo.engine.recorded.aggregate.Columnar;
+import io.rondo.engine.recorded.aggregate.Spills;
 import io.rondo.engine.recorded.aggregate.Statistics;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -204,8 +205,9 @@ class FoldSenderTest {
 
     @Test
     void aPartialResultWeighsAsMuchAsTheStatesInIt() throws Exception {
-        Aggregation longest =
-                new Statistics(List.of(Aggregates.max((String text) -> text)), Optional.empty()).aggregation();
+        Aggregation longest = new Statistics(
+                        List.of(Aggregates.max((String text) -> text)), Optional.empty(), new Spills())
+                .aggregation();
         Object partial = longest.start().apply("v".repeat(10_000));
         Column column = Column.ofObjects(1);
         column.objects[0] = partial;

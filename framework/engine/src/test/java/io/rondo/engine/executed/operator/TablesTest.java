@@ -28,6 +28,7 @@ import io.rondo.engine.planned.physical.JoinLayout;
 import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.planned.physical.Shuffle;
 import io.rondo.engine.recorded.aggregate.Columnar;
+import io.rondo.engine.recorded.aggregate.Spills;
 import io.rondo.engine.recorded.aggregate.Top;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JoinType;
@@ -204,7 +205,7 @@ class TablesTest {
         }
         List<Row> results = new ArrayList<>();
 
-        sent.giveTo(new FoldReceiver(fold, 1 << 20, host, into(results, layout)));
+        sent.giveTo(new FoldReceiver(fold, 1 << 20, new Spills(), host, into(results, layout)));
 
         assertTrue(host.spills > 0);
         assertEquals(
@@ -292,7 +293,8 @@ class TablesTest {
         sender.finish();
         List<Row> results = new ArrayList<>();
         BatchOperator values = into(results, layout);
-        sent.giveTo(new FoldReceiver(fold, maxBytes, host, batch -> values.accept(batch.withValuesFrom(rankWidth))));
+        sent.giveTo(new FoldReceiver(
+                fold, maxBytes, new Spills(), host, batch -> values.accept(batch.withValuesFrom(rankWidth))));
         return results;
     }
 

@@ -2,7 +2,9 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.data.loop.Shape;
+import io.rondo.engine.executed.resources.DataSettings;
 import io.rondo.engine.executed.segment.SegmentSource;
+import io.rondo.engine.executed.segment.TestSegments;
 import io.rondo.engine.planned.physical.Shuffle;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,6 +45,11 @@ final class TestHost implements BatchHost {
 
     @Override
     public void reserve(long bytes) {}
+
+    @Override
+    public DataSettings sortSettings() {
+        return TestSegments.settings(1 << 20, scratch());
+    }
 
     @Override
     public List<SegmentSource> allSegments(Shuffle shuffle) {

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 /** However values are cut into partial results, and these are encoded and merged, the results are the exact ones. */
 class StatisticsTest {
     private static Aggregation of(Aggregate<?, ?>... aggregates) {
-        return new Statistics(List.of(aggregates), Optional.of((key, all) -> Arrays.asList(all.clone()))).aggregation();
+        return new Statistics(List.of(aggregates), Optional.of((key, all) -> Arrays.asList(all.clone())), new Spills())
+                .aggregation();
     }
 
     /** Folds pieces of random lengths, and merges them after their way through a shuffle. */
