@@ -91,8 +91,8 @@ public final class Aggregates {
     }
 
     /**
-     * The exact percentile, as SQL's {@code percentile_cont}: between two numbers it is interpolated. A task holds all
-     * numbers of one group as doubles, in 8 bytes each, for each percentile.
+     * The exact percentile, as SQL's {@code percentile_cont}: between two numbers it is interpolated. A group may have any
+     * size. Each percentile keeps the group's numbers as doubles, in 8 bytes each, and spills those of a large group to disk.
      *
      * @param fraction from 0, the smallest number, to 1, the largest
      */
@@ -106,9 +106,9 @@ public final class Aggregates {
     }
 
     /**
-     * The exact number of different results, which must have a type that keys may have. As the only aggregate of
-     * records that are not yet grouped, sorted or combined, it takes two shuffles and little memory. Otherwise a task
-     * holds the different results of one group, each in about 40 bytes and twice its own size.
+     * The exact number of different results, which must have a type that keys may have. A group may have any
+     * size: the results of a large one spill to disk. As the only aggregate of records that are not yet grouped, sorted or
+     * combined, it takes two shuffles, and all tasks share a large group. Otherwise one task counts each group.
      */
     public static <V, C> Aggregate<V, Long> countDistinct(Function1<? super V, C> of) {
         return new Aggregate<>(Kind.COUNT_DISTINCT, of);

@@ -61,7 +61,10 @@ public final class Windows {
         return new Window<>(Window.Kind.MOVING, null, aggregate, preceding, following);
     }
 
-    /** The aggregate of the whole group, which need not be sorted. Only the aggregate itself must fit into memory. */
+    /**
+     * The aggregate of the whole group, which need not be sorted and may have any size. The values of a percentile or an
+     * exact distinct count spill to disk; the state of any other aggregate must fit into memory.
+     */
     public static <V, A> Window<V, A> total(Aggregate<V, A> aggregate) {
         return new Window<>(Window.Kind.TOTAL, null, aggregate, 0, 0);
     }
