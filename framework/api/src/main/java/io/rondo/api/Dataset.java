@@ -120,6 +120,9 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
      * <p>Rondo then fits the step's tasks to the machine, and runs it on idle cores. Each thread gets its own instance, for
      * which {@code define} may run again. The job fails if {@code cleanup} emits.
      *
+     * <p>The declaration vouches for an instance, and not for static fields. If Rondo sees the step change one, the step runs as
+     * any step with state, and a notice names the field. For a table that all threads read, use {@link TaskContext#shared}.
+     *
      * <p>A step needs no declaration where the bytecode proves all this, as
      * for a {@link Mapper} without fields, {@code setup} and {@code cleanup}. {@code bin/submit --explain} says which
      * steps need one. A wrong declaration makes the result depend on the machine.

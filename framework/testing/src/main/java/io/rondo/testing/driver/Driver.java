@@ -2,6 +2,7 @@ package io.rondo.testing.driver;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.IllegalPlan;
+import io.rondo.engine.executed.attempt.SharedObjects;
 import io.rondo.testing.driver.RecordingContext.Given;
 import java.lang.reflect.Constructor;
 import java.nio.file.Path;
@@ -80,7 +81,9 @@ public abstract class Driver<K, V, S extends Driver<K, V, S>> {
      * @throws Exception unchanged from the code under test
      */
     public final Outcome<K, V> run() throws Exception {
-        return run(new Given(settings, files));
+        try (SharedObjects shared = new SharedObjects()) {
+            return run(new Given(settings, files, shared));
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.rondo.testing.driver;
 
+import io.rondo.api.CurrentTask;
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.engine.executed.attempt.BorrowedView;
@@ -57,22 +58,29 @@ public final class MapDriver<K, V, K2, V2> extends Driver<K2, V2, MapDriver<K, V
     Outcome<K2, V2> run(Given given) throws Exception {
         RecordingContext context = new RecordingContext("map", given);
         List<Pair<K2, V2>> emitted = new ArrayList<>();
-        map(mapper.get(), inputs, context, context.guarded(into(emitted)));
+        map(mapper, inputs, context, context.guarded(into(emitted)));
         return context.outcome(emitted);
     }
 
     /** Runs one map task. */
     static <K, V, K2, V2> void map(
-            Mapper<K, V, K2, V2> mapper, List<Pair<K, V>> inputs, RecordingContext context, Emitter<K2, V2> out)
+            Supplier<? extends Mapper<K, V, K2, V2>> instance,
+            List<Pair<K, V>> inputs,
+            RecordingContext context,
+            Emitter<K2, V2> out)
             throws Exception {
-        mapper.setup(context);
-        for (Pair<K, V> input : inputs) {
-            BorrowedView<K> key = BorrowedView.of(input.key());
-            BorrowedView<V> value = BorrowedView.of(input.value());
-            mapper.map(key.value(), value.value(), out);
-            key.end();
-            value.end();
+        CurrentTask current = CurrentTask.use(context);
+        try (current) {
+            Mapper<K, V, K2, V2> mapper = instance.get();
+            mapper.setup(context);
+            for (Pair<K, V> input : inputs) {
+                BorrowedView<K> key = BorrowedView.of(input.key());
+                BorrowedView<V> value = BorrowedView.of(input.value());
+                mapper.map(key.value(), value.value(), out);
+                key.end();
+                value.end();
+            }
+            mapper.cleanup(out);
         }
-        mapper.cleanup(out);
     }
 }

@@ -90,11 +90,12 @@ public final class MapReduceDriver<K, V, K2, V2, K3, V3> extends Driver<K3, V3, 
         DataType[] types = Generics.arguments(mapper, Mapper.class);
         LocalShuffle<K2, V2> shuffle = Shuffles.of(types[2], types[3], groupComponents, fold);
         RecordingContext mapping = new RecordingContext("map", given);
-        MapDriver.map(Driver.<Mapper<K, V, K2, V2>>instance(mapper), inputs, mapping, mapping.guarded(shuffle::add));
+        MapDriver.map(
+                () -> Driver.<Mapper<K, V, K2, V2>>instance(mapper), inputs, mapping, mapping.guarded(shuffle::add));
         mapping.check();
         RecordingContext reducing = mapping.afterShuffle();
         List<Pair<K3, V3>> emitted = new ArrayList<>();
-        ReduceDriver.reduce(reducer.get(), shuffle, reducing, reducing.guarded(into(emitted)));
+        ReduceDriver.reduce(reducer, shuffle, reducing, reducing.guarded(into(emitted)));
         return reducing.outcome(emitted);
     }
 }

@@ -2,7 +2,9 @@ package io.rondo.testing.driver;
 
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
 import io.rondo.api.TaskContext;
+import io.rondo.engine.executed.attempt.SharedObjects;
 import io.rondo.engine.executed.operator.TaskThread;
 import io.rondo.engine.recorded.CounterLimits;
 import io.rondo.engine.recorded.CounterNames;
@@ -43,8 +45,8 @@ final class RecordingContext implements TaskContext {
         return new RecordingContext("reduce", given, thread, counters, outputs);
     }
 
-    /** A job's settings, and its files by name. */
-    record Given(Map<String, String> settings, Map<String, Path> files) {
+    /** A job's settings, its files by name, and the objects that its tasks share. */
+    record Given(Map<String, String> settings, Map<String, Path> files, SharedObjects shared) {
         Given {
             settings = Map.copyOf(settings);
             files = Map.copyOf(files);
@@ -54,6 +56,11 @@ final class RecordingContext implements TaskContext {
     @Override
     public Path file(String name) {
         return given.files().containsKey(name) ? given.files().get(name) : TaskContext.super.file(name);
+    }
+
+    @Override
+    public <T> T shared(String name, Function1<TaskContext, T> make) throws Exception {
+        return given.shared().get(name, () -> make.apply(this), this::progress);
     }
 
     @Override

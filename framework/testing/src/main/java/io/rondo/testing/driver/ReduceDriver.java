@@ -1,5 +1,6 @@
 package io.rondo.testing.driver;
 
+import io.rondo.api.CurrentTask;
 import io.rondo.api.Emitter;
 import io.rondo.api.Reducer;
 import io.rondo.engine.data.codec.DataType;
@@ -83,16 +84,23 @@ public final class ReduceDriver<K, V, K2, V2> extends Driver<K2, V2, ReduceDrive
         LocalShuffle<K, V> shuffle = Shuffles.of(keyType, valueType, groupComponents, Optional.empty());
         inputs.forEach(input -> shuffle.add(input.key(), input.value()));
         List<Pair<K2, V2>> emitted = new ArrayList<>();
-        reduce(reducer.get(), shuffle, context, context.guarded(into(emitted)));
+        reduce(reducer, shuffle, context, context.guarded(into(emitted)));
         return context.outcome(emitted);
     }
 
     /** Runs one reduce task. */
     static <K, V, K2, V2> void reduce(
-            Reducer<K, V, K2, V2> reducer, LocalShuffle<K, V> shuffle, RecordingContext context, Emitter<K2, V2> out)
+            Supplier<? extends Reducer<K, V, K2, V2>> instance,
+            LocalShuffle<K, V> shuffle,
+            RecordingContext context,
+            Emitter<K2, V2> out)
             throws Exception {
-        reducer.setup(context);
-        shuffle.reduce(0, reducer, out);
-        reducer.cleanup(out);
+        CurrentTask current = CurrentTask.use(context);
+        try (current) {
+            Reducer<K, V, K2, V2> reducer = instance.get();
+            reducer.setup(context);
+            shuffle.reduce(0, reducer, out);
+            reducer.cleanup(out);
+        }
     }
 }

@@ -2,7 +2,9 @@ package io.rondo.engine.executed.attempt;
 
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
 import io.rondo.api.Input;
+import io.rondo.api.TaskContext;
 import io.rondo.api.io.RecordReader;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.io.SideInputs;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -132,6 +135,16 @@ public final class AttemptContext implements WorkerContext {
     }
 
     @Override
+    public <T> T shared(String name, Function1<TaskContext, T> make) throws Exception {
+        SharedObjects.Maker<T, Exception> maker = () -> {
+            T made = make.apply(this);
+            host.madeSharedObject();
+            return made;
+        };
+        return job.shared().get(Objects.requireNonNull(name, "A shared object needs a name."), maker, this::progress);
+    }
+
+    @Override
     @SuppressWarnings("unchecked")
     public <K, V> Emitter<K, V> output(String name) {
 
@@ -163,7 +176,7 @@ public final class AttemptContext implements WorkerContext {
 
     @Override
     public <T extends Closeable> T ofJob(Class<T> type, Opener<T> opener) throws IOException, InterruptedException {
-        return job.shared().get(type, opener, this::progress);
+        return job.shared().get(type, opener::open, this::progress);
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.function.IntConsumer;
 
 /**
  * What differs between the engines that run a {@link TaskAttempt}: where the results of earlier stages lie, and where its
- * own go. All methods are called on the attempt's thread.
+ * own go. Its methods are called on the attempt's thread, unless they say otherwise.
  */
 public interface AttemptHost {
     /**
@@ -56,6 +56,12 @@ public interface AttemptHost {
 
     /** Called when the operators have been made. */
     default void running(Driver driver) {}
+
+    /** Called when a step has opened that needs an instance of the user's for each lent thread. */
+    default void copiesInstances() {}
+
+    /** Called on any thread that has added an object to the heap which all attempts of the job share. */
+    default void madeSharedObject() {}
 
     /** Whether user code gets each view as a {@link BorrowedView}, which costs a copy. */
     default boolean overwritesViews() {

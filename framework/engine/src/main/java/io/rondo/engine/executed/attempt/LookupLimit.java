@@ -16,7 +16,7 @@ final class LookupLimit {
     }
 
     /** Names the lookup by the stages that make it, since a task's own plan has no source lines. */
-    static RondoException refusal(List<String> stages, String memoryAdvice) {
+    static RondoException refusal(List<String> stages, String memoryAdvice, Throwable cause) {
         String origin = String.join(" and ", stages);
         return new RondoException(
                 ErrorKind.RESOURCE,
@@ -24,6 +24,7 @@ final class LookupLimit {
                 "The lookup from stage " + origin + " is too large: a task holds all of it in memory, and has at most "
                         + (Math.min(bytes(), LookupTable.MAX_BYTES) >> 20)
                         + " MiB for it. Use a join in its place"
-                        + (bytes() < LookupTable.MAX_BYTES ? ", or " + memoryAdvice + "." : "."));
+                        + (bytes() < LookupTable.MAX_BYTES ? ", or " + memoryAdvice + "." : "."),
+                cause);
     }
 }

@@ -3,6 +3,7 @@ package io.rondo.engine.executed.attempt;
 import io.rondo.api.Emitter;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
+import io.rondo.base.lifecycle.HeapReserve;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.shuffle.LookupTable;
@@ -111,8 +112,13 @@ public final class TaskAttempt implements TaskHost, Closeable {
                 Driver driver = new Driver(graph, stage, task.index(), this)) {
             host.running(driver);
             idle = new IdleTime(attempt, graph, task.repeated(), driver::rowsOf);
-            UserCode.call(this::check, driver::open);
-            runRecords(driver);
+            try {
+                UserCode.call(this::check, driver::open);
+                runRecords(driver);
+            } catch (OutOfMemoryError e) {
+                HeapReserve.FOR_CLEANUP.release();
+                throw e;
+            }
             if (LOG.isDebugEnabled()) {
                 LOG.debug("{}/{}: rows of its operators: {}", job.id(), task.name(), driver.rows());
             }
@@ -206,6 +212,9 @@ public final class TaskAttempt implements TaskHost, Closeable {
 
     /** The exception to throw when an operator has thrown one: an earlier failure of the engine comes first. */
     Exception failure(Throwable e) throws IOException {
+        if (e instanceof OutOfMemoryError) {
+            HeapReserve.FOR_CLEANUP.release();
+        }
         checkAfterSteps();
         return UserCode.failure(e);
     }
@@ -286,6 +295,11 @@ public final class TaskAttempt implements TaskHost, Closeable {
     @Override
     public boolean lendsSteps() {
         return !task.repeated();
+    }
+
+    @Override
+    public void copiesInstances() {
+        host.copiesInstances();
     }
 
     /** The warnings of {@code define} are the submitter's, and must not count again for a task that has borrowed a core. */
@@ -371,7 +385,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
             return shuffles.table(shuffle, LookupLimit.bytes());
         } catch (LookupTable.TooLarge | OutOfMemoryError e) {
             throw LookupLimit.refusal(
-                    graph.senders(shuffle).stream().map(host::label).toList(), job.memoryAdvice());
+                    graph.senders(shuffle).stream().map(host::label).toList(), job.memoryAdvice(), e);
         }
     }
 

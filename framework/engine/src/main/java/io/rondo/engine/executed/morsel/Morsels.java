@@ -65,6 +65,9 @@ public final class Morsels {
     /** One thread's copy of a pipeline's steps. */
     public interface Steps {
         void run(Object key, Object value) throws Exception;
+
+        /** Called on a lent thread before the first record of each morsel. */
+        default void beginMorsel() {}
     }
 
     /** The values of a key, as the value of one record. */

@@ -36,6 +36,7 @@ public final class ResultWriter {
         waitedNanos = 0;
         long began = cores.nanoTime();
         try {
+            steps.beginMorsel();
             for (int row = 0; row < next.size; row++) {
                 backlog.checkCancelled();
                 next.row = row;

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.api.CurrentTask;
 import io.rondo.api.Emitter;
 import io.rondo.api.Function1;
 import io.rondo.engine.data.loop.Cursor;
@@ -45,8 +46,9 @@ final class ConcurrentCalls extends ObjectOperator {
     private final Emitter<Object, Object> holding;
 
     /** The task's input has moved on when a result leaves, so each call knows where its record came from. */
-    private record Call(Object key, Future<Object> result, Object from, long at, long position)
-            implements Cursor.Origins {
+    private record Call(Object key, Future<Object> result, Origin origin) {}
+
+    private record Origin(Object from, long at, long position) implements Cursor.Origins {
         @Override
         public long position(int row) {
             return position;
@@ -87,15 +89,18 @@ final class ConcurrentCalls extends ObjectOperator {
 
     private void hold(Object key, Object value) {
         long number = rows++;
-        held.add(new Call(
-                key, pool.submit(() -> call(number, value)), cursor.place(), cursor.offset(), cursor.position()));
+        Origin origin = new Origin(cursor.place(), cursor.offset(), cursor.position());
+        held.add(new Call(key, pool.submit(() -> call(number, value, origin)), origin));
         if (held.size() >= mostHeld) {
             emitOldest();
         }
     }
 
-    private Object call(long number, Object value) throws Exception {
-        try {
+    private Object call(long number, Object value, Origin origin) throws Exception {
+        RecordContext task = new RecordContext(context.host().context());
+        task.at(origin, 0);
+        CurrentTask current = CurrentTask.use(task);
+        try (current) {
             if (number > firstFailed.get()) {
                 return null;
             }
@@ -114,7 +119,7 @@ final class ConcurrentCalls extends ObjectOperator {
         Cursor.Origins origins = cursor.origins;
         int row = cursor.row;
         Call call = held.element();
-        cursor.origins = call;
+        cursor.origins = call.origin;
         Object result;
         try {
             result = call.result.get();

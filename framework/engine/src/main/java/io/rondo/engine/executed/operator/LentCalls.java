@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.api.CurrentTask;
 import io.rondo.api.Function1;
 import io.rondo.api.Function2;
 import io.rondo.engine.data.batch.Column;
@@ -54,6 +55,9 @@ final class LentCalls {
         this.pipeline = pipeline;
         this.cursor = context.cursor();
         functions.put(Thread.currentThread(), functionIn(context.plan()));
+        if (pipeline.redefines()) {
+            context.host().copiesInstances();
+        }
     }
 
     /**
@@ -90,7 +94,7 @@ final class LentCalls {
         try {
             cores.forEach((count - 1) / step + 1, piece -> {
                 long began = cores.nanoTime();
-                call(ofKeys, slots, piece * step, Math.min(count, (piece + 1) * step));
+                call(rows, ofKeys, slots, piece * step, Math.min(count, (piece + 1) * step));
                 nanos.add(cores.nanoTime() - began);
             });
         } catch (Stopped e) {
@@ -114,16 +118,21 @@ final class LentCalls {
 
     /** Replaces a range of values by their results. For any thread. */
     @SuppressWarnings("unchecked") // a step's functions take its records
-    private void call(Object[] keys, Object[] slots, int from, int to) {
+    private void call(int[] rows, Object[] keys, Object[] slots, int from, int to) {
         context.host().context().progress();
         Object function = functions.computeIfAbsent(Thread.currentThread(), thread -> functionOfLentThread());
-        for (int i = from; i < to; i++) {
-            try {
-                slots[i] = keys == null
-                        ? ((Function1<Object, Object>) function).apply(slots[i])
-                        : ((Function2<Object, Object, Object>) function).apply(keys[i], slots[i]);
-            } catch (Exception | Error e) {
-                throw new Stopped(i, e);
+        RecordContext task = new RecordContext(context.host().context());
+        CurrentTask current = CurrentTask.use(task);
+        try (current) {
+            for (int i = from; i < to; i++) {
+                task.at(cursor.origins, rows[i]);
+                try {
+                    slots[i] = keys == null
+                            ? ((Function1<Object, Object>) function).apply(slots[i])
+                            : ((Function2<Object, Object, Object>) function).apply(keys[i], slots[i]);
+                } catch (Exception | Error e) {
+                    throw new Stopped(i, e);
+                }
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.operator;
 
+import io.rondo.api.CurrentTask;
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
@@ -56,6 +57,9 @@ final class LentLine implements Morsels.Pipeline {
         this.encodedKey = format == null ? null : new EncodedKey(format.keys());
         this.encodedValue = format == null ? null : new EncodedKey(format.values());
         this.morsels = new Morsels(this, IdleCores.current(), first.cursor(), setupNanos);
+        if (line.stream().anyMatch(LentLine::hasOwnInstance)) {
+            host.copiesInstances();
+        }
     }
 
     Pipeline plan() {
@@ -132,7 +136,8 @@ final class LentLine implements Morsels.Pipeline {
 
         Copy(ResultWriter results) {
             this.results = results;
-            this.context = new LentContext(host.context(), results, Thread.currentThread());
+            this.context = new LentContext(host.context(), results);
+            CurrentTask.use(context); // the thread ends with the attempt
             this.definition =
                     plan.redefines() ? host.defineAgain() : line.get(0).plan();
             if (plan.redefines()) {
@@ -151,7 +156,18 @@ final class LentLine implements Morsels.Pipeline {
                     link.mapper.setup(context);
                 }
             }
-            return links.get(0)::emit;
+            Link first = links.get(0);
+            return new Morsels.Steps() {
+                @Override
+                public void beginMorsel() {
+                    CurrentTask.use(context); // the thread may have worked for another pipeline since its last morsel
+                }
+
+                @Override
+                public void run(Object key, Object value) {
+                    first.emit(key, value);
+                }
+            };
         }
 
         private Emitter<Object, Object> writer() {

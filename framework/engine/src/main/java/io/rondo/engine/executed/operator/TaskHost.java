@@ -67,6 +67,9 @@ public interface TaskHost {
         return false;
     }
 
+    /** Says that each lent thread gets an instance of the user's, whose size nobody knows. */
+    default void copiesInstances() {}
+
     /** Defines the program once more, for the lent thread that calls this. */
     default JobPlan defineAgain() {
         throw new UnsupportedOperationException("this host lends no steps");

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.task;
 
+import io.rondo.api.CurrentTask;
 import io.rondo.api.IllegalPlan;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.engine.data.shuffle.LookupTable;
@@ -39,6 +40,7 @@ public final class Driver implements Closeable {
 
     private final ScratchValues spilledValues;
 
+    private final CurrentTask current;
     private boolean finished;
 
     /** Makes a task's operators, which get their tables, partitions and outputs from the host. */
@@ -47,6 +49,7 @@ public final class Driver implements Closeable {
         this.spilledValues = ScratchValues.bindTo(task);
         List<PlanNode> nodes =
                 graph.physical().reachedFrom(List.of(graph.head(stage, index).id()), this::isChosen);
+        this.current = CurrentTask.use(host.context());
         try {
             for (int i = nodes.size() - 1; i >= 0; i--) {
                 create(nodes.get(i));
@@ -171,7 +174,9 @@ public final class Driver implements Closeable {
                 closer.add(each.operator());
             }
         } finally {
-            task.graph().plan().binding().end(finished);
+            try (current) {
+                task.graph().plan().binding().end(finished);
+            }
         }
     }
 }
