@@ -17,6 +17,7 @@ import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.News;
 import io.rondo.engine.planned.job.PathResolution;
 import io.rondo.engine.planned.job.PositionDirectory;
+import io.rondo.engine.planned.job.StateReport;
 import io.rondo.engine.planned.physical.NodeDescription;
 import io.rondo.engine.planned.physical.StageGraph;
 import io.rondo.jobmaster.client.protocol.StageNumbers;

@@ -88,7 +88,8 @@ public final class KeySampler {
 
     private static boolean isRepeatable(JobPlan plan, PlanEffects effects, int step) {
         return plan.leadingTo(step).stream()
-                .noneMatch(id -> effects.of(plan.steps().get(id)).leavesTrace());
+                .mapToObj(id -> effects.of(plan.steps().get(id)))
+                .noneMatch(own -> own.leavesTrace() || own.usesSharedObject());
     }
 
     private List<KeyRanges.Sample> sample(StageGraph graph, BitSet steps, int records) {

@@ -105,6 +105,7 @@ public final class JobPlanner {
      * @param splits one for each map task, in the order of the stages
      * @param outputs those of the plan in their order, and then the positions
      * @param settings those that tasks see
+     * @param state of the steps that run the user's code
      */
     public record PlannedJob(
             StageGraph graph,
@@ -112,7 +113,8 @@ public final class JobPlanner {
             List<PlannedOutput> outputs,
             Map<String, String> settings,
             List<PositionPiece> positions,
-            List<ReplacedInput> replacedInputs) {
+            List<ReplacedInput> replacedInputs,
+            List<StatefulSteps.Verdict> state) {
         public JobPlan plan() {
             return graph.plan();
         }
@@ -332,6 +334,7 @@ public final class JobPlanner {
         FewerTasks.readAlone(plan, objectSteps, byInput);
         JobSizes sizes = sizes(stateful, byInput, objectSteps, request);
         ObjectStep.noteLargeInputs(plan, sizes, request.splitBytes());
+        stateful.noteOverruledDeclarations();
         stateful.noteReducersThatFollowSlots(byInput, request.reducers(), sizes);
         if (paths.local() && ReducerCount.bytes(splits) >= bytes(SettingKey.BATCH_THRESHOLD, request)) {
             FewerTasks fewer = new FewerTasks(plan, new Layouts(plan, objectSteps), request.reducers());
@@ -340,7 +343,13 @@ public final class JobPlanner {
         }
         StageGraph graph = Pipelines.addTo(cut(plan, effects, ofTasks, sizes, request), stateful);
         PlannedJob job = new PlannedJob(
-                graph, inOrder(graph, ofTasks), outputs, settings(plan, request.settings()), positions, replaced);
+                graph,
+                inOrder(graph, ofTasks),
+                outputs,
+                settings(plan, request.settings()),
+                positions,
+                replaced,
+                stateful.verdicts());
         checkSize(job);
         return job;
     }

@@ -38,8 +38,8 @@ final class Pipelines {
     private final List<PlanNode> nodes;
     private final PlanEffects effects;
 
-    /** The reason of each step that may keep state, by its id. */
-    private final Map<Integer, String> state = new HashMap<>();
+    /** The verdict on each step that may keep state, by its id. */
+    private final Map<Integer, StatefulSteps.Verdict> state = new HashMap<>();
 
     /** The nodes of each kind of task. */
     private final List<BitSet> tasks = new ArrayList<>();
@@ -54,7 +54,7 @@ final class Pipelines {
         this.effects = stateful.effects();
         for (StatefulSteps.Verdict verdict : stateful.verdicts()) {
             if (!verdict.stateless()) {
-                state.put(verdict.step().id(), verdict.reason());
+                state.put(verdict.step().id(), verdict);
             }
         }
         graph.stages().forEach(stage -> stage.heads().forEach(head -> tasks.add(reachedFrom(head))));
@@ -80,8 +80,9 @@ final class Pipelines {
                                     List.of(node.id()), false, false, Pipeline.Results.OBJECTS, needsDefinition(step))
                             : lineFrom(node));
         } else if (step.state() == StateScope.UNDECLARED || step.state() == StateScope.STATELESS) {
-            obstacles.add(new Pipeline.Obstacle(
-                    node.id(), step.shown() + ", since " + reason.get(), state.containsKey(step.id())));
+            boolean declarable =
+                    state.containsKey(step.id()) && state.get(step.id()).declarable();
+            obstacles.add(new Pipeline.Obstacle(node.id(), step.shown() + ", since " + reason.get(), declarable));
         }
     }
 
@@ -106,7 +107,7 @@ final class Pipelines {
     private Optional<String> obstacleOf(PlanNode node) {
         Step step = graph.step(node);
         if (state.containsKey(step.id())) {
-            return Optional.of(state.get(step.id()));
+            return Optional.of(state.get(step.id()).reason());
         }
         for (int lookup : step.lookups()) {
             if (!isPlain(graph.plan().steps().get(lookup).types())) {

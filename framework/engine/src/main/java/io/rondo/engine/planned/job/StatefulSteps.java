@@ -10,7 +10,6 @@ import io.rondo.engine.planned.stage.JobSizes;
 import io.rondo.engine.planned.stage.ObjectStep;
 import io.rondo.engine.planned.usage.Effects;
 import io.rondo.engine.planned.usage.PlanEffects;
-import io.rondo.engine.planned.usage.RowMethods;
 import io.rondo.engine.planned.usage.code.KnownClasses;
 import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.recorded.InputSplit;
@@ -32,9 +31,9 @@ import java.util.Optional;
  * are <em>fixed</em>: splits have the full split size, and reducers follow {@link ReducerCount#orForState}. Only the
  * tasks of the other steps are fitted to the machine.
  *
- * <p>A step is stateless if its author declares so, or if {@link Effects} is certain of it and its class has no field
- * that may change, no {@code setup} and no {@code cleanup}. Any other step is assumed to keep state. The steps that lead
- * to it get fixed tasks too: it may run in their tasks, and their number decides the order in which its values arrive.
+ * <p>A step is stateless if its author declares so and it is not seen to change a static field. It is also stateless if
+ * {@link PlanEffects#withCallbacks} is certain of it and its class has no field that may change, no {@code setup} and no
+ * {@code cleanup}. Any other step is assumed to keep state. The steps that lead to it get fixed tasks too: it may run in their tasks, and their number decides the order in which its values arrive.
  *
  * <p>For one thread.
  */
@@ -43,8 +42,9 @@ public final class StatefulSteps {
      * Whether a step that runs the user's code is stateless.
      *
      * @param reason for people, as a clause
+     * @param declarable whether {@code stateless()} after the step would make it stateless
      */
-    public record Verdict(Step step, boolean stateless, String reason) {}
+    public record Verdict(Step step, boolean stateless, String reason, boolean declarable) {}
 
     private final JobPlan plan;
     private final PlanEffects effects;
@@ -56,20 +56,21 @@ public final class StatefulSteps {
         this.plan = plan;
         this.effects = effects;
         List<Step> needed = plan.needed().stream().mapToObj(plan.steps()::get).toList();
-        boolean sharedStateChanges =
-                needed.stream().anyMatch(step -> effects.of(step).changesSharedState());
+        boolean sharedStateChanges = needed.stream()
+                .anyMatch(step -> effects.of(step).changesSharedState()
+                        || effects.withCallbacks(step).changesSharedState());
         for (Step step : needed) {
-            if (step.state() == StateScope.STATELESS) {
-                verdicts.add(new Verdict(step, true, "the program declares it"));
-                continue;
-            }
             Optional<String> state = stateOf(step, sharedStateChanges);
             if (state.isPresent()) {
-                verdicts.add(new Verdict(step, false, state.get()));
+                boolean declarable = step.state() == StateScope.UNDECLARED
+                        && changedStaticFields(step).isEmpty();
+                verdicts.add(new Verdict(step, false, state.get(), declarable));
                 fixedSteps.or(plan.leadingTo(step.id()));
+            } else if (step.state() == StateScope.STATELESS) {
+                verdicts.add(new Verdict(step, true, "the program declares it", false));
             } else if (!effects.of(step).functions().isEmpty()
                     || !effects.of(step).mappersAndReducers().isEmpty()) {
-                verdicts.add(new Verdict(step, true, "the code keeps nothing"));
+                verdicts.add(new Verdict(step, true, "the code keeps nothing", false));
             }
         }
         for (Step step : needed) {
@@ -102,9 +103,15 @@ public final class StatefulSteps {
 
     /** @param sharedStateChanges whether any step of the plan may change something that steps share */
     private Optional<String> stateOf(Step step, boolean sharedStateChanges) {
-        Effects own = effects.of(step);
-        if (step.state() != StateScope.UNDECLARED) {
+        if (step.state() == StateScope.STATELESS) {
+            return changedStaticFields(step).map(fields -> "it changes " + fields);
+        } else if (step.state() != StateScope.UNDECLARED) {
             return Optional.of("it is declared " + step.state().method());
+        }
+        Effects own = effects.withCallbacks(step);
+        Optional<String> fields = changedStaticFields(step);
+        if (fields.isPresent()) {
+            return Optional.of("it changes " + fields.get());
         } else if (own.readsCounter()) {
             return Optional.of("it reads a counter of its task");
         } else if (step.form() instanceof Form.Pipe) {
@@ -122,25 +129,28 @@ public final class StatefulSteps {
                 return state;
             }
         }
-        if (own.holdsBuffer()) {
+        if (own.useOfTask().isPresent()) {
+            return own.useOfTask();
+        } else if (own.holdsBuffer()) {
             return Optional.of("it keeps a ByteView or a codec, which may change");
         } else if (own.shared().isPresent() && sharedStateChanges) {
             return Optional.of(
                     "it uses " + own.shared().get() + (own.isCertain() ? "" : ", and Rondo cannot read all its code"));
         }
-        if (!own.functions().isEmpty() || !own.mappersAndReducers().isEmpty()) {
-            for (int input = 0; input < step.inputs().size(); input++) {
-                Optional<String> state =
-                        RowMethods.sharedStateOf(plan.input(step, input).types());
-                if (state.isPresent()) {
-                    return state;
-                }
-            }
-        }
         return readerOrWriterOf(step)
                 .map(Object::getClass)
                 .filter(type -> !type.getName().startsWith("io.rondo."))
                 .map(type -> "each task opens " + type.getName() + " anew");
+    }
+
+    /** Such as "the static field Find.brands". Empty if the step is not seen to change any. */
+    private Optional<String> changedStaticFields(Step step) {
+        List<String> names = effects.withCallbacks(step).staticFieldsSeenToChange().stream()
+                .map(Members::nameOf)
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the static field" + (names.size() > 1 ? "s " : " ") + String.join(", ", names));
     }
 
     private static Optional<String> lifeCycleOf(Class<?> type) {
@@ -200,6 +210,17 @@ public final class StatefulSteps {
         return Optional.empty();
     }
 
+    /** Gives a notice for each call whose {@code stateless()} does not hold. */
+    void noteOverruledDeclarations() {
+        verdicts.stream()
+                .filter(verdict -> !verdict.stateless() && verdict.step().state() == StateScope.STATELESS)
+                .map(verdict -> verdict.step().shown() + " is declared stateless, but " + verdict.reason()
+                        + ", which all its threads would share. So it runs as a step with state, on one thread of each task."
+                        + " Use an instance field, or TaskContext.shared for a table that is read once.")
+                .distinct()
+                .forEach(Warnings::notice);
+    }
+
     /** Gives a notice for each mapper or reducer with state whose tasks would be more or fewer on another machine. */
     void noteReducersThatFollowSlots(List<List<InputSplit>> splits, ReducerCount reducers, JobSizes sizes) {
         for (Verdict verdict : verdicts) {
@@ -219,9 +240,9 @@ public final class StatefulSteps {
                     && !FewerTasks.sortsSmallResult(
                             plan, head, sizes.steps().get(head.id()).bytes())
                     && reducers.followsSlots(bytesLeadingTo(head, splits))) {
-                Warnings.notice(
-                        step.shown() + " may keep state, since " + verdict.reason()
-                                + ", and the number of its tasks follows this machine's processors. If its result depends on that number, choose one with .reducers(n). Otherwise add .perTask() after the step, or .stateless() if it keeps nothing.");
+                Warnings.notice(step.shown() + " may keep state, since " + verdict.reason()
+                        + ", and the number of its tasks follows this machine's processors. If its result depends on that number, choose one with .reducers(n). Otherwise add .perTask() after the step"
+                        + (verdict.declarable() ? ", or .stateless() if it keeps nothing." : "."));
             }
         }
     }

@@ -154,7 +154,8 @@ public final class ObjectSteps {
     private void keepPlaces(Step asking) {
         if (!(asking.form() instanceof Form.Rejects)
                 && !(asking.action() instanceof Action.Each each
-                        && each.code() == Action.Code.USER
+                        && (each.code() == Action.Code.USER
+                                || effects.of(asking).isCertain())
                         && effects.of(asking).asksForInput())) {
             return;
         }

@@ -9,36 +9,51 @@ import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.recorded.graph.TaskBinding;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 
 /** Walks from functions to the objects that they hold. It notes those that can change, and the code of all. */
 final class CapturedObjects {
-    /** A table's further elements are taken to be of the classes of its first ones. */
+    /** Of a table's further elements, only the first of each class is looked at. */
     private static final int MAX_ELEMENTS = 100;
 
     private static final int MAX_OBJECTS = 10_000;
     private static final int MAX_DEPTH = 64;
 
-    private final Effects effects;
     private final ReachableCode code;
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** Of the sorted collections, which call them in each search. Null stands for the natural order. */
+    private final List<Comparator<?>> comparators = new ArrayList<>();
+
     private int depth;
 
-    CapturedObjects(Effects effects, ReachableCode code) {
-        this.effects = effects;
+    CapturedObjects(ReachableCode code) {
         this.code = code;
     }
 
     void visitAll(Iterable<Object> functions) {
         for (Object function : functions) {
             visit(function, true);
+        }
+    }
+
+    /** For the second round of {@link ReachableCode}. */
+    void visitComparators() {
+        for (int i = 0; i < comparators.size(); i++) {
+            visit(comparators.get(i), false);
         }
     }
 
@@ -53,7 +68,8 @@ final class CapturedObjects {
         if (object == null || object instanceof TaskBinding || object instanceof Args || object instanceof Stateless) {
             return;
         } else if (inEngine && object instanceof Class<?> named && isMapperOrReducer(named)) {
-            effects.callsMapperOrReducer(named);
+            code.effects().callsMapperOrReducer(named);
+            code.own(named);
             code.addConstructed(named); // which the engine makes for this step alone
             return;
         }
@@ -63,17 +79,18 @@ final class CapturedObjects {
                 || !seen.add(object)) {
             return;
         } else if (seen.size() > MAX_OBJECTS || depth == MAX_DEPTH) {
-            effects.unseen("the many objects that it holds");
+            code.effects().unseen("the many objects that it holds");
             return;
         }
         if (inEngine && KnownClasses.isOfUser(type)) {
-            effects.calls(object);
+            code.effects().calls(object);
+            code.own(type);
             if (isMapperOrReducer(type)) {
-                effects.callsMapperOrReducer(type);
+                code.effects().callsMapperOrReducer(type);
             }
         }
         if (!inEngine) {
-            effects.holds(type);
+            code.effects().holds(type);
         }
         depth++;
         if (type.isArray() || KnownClasses.isOfJdk(type)) {
@@ -81,10 +98,14 @@ final class CapturedObjects {
         } else if (KnownClasses.isOfRondo(type)) {
             visitFields(object, true);
         } else if (type.isHidden()) {
-            code.addLambda(object);
+            code.addLambda(object, inEngine);
             visitFields(object, false);
         } else {
-            code.addObjectOf(type);
+            if (inEngine) {
+                code.addObjectOf(type);
+            } else {
+                code.addProduct(type);
+            }
             visitFields(object, false);
         }
         depth--;
@@ -93,12 +114,17 @@ final class CapturedObjects {
     private void visitOfJdk(Object object, boolean inEngine) {
         String name = object.getClass().getName();
         if (object.getClass().isHidden()) {
-            effects.unseen("a function that the JDK has composed");
+            code.effects().unseen("a function that the JDK has composed");
         } else if (!inEngine && !isUnmodifiable(object)) {
-            effects.shares("a captured " + object.getClass().getSimpleName());
+            code.effects().shares("a captured " + object.getClass().getSimpleName());
         }
         if (object instanceof IdentityHashMap || name.equals("java.util.Collections$SetFromMap")) {
-            effects.compare();
+            code.effects().compare();
+        }
+        if (object instanceof SortedMap<?, ?> sorted) {
+            comparators.add(sorted.comparator());
+        } else if (object instanceof SortedSet<?> sorted) {
+            comparators.add(sorted.comparator());
         }
         if (object instanceof Object[] array) {
             visitSome(Arrays.asList(array), inEngine);
@@ -120,12 +146,13 @@ final class CapturedObjects {
     }
 
     private void visitSome(Collection<?> elements, boolean inEngine) {
-        int visited = 0;
+        Set<Class<?>> classes = new HashSet<>();
+        int index = 0;
         for (Object element : elements) {
-            if (visited++ == MAX_ELEMENTS && !inEngine) {
-                break;
+            boolean isOfNewClass = element != null && classes.add(element.getClass());
+            if (index++ < MAX_ELEMENTS || inEngine || isOfNewClass) {
+                visit(element, inEngine);
             }
-            visit(element, inEngine);
         }
     }
 
@@ -137,7 +164,7 @@ final class CapturedObjects {
                     continue;
                 }
                 if (!ofEngine && !Modifier.isFinal(field.getModifiers())) {
-                    effects.shares("the field " + Members.nameOf(field));
+                    code.effects().shares("the field " + Members.nameOf(field));
                 }
                 if (!field.getType().isPrimitive()) {
                     visit(Members.valueOf(field, object), ofEngine);
@@ -145,7 +172,7 @@ final class CapturedObjects {
             }
         }
         if (!ofEngine && type != Object.class && type != Record.class && type != Enum.class) {
-            effects.shares("a captured " + type.getSimpleName());
+            code.effects().shares("a captured " + type.getSimpleName());
         }
     }
 }

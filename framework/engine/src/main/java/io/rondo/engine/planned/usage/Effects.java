@@ -2,6 +2,7 @@ package io.rondo.engine.planned.usage;
 
 import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.DataType;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +23,9 @@ public final class Effects {
     private final List<Object> functions = new ArrayList<>();
     private final Set<Class<?>> mappersAndReducers = new LinkedHashSet<>();
     private final Set<Field> staticFieldsThatMayChange = new LinkedHashSet<>();
+    private final Set<Field> staticFieldsSeenToChange = new LinkedHashSet<>();
     private String shared;
+    private String useOfTask;
     private boolean changes;
     private boolean logs;
     private boolean counts;
@@ -30,44 +33,50 @@ public final class Effects {
     private boolean holdsBuffer;
     private boolean compares;
     private boolean asksForInput;
+    private boolean usesSharedObject;
     private boolean seen = true;
 
     Effects() {}
 
     /** @param functions the user's objects, the engine's that hold such, or the class of a mapper or reducer */
     public static Effects of(Iterable<Object> functions) {
-        return of(functions, List.of());
-    }
-
-    /** @param rows the exact classes of values that they may be given, although these are not final */
-    static Effects of(Iterable<Object> functions, List<Class<?>> rows) {
-        Effects effects = new Effects();
-        ReachableCode code = new ReachableCode(effects, rows);
-        try {
-            new CapturedObjects(effects, code).visitAll(functions);
-            code.follow();
-        } catch (RuntimeException | LinkageError unreadable) {
-            effects.unseen("code that cannot be read");
-        }
-        return effects;
+        return new ReachableCode(new Effects(), List.of()).followCalls(functions);
     }
 
     /** The effects of one call, such as that of a row's constructor. */
     static Effects ofCall(Class<?> caller, MethodInsnNode call) {
-        return ofCall(caller, call, List.of());
-    }
-
-    /** @param rows the classes of the objects that the call is given */
-    static Effects ofCall(Class<?> caller, MethodInsnNode call, List<Class<?>> rows) {
-        Effects effects = new Effects();
-        ReachableCode code = new ReachableCode(effects, rows);
-        try {
+        ReachableCode code = new ReachableCode(new Effects(), List.of());
+        code.attempt(() -> {
             code.call(caller, call);
             code.follow();
-        } catch (RuntimeException | LinkageError unreadable) {
-            effects.unseen("code that cannot be read");
-        }
-        return effects;
+        });
+        return code.effects();
+    }
+
+    /** The effects of all that a codec or the JDK may call on the objects of a type. */
+    static Effects ofRows(DataType type) {
+        return new ReachableCode(new Effects(), List.of()).followCallbacks(List.of(type), new Products());
+    }
+
+    Effects copy() {
+        Effects copy = new Effects();
+        copy.constantsCompared.addAll(constantsCompared);
+        copy.constantsPassed.addAll(constantsPassed);
+        copy.functions.addAll(functions);
+        copy.mappersAndReducers.addAll(mappersAndReducers);
+        copy.staticFieldsThatMayChange.addAll(staticFieldsThatMayChange);
+        copy.shared = shared;
+        copy.useOfTask = useOfTask;
+        copy.changes = changes;
+        copy.logs = logs;
+        copy.counts = counts;
+        copy.readsCounter = readsCounter;
+        copy.holdsBuffer = holdsBuffer;
+        copy.compares = compares;
+        copy.asksForInput = asksForInput;
+        copy.usesSharedObject = usesSharedObject;
+        copy.seen = seen;
+        return copy;
     }
 
     /** Names something outside the record that can change and that other steps may reach too, such as a static field. */
@@ -82,7 +91,7 @@ public final class Effects {
 
     /** Whether a call may leave a trace, so that it must not be made twice. */
     public boolean leavesTrace() {
-        return logs || changesSharedState();
+        return logs || changesSharedState() || useOfTask != null;
     }
 
     /** Whether they may change something that another function reads. No function reads a log. */
@@ -136,6 +145,36 @@ public final class Effects {
 
     void mayChange(Field staticField) {
         staticFieldsThatMayChange.add(staticField);
+    }
+
+    /**
+     * The program's static fields that the functions are seen to assign or to change, except for the concurrent collections and
+     * atomics that they change outside {@code setup}. Only {@link PlanEffects#withCallbacks} looks for them.
+     */
+    public Set<Field> staticFieldsSeenToChange() {
+        return Collections.unmodifiableSet(staticFieldsSeenToChange);
+    }
+
+    void seenToChange(Field staticField) {
+        staticFieldsSeenToChange.add(staticField);
+    }
+
+    /** Says, as a clause, what they do through their {@code TaskContext} that a stateless step must not. */
+    public Optional<String> useOfTask() {
+        return Optional.ofNullable(useOfTask);
+    }
+
+    void seesTask(String how) {
+        useOfTask = useOfTask == null ? how : useOfTask;
+    }
+
+    /** Whether they may ask for an object of {@code TaskContext.shared}. */
+    public boolean usesSharedObject() {
+        return usesSharedObject;
+    }
+
+    void useSharedObject() {
+        usesSharedObject = true;
     }
 
     void calls(Object function) {

@@ -7,7 +7,6 @@ import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.RegisteredCodec;
 import io.rondo.engine.planned.usage.code.KnownClasses;
 import java.io.Serializable;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Date;
@@ -16,9 +15,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Tells the types that any thread may encode and decode, since their codecs call no code of the user that shares state. */
 public final class PlainData {
@@ -32,7 +28,8 @@ public final class PlainData {
     /** False if the type is not known. */
     public static boolean is(Supplier<DataType> type) {
         try {
-            return new PlainData().holds(type.get());
+            return new PlainData().holds(type.get())
+                    && Effects.ofRows(type.get()).shared().isEmpty();
         } catch (RuntimeException | LinkageError unknown) {
             return false;
         }
@@ -54,8 +51,6 @@ public final class PlainData {
             return type.isSealed() && Stream.of(type.getPermittedSubclasses()).allMatch(one -> holds(DataType.of(one)));
         }
         return (type.isRecord() ? PlainRecords.hasPlainAccessors(type) : isWrittenByFields(declared))
-                && (PlainRecords.isPlain(type)
-                        || Stream.of(type.getDeclaredConstructors()).allMatch(PlainData::sharesNothing))
                 && holdsFields(declared);
     }
 
@@ -76,16 +71,6 @@ public final class PlainData {
     private static boolean hasRegisteredCodec(DataType type) {
         return Copies.needed(type)
                 && RegisteredCodec.of(type.type(), RegisteredCodec.jobLoader()).isPresent();
-    }
-
-    private static boolean sharesNothing(Constructor<?> constructor) {
-        Class<?> type = constructor.getDeclaringClass();
-        MethodInsnNode call = new MethodInsnNode(
-                Opcodes.INVOKESPECIAL,
-                Type.getInternalName(type),
-                "<init>",
-                Type.getConstructorDescriptor(constructor));
-        return Effects.ofCall(type, call).shared().isEmpty();
     }
 
     private boolean holdsFields(DataType owner) {

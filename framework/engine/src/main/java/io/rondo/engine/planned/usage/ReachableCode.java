@@ -4,7 +4,9 @@ import io.rondo.api.Counter;
 import io.rondo.api.Program;
 import io.rondo.api.TaskContext;
 import io.rondo.engine.data.bytecode.ClassFile;
+import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Properties;
+import io.rondo.engine.planned.loading.Organisations;
 import io.rondo.engine.planned.usage.code.CallGraph;
 import io.rondo.engine.planned.usage.code.Callee;
 import io.rondo.engine.planned.usage.code.KnownClasses;
@@ -12,19 +14,27 @@ import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.planned.usage.code.UnknownCode;
 import io.rondo.engine.planned.usage.code.ValueUses;
 import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -40,16 +50,27 @@ import org.objectweb.asm.tree.VarInsnNode;
  * <p>It is a rapid type analysis (Bacon and Sweeney, 1996): a virtual call may run the method of each class of which an
  * object is held or made. If there is no such class, the receiver comes from elsewhere, and its code is unseen. The JDK
  * and the engine may call any method that they declare.
+ *
+ * <p>It works in two rounds. The first follows the functions' own calls, and ends at the first doubt. That is enough to decide on
+ * batches. The second adds the {@link Callbacks}, and decides whether a step is stateless. After a doubt it still reads the
+ * program's <em>own code</em>, which is all but the libraries', to learn which objects that makes and which static fields it changes.
  */
 final class ReachableCode {
     private static final int MAX_METHODS = 500;
+    private static final int MAX_OWN_METHODS = 4 * MAX_METHODS;
+
+    /** These methods of a {@link TaskContext} tell nothing of where a task begins or ends, and any thread may call them. */
+    private static final Set<String> FOR_STATELESS_STEPS =
+            Set.of("current", "counter", "settings", "file", "job", "progress", "input", "inputOffset", "shared");
 
     private record VirtualCall(Class<?> named, String name, String descriptor) {}
 
-    private final Effects effects;
-    private final CallGraph calls = new CallGraph();
-    /** Found since the call graph last asked. */
-    private final List<Callee> callees = new ArrayList<>();
+    /** An instruction that assigns a static field, or that yields its object. */
+    private record StaticAccess(Callee method, AbstractInsnNode instruction, Field field) {}
+
+    private final CallGraph calls;
+    private final CapturedObjects captured = new CapturedObjects(this);
+    private final Deque<Callee> unread = new ArrayDeque<>();
     /** The methods, the classes of objects and the initialisers that have been found. */
     private final Set<Object> found = new HashSet<>();
 
@@ -58,50 +79,249 @@ final class ReachableCode {
     /** The classes of the objects, and the interfaces of the lambdas. */
     private final Set<Class<?>> receivers = new LinkedHashSet<>();
 
+    private final Products products = new Products();
+    private final Set<Class<?>> usedClasses = new LinkedHashSet<>();
+    private final Set<Field> staticFields = new LinkedHashSet<>();
+    private final List<StaticAccess> staticAccesses = new ArrayList<>();
+
+    /** The {@link Organisations} of the functions, whose code is the program's own. */
+    private final Set<String> organisations = new HashSet<>();
+
+    private Effects effects;
+    private boolean readsOwnCodeInDoubt;
+
     /** @param rows classes whose methods, as those of a record, run only where the program calls them */
     ReachableCode(Effects effects, List<Class<?>> rows) {
-        this.effects = effects;
+        this(effects, new CallGraph());
         this.receivers.addAll(rows);
     }
 
+    private ReachableCode(Effects effects, CallGraph calls) {
+        this.effects = effects;
+        this.calls = calls;
+    }
+
+    /** Runs a part of the analysis. Whatever goes wrong in it is a doubt. */
+    void attempt(Runnable part) {
+        try {
+            part.run();
+        } catch (RuntimeException | LinkageError unreadable) {
+            effects.unseen("code that cannot be read");
+        }
+    }
+
+    /** Runs the first round. */
+    Effects followCalls(Iterable<Object> functions) {
+        attempt(() -> {
+            captured.visitAll(functions);
+            follow();
+        });
+        return effects;
+    }
+
+    /** Runs the second round, and returns its effects. Those of the first stay as they are. */
+    Effects followCallbacks(List<DataType> rows, Products ofEarlierSteps) {
+        effects = effects.copy();
+        readsOwnCodeInDoubt = true;
+
+        attempt(captured::visitComparators);
+        attempt(() -> Callbacks.follow(this, rows, ofEarlierSteps));
+        for (Map.Entry<Field, ValueChanges.Change> seen : staticChanges().entrySet()) {
+            if (seen.getValue() == ValueChanges.Change.PLAIN || isChangedInSetup(seen.getKey())) {
+                effects.seenToChange(seen.getKey());
+            }
+        }
+        return effects;
+    }
+
+    private Map<Field, ValueChanges.Change> staticChanges() {
+        Map<Field, ValueChanges.Change> changes = new LinkedHashMap<>();
+        for (StaticAccess access : staticAccesses) {
+            attempt(() -> {
+                ValueChanges.Change change = access.instruction.getOpcode() == Opcodes.PUTSTATIC
+                        ? ValueChanges.Change.PLAIN
+                        : valueChanges().ofField(access.method, access.instruction, access.field);
+                if (change != ValueChanges.Change.NONE && isOwn(access.field.getDeclaringClass())) {
+                    changes.merge(access.field, change, ValueChanges.Change::or);
+                }
+            });
+        }
+        return changes;
+    }
+
+    private ValueChanges valueChanges() {
+        return new ValueChanges(calls, this::isOwn);
+    }
+
+    /** Each thread makes an instance and sets it up, so even a thread-safe change would be made too often. */
+    private boolean isChangedInSetup(Field field) {
+        return effects.mappersAndReducers().stream()
+                .flatMap(calls::lineage)
+                .flatMap(type -> Stream.of(ownCodeFrom(type, "setup"), ownCodeFrom(type, "<init>")))
+                .anyMatch(setup -> setup.staticChanges().containsKey(field));
+    }
+
+    /** Reads the own code that a class's methods of this name lead to, apart from this analysis. */
+    ReachableCode ownCodeFrom(Class<?> type, String method) {
+        return ownCode(type, apart -> {
+            if (!type.isHidden() && KnownClasses.isOfUser(type)) {
+                calls.methodsOf(type).stream()
+                        .filter(callee -> callee.code().name.equals(method))
+                        .forEach(apart::add);
+                apart.receivers.add(type);
+            }
+        });
+    }
+
+    private ReachableCode ownCode(Class<?> host, Consumer<ReachableCode> roots) {
+        ReachableCode apart = new ReachableCode(new Effects(), calls);
+        apart.effects.unseen("libraries");
+        apart.readsOwnCodeInDoubt = true;
+        apart.organisations.addAll(organisations);
+        apart.own(host);
+        apart.attempt(() -> roots.accept(apart));
+        apart.attempt(apart::follow);
+        return apart;
+    }
+
+    /** Takes a class, and all of its organisation, for the program's own code. */
+    void own(Class<?> type) {
+        if (KnownClasses.isOfUser(type)) {
+            organisations.add(Organisations.of(type.getName()));
+        }
+    }
+
+    private boolean isOwn(Class<?> type) {
+        return KnownClasses.isOfUser(type) && organisations.contains(Organisations.of(type.getName()));
+    }
+
+    Effects effects() {
+        return effects;
+    }
+
+    Products products() {
+        return products;
+    }
+
+    /** The classes whose initialisers the code may run. */
+    List<Class<?>> usedClasses() {
+        return List.copyOf(usedClasses);
+    }
+
+    void use(Class<?> type) {
+        calls.lineage(type).filter(used -> !used.isHidden()).forEach(usedClasses::add);
+    }
+
+    /** The static fields whose objects the code gets. */
+    List<Field> staticFields() {
+        return List.copyOf(staticFields);
+    }
+
+    /** Grows with all that is found. */
+    int size() {
+        return found.size() + receivers.size() + usedClasses.size() + staticFields.size();
+    }
+
+    /** Adds an object that only the engine holds. */
     void addObjectOf(Class<?> type) {
+        addObjectOf(type, method -> true);
+    }
+
+    private void addObjectOf(Class<?> type, Predicate<Method> isCalled) {
         receivers.add(type);
         if (found.add(type)) {
             if (ClassFile.of(type).isEmpty()) {
                 effects.unseen("the code of " + type.getSimpleName());
             }
-            addOverriding(type, type);
+            addOverriding(type, type, isCalled);
+        }
+    }
+
+    /** Adds an object that the functions make or hold, and may hand on. */
+    void addProduct(Class<?> type) {
+        if (!type.isInterface()) {
+            products.classes.add(type);
+            addObjectOf(type);
         }
     }
 
     /** Adds an object that the engine makes with the constructor without parameters. */
     void addConstructed(Class<?> type) {
         addObjectOf(type);
+        use(type);
         add(calls.declared(type, "<init>", "()V"));
     }
 
-    private void addOverriding(Class<?> type, Class<?> above) {
-        // A record's own equals, hashCode and toString run only where the program calls them.
+    /** Adds an object that codecs, readers and writers take apart and build again. */
+    void addRow(Class<?> type) {
+        addProduct(type);
+        use(type);
+        if (type.isEnum() || type.isInterface() || Enum.class.isAssignableFrom(type)) {
+            return;
+        }
+        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+            add(calls.declared(type, "<init>", Type.getConstructorDescriptor(constructor)));
+        }
+        Set<String> accessors = new HashSet<>();
+        calls.lineage(type)
+                .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
+                .forEach(field -> {
+                    for (String prefix : List.of("", "get", "is", "set")) {
+                        accessors.add(prefix + field.getName().toLowerCase(Locale.ROOT));
+                    }
+                });
+        for (Method method : type.getMethods()) {
+            if (accessors.contains(method.getName().toLowerCase(Locale.ROOT))) {
+                add(calls.selected(type, method.getName(), Type.getMethodDescriptor(method)));
+            }
+        }
+    }
+
+    /** Adds {@code toString}, {@code equals} and {@code hashCode} of all objects, also of records and enums. */
+    void addMethodsOfObject() {
+        for (Class<?> type : receivers) {
+            if (!type.isInterface()) {
+                addOverriding(type, Object.class, method -> true);
+            }
+        }
+    }
+
+    private void addOverriding(Class<?> type, Class<?> above, Predicate<Method> isCalled) {
+        // The methods of records and enums wait for the second round.
         if (above == null || above == Program.class || above == Record.class || above == Enum.class) {
             return;
         }
         if (KnownClasses.isOfJdk(above) || KnownClasses.isOfRondo(above)) {
             for (Method method : above.getDeclaredMethods()) {
-                add(calls.selected(type, method.getName(), Type.getMethodDescriptor(method)));
+                if (isCalled.test(method)) {
+                    add(calls.selected(type, method.getName(), Type.getMethodDescriptor(method)));
+                }
             }
         }
-        addOverriding(type, above.getSuperclass());
+        addOverriding(type, above.getSuperclass(), isCalled);
         for (Class<?> implemented : above.getInterfaces()) {
-            addOverriding(type, implemented);
+            addOverriding(type, implemented, isCalled);
         }
     }
 
-    void addLambda(Object function) {
+    void addLambda(Products.Lambda lambda) {
+        receivers.add(lambda.type());
+        if (products.lambdas.add(lambda)) {
+            call(lambda.body().host(), lambda.body().call());
+        }
+    }
+
+    /** @param inEngine whether only the engine holds the lambda */
+    void addLambda(Object function, boolean inEngine) {
         receivers.addAll(List.of(function.getClass().getInterfaces()));
         List<LambdaBody> bodies = LambdaBody.of(function, List.of());
         UnknownCode.require(!bodies.isEmpty());
         for (LambdaBody body : bodies) {
-            call(body.host(), body.call());
+            if (inEngine) {
+                call(body.host(), body.call());
+            } else {
+                addLambda(new Products.Lambda(function.getClass().getInterfaces()[0], body));
+            }
         }
         SerializedLambda lambda = LambdaBody.serialized(function);
         if (lambda != null) {
@@ -137,9 +357,14 @@ final class ReachableCode {
     /** Reads on until nothing new is reached, or until it is clear that not all can be seen. */
     void follow() {
         do {
-            CallGraph.reach(takeCallees(), this::read);
+            while (hasMoreToRead()) {
+                Callee method = unread.remove();
+                if (effects.isCertain() || isOwn(method.owner())) {
+                    attempt(() -> read(method));
+                }
+            }
             virtualCalls.forEach(this::dispatch);
-        } while (!callees.isEmpty() && effects.isCertain());
+        } while (hasMoreToRead());
         for (VirtualCall call : virtualCalls) {
             if (receivers.stream().noneMatch(call.named::isAssignableFrom)) {
                 effects.unseen("the code behind " + call.named.getSimpleName() + "." + call.name);
@@ -150,10 +375,8 @@ final class ReachableCode {
         }
     }
 
-    private List<Callee> takeCallees() {
-        List<Callee> taken = effects.isCertain() ? List.copyOf(callees) : List.of();
-        callees.clear();
-        return taken;
+    private boolean hasMoreToRead() {
+        return !unread.isEmpty() && (effects.isCertain() || (readsOwnCodeInDoubt && found.size() <= MAX_OWN_METHODS));
     }
 
     private void dispatch(VirtualCall call) {
@@ -170,18 +393,14 @@ final class ReachableCode {
 
     private void add(Callee callee) {
         if (callee != null && !KnownClasses.isOfRondo(callee.owner()) && found.add(callee)) {
-            callees.add(callee);
+            unread.add(callee);
             if (found.size() > MAX_METHODS) {
                 effects.unseen("the many methods that it calls");
             }
         }
     }
 
-    /** Returns the new methods that this one leads to. */
-    private List<Callee> read(Callee method) {
-        if (!effects.isCertain()) {
-            return List.of();
-        }
+    private void read(Callee method) {
         Class<?> owner = method.owner();
         Comparisons comparisons = Comparisons.in(method);
         if (comparisons.mayBeOfRebuiltObjects()) {
@@ -194,6 +413,7 @@ final class ReachableCode {
                 readField(owner, (FieldInsnNode) instruction);
             } else if (instruction instanceof MethodInsnNode call) {
                 call(owner, call);
+                noteResult(method, call);
             } else if (instruction instanceof InvokeDynamicInsnNode made) {
                 dynamic(owner, made);
             } else if (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC) {
@@ -209,7 +429,28 @@ final class ReachableCode {
                 effects.change();
             }
         }
-        return takeCallees();
+    }
+
+    /** Notes a call that yields a shared object, or the object of a static field, as a singleton's getter does. */
+    private void noteResult(Callee method, MethodInsnNode call) {
+        if (asksForSharedObject(call)) {
+            if (valueChanges().ofResult(method, call) != ValueChanges.Change.NONE) {
+                effects.seesTask("it changes a shared object");
+            }
+        } else if (call.desc.endsWith(";") && isOwn(Members.load(method.owner(), call.owner))) {
+            Callee getter = calls.target(method.owner(), call, null);
+            FieldInsnNode returned = getter == null ? null : ValueChanges.returnedField(getter, Opcodes.GETSTATIC);
+            if (returned != null) {
+                Field field = Members.field(Members.load(getter.owner(), returned.owner), returned.name);
+                staticAccesses.add(new StaticAccess(method, call, field));
+            }
+        }
+    }
+
+    private static boolean asksForSharedObject(AbstractInsnNode instruction) {
+        return instruction instanceof MethodInsnNode call
+                && call.name.equals("shared")
+                && call.owner.equals(Type.getInternalName(TaskContext.class));
     }
 
     /** All threads share the constants of an enum, even those that come from a row or from {@code values()}. */
@@ -235,16 +476,27 @@ final class ReachableCode {
             callOfJdk(call);
         } else if (named == Counter.class) {
             effects.count(call.name.equals("value"));
-        } else if (named == TaskContext.class && call.name.startsWith("input")) {
-            effects.askForInput();
+        } else if (named == TaskContext.class) {
+            callOfContext(call.name);
         } else if (!KnownClasses.isOfRondo(named)) {
+            use(named);
             Callee callee = calls.target(caller, call, null);
             add(callee);
             if (call.name.equals("<init>")) {
-                addObjectOf(named);
+                addProduct(named);
             } else if (callee == null && !isEnumsOwn(named, call.name)) {
                 virtualCalls.add(new VirtualCall(named, call.name, call.desc));
             }
+        }
+    }
+
+    private void callOfContext(String method) {
+        if (method.startsWith("input")) {
+            effects.askForInput();
+        } else if (method.equals("shared")) {
+            effects.useSharedObject();
+        } else if (!FOR_STATELESS_STEPS.contains(method)) {
+            effects.seesTask("it calls TaskContext." + method);
         }
     }
 
@@ -269,11 +521,33 @@ final class ReachableCode {
     /** The body of a lambda counts where the lambda is made. Other handles name the fields of a record. */
     private void dynamic(Class<?> caller, InvokeDynamicInsnNode made) {
         LambdaBody body = LambdaBody.madeBy(caller, made);
-        if (body != null) {
-            receivers.add(Members.load(caller, Type.getReturnType(made.desc).getInternalName()));
-            call(caller, body.call());
+        if (body != null && asksForSharedObject(nextOperation(made))) {
+            addSharedObject(body);
+        } else if (body != null) {
+            addLambda(new Products.Lambda(
+                    Members.load(caller, Type.getReturnType(made.desc).getInternalName()), body));
         } else if (!made.bsm.getOwner().startsWith("java/lang/")) {
             effects.unseen("code that is linked when it runs");
+        }
+    }
+
+    private static AbstractInsnNode nextOperation(AbstractInsnNode instruction) {
+        AbstractInsnNode next = instruction.getNext();
+        while (next.getOpcode() < 0) { // a label or a line number
+            next = next.getNext();
+        }
+        return next;
+    }
+
+    /** The function that makes a shared object runs once, under a lock, and {@code close} runs after the job. Only the object counts. */
+    private void addSharedObject(LambdaBody maker) {
+        ReachableCode making = ownCode(maker.host(), apart -> apart.call(maker.host(), maker.call()));
+        for (Class<?> type : making.products.classes) {
+            if (isOwn(type)) {
+                addObjectOf(type, method -> !method.getName().equals("close"));
+            } else {
+                receivers.add(type);
+            }
         }
     }
 
@@ -283,10 +557,14 @@ final class ReachableCode {
             return;
         }
         Field field = Members.field(named, access.name);
+        use(field.getDeclaringClass());
         boolean isFinal = Modifier.isFinal(field.getModifiers());
         if (access.getOpcode() == Opcodes.GETSTATIC
                 && (KnownClasses.isLibraryLogger(field.getType()) || (isFinal && isConstantTable(field)))) {
             return;
+        }
+        if (!field.isSynthetic() && named != System.class) {
+            staticFields.add(field);
         }
         if (isFinal && losesIdentity(field)) {
             effects.uses(new Constant.InField(field), inComparison);
@@ -300,6 +578,7 @@ final class ReachableCode {
             addWhatIsInitialised(field.getDeclaringClass());
             if (named != System.class && !onlyReads(method, access, field)) {
                 effects.mayChange(field);
+                staticAccesses.add(new StaticAccess(method, access, field));
             }
         }
     }
@@ -362,7 +641,7 @@ final class ReachableCode {
                 if (made == IdentityHashMap.class) {
                     effects.compare();
                 } else if (KnownClasses.isOfUser(made)) {
-                    addObjectOf(made);
+                    addProduct(made);
                 }
             }
         }

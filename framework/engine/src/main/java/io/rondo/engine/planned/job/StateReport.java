@@ -1,4 +1,4 @@
-package io.rondo.cli;
+package io.rondo.engine.planned.job;
 
 import io.rondo.base.text.ControlCharacters;
 import io.rondo.base.text.JsonObject;
@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Which steps are stateless and why, for {@code bin/submit --explain}. */
-record StateReport(List<Verdict> verdicts) {
+/** Which steps are stateless and why, for {@code bin/submit --explain} and the test kit. */
+public record StateReport(List<Verdict> verdicts) {
     /** One call of the program may make several steps. It is stateless if all of them are. */
-    static StateReport of(List<Verdict> ofSteps) {
+    public static StateReport of(List<Verdict> ofSteps) {
         Map<String, Verdict> byCall = new LinkedHashMap<>();
         for (Verdict verdict : ofSteps) {
             byCall.merge(verdict.step().shown(), verdict, (first, next) -> first.stateless() ? next : first);
@@ -21,7 +21,7 @@ record StateReport(List<Verdict> verdicts) {
     }
 
     /** Each line follows a line break. */
-    String text() {
+    public String text() {
         Map<String, List<String>> statelessByReason = new LinkedHashMap<>();
         List<String> stateful = new ArrayList<>();
         for (Verdict verdict : verdicts) {
@@ -38,15 +38,28 @@ record StateReport(List<Verdict> verdicts) {
                 (reason, steps) -> lines.add("Stateless, since " + reason + ": " + String.join(", ", steps)));
         lines.addAll(stateful);
         if (!stateful.isEmpty()) {
-            lines.add("Up to a step that may keep state, tasks are not fitted to the machine."
-                    + " If it keeps nothing, add .stateless() after it.");
+            lines.add("Up to a step that may keep state, tasks are not fitted to the machine." + advice());
         }
         return lines.stream()
                 .map(line -> "\n" + ControlCharacters.escaped(line))
                 .collect(Collectors.joining());
     }
 
-    List<JsonObject> json() {
+    private String advice() {
+        List<Verdict> stateful =
+                verdicts.stream().filter(verdict -> !verdict.stateless()).toList();
+        List<String> declarable = stateful.stream()
+                .filter(Verdict::declarable)
+                .map(verdict -> verdict.step().shown())
+                .toList();
+        if (declarable.isEmpty()) {
+            return "";
+        }
+        return " If " + (declarable.size() == stateful.size() ? "it" : String.join(" or ", declarable))
+                + " keeps nothing, add .stateless() after it.";
+    }
+
+    public List<JsonObject> json() {
         return verdicts.stream()
                 .map(verdict -> new JsonObject()
                         .with("step", verdict.step().shown())

@@ -1,0 +1,187 @@
+package io.rondo.engine.planned.usage;
+
+import io.rondo.engine.planned.usage.code.CallGraph;
+import io.rondo.engine.planned.usage.code.Callee;
+import io.rondo.engine.planned.usage.code.KnownClasses;
+import io.rondo.engine.planned.usage.code.Members;
+import io.rondo.engine.planned.usage.code.ValueUses;
+import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/**
+ * Follows an object through the program's own methods, and looks for an instruction that changes the object or a part of it. It
+ * finds evidence and proves nothing: what a library does with the object, it takes for reading. For one thread.
+ */
+final class ValueChanges {
+    /** What was seen, from the least to the most dangerous. */
+    enum Change {
+        NONE,
+        /** A change to a concurrent collection or an atomic. */
+        CONCURRENT,
+        PLAIN;
+
+        Change or(Change other) {
+            return compareTo(other) >= 0 ? this : other;
+        }
+    }
+
+    private static final String CONCURRENT_PACKAGE = "java/util/concurrent/";
+
+    /** These calls, as {@code owner.name}, change their receiver. */
+    private static final class Calls {
+        static final Pattern CHANGING = Pattern.compile(
+                "java/util/(?!Optional|Locale|UUID|function/|stream/|logging/|regex/Pattern)[\\w/$]+\\.((add|put|remove|retain"
+                        + "|set|replace|compute|offer|poll)\\w*|clear|merge|sort|push|pop|load|flip|take|\\w+And[A-Z]\\w*"
+                        + "|increment|decrement|accumulate|reset|lazySet)"
+                        + "|java/util/(\\w*Random|StringTokenizer)\\.next\\w*"
+                        + "|java/util/(\\w*Calendar|Scanner|Formatter|regex/Matcher|zip/(CRC|Adler|\\w+flater)\\w*)\\.\\w+"
+                        + "|java/text/\\w+\\.(format|(parse|set|apply)\\w*)"
+                        + "|java/lang/StringBu\\w+\\.((append|delete|set)\\w*|insert|replace|reverse)"
+                        + "|java/nio/\\w*Buffer\\.(put\\w*|clear|flip|rewind|compact)"
+                        + "|java/io/\\w+\\.(write|append|read|print)\\w*"
+                        + "|(java/security/MessageDigest|javax/crypto/(Mac|Cipher))\\.(update|digest|reset|init|doFinal)"
+                        // These are static, and change their first argument.
+                        + "|java/util/(Collections|Arrays)\\.(fill|shuffle|reverse|rotate|swap|parallel\\w+)");
+
+        /** These return a part or a view of their receiver. */
+        static final Pattern OPENING = Pattern.compile("(java/util/(?!function/|stream/)[\\w/$]+|java/lang/Iterable)"
+                + "\\.(get\\w*|computeIfAbsent|values|keySet|entrySet|iterator|listIterator|next|peek\\w*|subList)");
+    }
+
+    private final CallGraph calls;
+    private final Predicate<Class<?>> isOwn;
+    private final Map<Callee, ValueUses> usesByMethod = new HashMap<>();
+    private final Set<AbstractInsnNode> followed = new HashSet<>();
+
+    /** @param isOwn tells the program's classes from those of libraries */
+    ValueChanges(CallGraph calls, Predicate<Class<?>> isOwn) {
+        this.calls = calls;
+        this.isOwn = isOwn;
+    }
+
+    /** What happens to the result of an instruction. */
+    Change ofResult(Callee method, AbstractInsnNode value) {
+        followed.clear();
+        return follow(method, value);
+    }
+
+    /** The same if the result is the object in a field. */
+    Change ofField(Callee method, AbstractInsnNode value, Field field) {
+        return inField(ofResult(method, value), field);
+    }
+
+    private Change follow(Callee method, AbstractInsnNode value) {
+        Change found = Change.NONE;
+        if (followed.add(value)) {
+            for (ValueUses.Use use : usesIn(method).of(value)) {
+                found = found.or(by(method, use.instruction(), use.operand()));
+            }
+        }
+        return found;
+    }
+
+    private ValueUses usesIn(Callee method) {
+        return usesByMethod.computeIfAbsent(method, first -> new ValueUses(method, true));
+    }
+
+    private Change by(Callee method, AbstractInsnNode use, int operand) {
+        int opcode = use.getOpcode();
+        LambdaBody lambda = LambdaBody.madeBy(method.owner(), use);
+        if (lambda != null) {
+            return byCall(method.owner(), lambda.call(), operand); // what a lambda captures is its first arguments
+        } else if (use instanceof MethodInsnNode call) {
+            boolean opens = operand == 0
+                    && (Calls.OPENING.matcher(call.owner + "." + call.name).matches()
+                            || (opcode != Opcodes.INVOKESTATIC && isOwn.test(Members.load(method.owner(), call.owner))))
+                    && !call.name.equals("<init>")
+                    && returnsPart(method.owner(), call);
+            return byCall(method.owner(), call, operand).or(opens ? follow(method, use) : Change.NONE);
+        } else if (operand != 0) {
+            return Change.NONE;
+        } else if (opcode == Opcodes.PUTFIELD || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)) {
+            return Change.PLAIN;
+        } else if (opcode == Opcodes.GETFIELD) {
+            FieldInsnNode access = (FieldInsnNode) use;
+            return inField(follow(method, use), Members.field(Members.load(method.owner(), access.owner), access.name));
+        }
+        return opcode == Opcodes.CHECKCAST || opcode == Opcodes.AALOAD ? follow(method, use) : Change.NONE;
+    }
+
+    /** Of the program's methods only a getter does. Any other may return a new object, which its caller is free to change. */
+    private boolean returnsPart(Class<?> caller, MethodInsnNode call) {
+        Class<?> named = Members.load(caller, call.owner);
+        return !isOwn.test(named)
+                || calls.named(named, call.name, call.desc)
+                        .map(callee -> returnedField(callee, Opcodes.GETFIELD))
+                        .isPresent();
+    }
+
+    /** The instruction with this opcode whose field a method returns; null if there is none. */
+    static FieldInsnNode returnedField(Callee method, int opcode) {
+        for (AbstractInsnNode instruction : method.code().instructions) {
+            if (instruction.getOpcode() == Opcodes.ARETURN
+                    && instruction.getPrevious() instanceof FieldInsnNode access
+                    && access.getOpcode() == opcode) {
+                return access;
+            }
+        }
+        return null;
+    }
+
+    private Change byCall(Class<?> caller, MethodInsnNode call, int operand) {
+        Class<?> named = Members.load(caller, call.owner);
+        if (isOwn.test(named)) {
+            Callee callee = calls.named(named, call.name, call.desc).orElse(null);
+            if (callee != null) {
+                return callee.is(Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE) || call.name.equals("<init>")
+                        ? Change.NONE
+                        : follow(callee, usesIn(callee).parameter(operand));
+            }
+        }
+        while (named != null && !KnownClasses.isOfJdk(named)) { // the method may be inherited, as from a HashMap
+            named = isOwn.test(named) ? named.getSuperclass() : null;
+        }
+        String name = named == null ? "" : named.getName().replace('.', '/') + "." + call.name;
+        if (name.equals("java/lang/System.arraycopy")
+                ? operand != 2
+                : operand != 0 || !Calls.CHANGING.matcher(name).matches()) {
+            return Change.NONE;
+        }
+        return name.startsWith(CONCURRENT_PACKAGE) ? Change.CONCURRENT : Change.PLAIN;
+    }
+
+    /** A field that is declared as a {@code Map} may be given a concurrent one. */
+    private Change inField(Change change, Field field) {
+        if (change != Change.PLAIN) {
+            return change;
+        }
+        boolean isConcurrent = field.getType().getName().replace('.', '/').startsWith(CONCURRENT_PACKAGE);
+        for (Callee method : calls.methodsOf(field.getDeclaringClass())) {
+            for (AbstractInsnNode instruction : method.code().instructions) {
+                isConcurrent |=
+                        (instruction.getOpcode() == Opcodes.PUTSTATIC || instruction.getOpcode() == Opcodes.PUTFIELD)
+                                && ((FieldInsnNode) instruction).name.equals(field.getName())
+                                && makerBefore(instruction).startsWith(CONCURRENT_PACKAGE);
+            }
+        }
+        return isConcurrent ? Change.CONCURRENT : Change.PLAIN;
+    }
+
+    /** The class whose constructor or factory has left the value for a store; empty if it came from elsewhere. */
+    private static String makerBefore(AbstractInsnNode store) {
+        AbstractInsnNode before = store.getPrevious();
+        while (before.getOpcode() < 0 || before.getOpcode() == Opcodes.CHECKCAST) {
+            before = before.getPrevious();
+        }
+        return before instanceof MethodInsnNode call ? call.owner : "";
+    }
+}
