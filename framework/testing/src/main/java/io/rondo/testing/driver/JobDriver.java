@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 /**
  * Tests that a job gives the same rows however it is cut into tasks. A small input has one task of each kind, which hides
  * mistakes that show on a large one: a mapper that skips its header by a flag, a reducer that emits the best value from
- * {@code cleanup}, a combiner that averages.
+ * {@code cleanup}, a combiner that averages, a declared step that is not thread-safe.
  *
  * <pre>{@code
  * TestJob job = TestJob.of(Warmest.class, readings, directory.resolve("out"));
@@ -25,6 +25,10 @@ public final class JobDriver {
                     + " the clock, or random numbers without a seed. Keep state in the mapper's or reducer's own fields, and take"
                     + " the time from plan.startTime().";
 
+    private static final String THREADS =
+            "A step is declared stateless(), but keeps something from one record to the next, or"
+                    + " shares an object that is not thread-safe, such as a date format. Give each instance its own object, or leave out"
+                    + " the declaration. An object of TaskContext.shared must be thread-safe too.";
     private static final String COMBINER =
             "The combiner changes the result, as a mean of means or a count of counts does."
                     + " Combine what can be added up, such as a sum with a count, and finish in the reducer. If the reducer relies"
@@ -43,9 +47,13 @@ public final class JobDriver {
     private JobDriver() {}
 
     /**
-     * Runs a job as it is, with each task repeated, without its combiners, with several splits, and with several reducers.
+     * Runs a job as it is, with each task repeated, with its stateless steps on several threads, without its combiners, with
+     * several splits, and with several reducers.
      * If all outputs get the same rows each time, it returns the result of {@link LocalJobRunner#run(TestJob)}. Only that
      * last run commits to sinks. It is meant for inputs of some lines.
+     *
+     * <p>Threads may miss a race by luck. So it also prints which steps are stateless and why the others are not, as
+     * {@code bin/submit --explain} does. Those lines fail no test.
      *
      * <p>The order of the rows is not compared, nor the order of the words and numbers within a row, nor counters. Numbers
      * with a fraction may differ by the rounding of their sums. After a {@code limit} that does not directly follow a sort,
@@ -55,12 +63,18 @@ public final class JobDriver {
      * @throws AssertionError with the first row that differs, or the failure of one of the other runs, and the likely cause
      * @throws Exception as {@link LocalJobRunner#run(TestJob)} does, if the job fails as it is
      */
+    @SuppressWarnings("SystemOut") // where the author of a test looks
     public static LocalJobRunner.Result verify(TestJob job) throws Exception {
         Rehearsals runs = new Rehearsals(job);
         Rehearsals.Written expected = runs.asGiven();
         String name = job.program().getSimpleName();
+        String state = runs.state().text();
+        if (!state.isEmpty()) {
+            System.out.println("The steps of " + name + ":" + state);
+        }
         // A cause that is tried earlier would show in the later runs too.
         compare(expected, runs::withRepeatedAttempts, name, "when its tasks run again", REPEATED);
+        compare(expected, runs::withThreads, name, "on several threads", THREADS);
         compare(expected, runs::withoutCombiners, name, "without its combiner", COMBINER);
         for (int pieces : List.of(2, 3, 32)) {
             String splits = "with up to " + pieces + " splits of each input";

@@ -7,12 +7,14 @@ import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.JobRequest;
+import io.rondo.engine.planned.job.StateReport;
 import io.rondo.engine.recorded.InputSplit;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.engine.recorded.graph.OutputPlan;
 import io.rondo.engine.recorded.reject.RowText;
+import io.rondo.plan.cores.IdleCores;
 import io.rondo.plan.spi.LocalEngine;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,12 +22,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Runs a job in the ways in which a large input or a failure would have it run, for a test that compares the results. No
  * run is committed. A number of reducers or a split size that the job gives holds in all of them. For one thread.
  */
 public final class Rehearsals {
+    private static final int LENT_CORES = 3;
+
     private final TestJob job;
     private final LocalStorage files = new LocalStorage();
 
@@ -57,6 +63,20 @@ public final class Rehearsals {
     /** Runs each task twice, and keeps what the second attempt leaves. */
     public Written withRepeatedAttempts() throws Exception {
         return run(job, Map.of(), files, 1);
+    }
+
+    /** Runs the stateless steps on several threads. By this run's clock every record is costly, and goes to a thread by itself. */
+    public Written withThreads() throws Exception {
+        AtomicLong clock = new AtomicLong();
+        IdleCores cores = IdleCores.open(() -> LENT_CORES, () -> clock.addAndGet(TimeUnit.SECONDS.toNanos(10)));
+        try (cores) {
+            return asGiven();
+        }
+    }
+
+    /** Which steps the first run has found to be stateless. */
+    public StateReport state() {
+        return StateReport.of(first.state());
     }
 
     /** Leaves out each {@code combine} before a reducer. */
