@@ -5,7 +5,9 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.fault.FaultPoint;
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.lifecycle.Crashes;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.lifecycle.FullHeap;
 import io.rondo.base.log.ProcessLog;
 import io.rondo.base.metrics.DiskSpace;
 import io.rondo.base.metrics.Monitored;
@@ -34,6 +36,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Work;
 import io.rondo.worker.attempt.AttemptEnvironment;
 import io.rondo.worker.attempt.RunningAttempt;
+import io.rondo.worker.heap.HeapGate;
 import io.rondo.worker.host.BucketFile;
 import io.rondo.worker.host.ChildJvmTaskRunner;
 import io.rondo.worker.host.InProcessTaskRunner;
@@ -158,7 +161,7 @@ public final class Worker implements AutoCloseable {
                                         bulk,
                                         mapOutputs,
                                         settings.scratch(),
-                                        new WorkerMemory(settings.memoryBytes(), settings.slots()),
+                                        new WorkerMemory(settings.memoryBytes(), HeapGate.usualTasks(settings.slots())),
                                         MEMORY_ADVICE),
                                 settings.keepsLogs()),
                         inChildren,
@@ -189,8 +192,28 @@ public final class Worker implements AutoCloseable {
                 known.computeIfAbsent(user, name -> own.limitedTo(buckets.get().grantsOf(name)));
     }
 
+    /** The loop begins again if it meets a heap that tasks have filled, as it would after a lost reply. */
     private void start(String name, Runnable loop) {
-        Thread thread = new DaemonThreads(name).newThread(loop);
+        FullHeap fullHeap = new FullHeap();
+        Thread thread = new DaemonThreads(name).newThread(() -> {
+            for (boolean ended = false; !ended && !closed; ) {
+                long before = sequence;
+                try {
+                    loop.run();
+                    ended = true;
+                } catch (OutOfMemoryError e) {
+                    if (sequence > before + 1) {
+                        fullHeap.passed();
+                    }
+                    fullHeap.pauseOrThrow(e);
+                } catch (RuntimeException e) {
+                    if (!closed) {
+                        Crashes.threadDied(Thread.currentThread(), e);
+                    }
+                    throw e;
+                }
+            }
+        });
         closer.add(thread::interrupt);
         thread.start();
     }

@@ -1,6 +1,7 @@
 package io.rondo.cli;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.Crashes;
 import io.rondo.client.engine.Engine;
 import io.rondo.command.ExitCode;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
@@ -58,6 +59,9 @@ final class JobShutdownHook implements AutoCloseable {
     synchronized void connected(Engine opened, Runnable close) {
         engine = opened;
         closing = close;
+        if (opened.embedded()) {
+            Crashes.reportTo(new EngineCrash(json));
+        }
     }
 
     /** @param clean removes temporary files of the command, after its jobs have ended */
@@ -193,6 +197,7 @@ final class JobShutdownHook implements AutoCloseable {
     @Override
     public void close() {
         over();
+        Crashes.reportTo(null);
         // The hook stays registered but does nothing any more. Removing it would fail during a shutdown.
     }
 }

@@ -8,11 +8,13 @@ import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
+import io.rondo.spark.shared.JobEnd;
 import io.rondo.spark.shared.StageRdd;
 import io.rondo.spark.shared.StageWork;
 import io.rondo.spark.task.JobDescription;
 import io.rondo.spark.task.TaskResult;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,13 +27,17 @@ import java.util.stream.IntStream;
 import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.util.CollectionAccumulator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Has Spark compute the stages of one job. Each planning stage is a job of Spark, since its choice shapes what follows,
  * and all that remains is one more. Spark keeps shuffles between its jobs, so no stage runs twice. For one thread.
  */
 final class StageRun {
+    private static final Logger LOG = LoggerFactory.getLogger(StageRun.class);
     private static final long POLL_MILLIS = 200;
+    private static final long END_SECONDS = 10;
 
     private final SparkDriver driver;
     private final PlannedJob planned;
@@ -47,6 +53,7 @@ final class StageRun {
 
     private final ShuffleBalance balance = new ShuffleBalance();
     private int resultsTaken;
+    private boolean sharesObjects;
 
     StageRun(
             SparkDriver driver, PlannedJob planned, JobSubmission submission, JobWatch watch, ChosenAttempts attempts) {
@@ -62,6 +69,29 @@ final class StageRun {
 
     /** Returns when an attempt of each task is chosen. */
     void run() throws ExecutionException, InterruptedException {
+        try {
+            runStages();
+        } finally {
+            if (sharesObjects) {
+                endOnExecutors();
+            }
+        }
+    }
+
+    /** Spark has no call to all executors, but it deals the tasks of a stage to them in turn. A busy executor may get none. */
+    private void endOnExecutors() throws InterruptedException {
+        int slots = driver.spark().defaultParallelism();
+        Future<?> ending =
+                driver.spark().parallelize(Collections.nCopies(slots, 0), slots).foreachAsync(new JobEnd(watch.job()));
+        try {
+            ending.get(END_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.warn("The shared objects of {} are not closed: {}", watch.job(), e.toString());
+            ending.cancel(true);
+        }
+    }
+
+    private void runStages() throws ExecutionException, InterruptedException {
         driver.spark().setJobGroup(watch.job(), planned.plan().name(), true);
         for (Stage stage : planned.graph().stages()) {
             StageSpec spec = specs.get(stage.index());
@@ -159,6 +189,7 @@ final class StageRun {
         if (all.size() > resultsTaken) {
             for (byte[] encoded : all.subList(resultsTaken, all.size())) {
                 TaskResult result = TaskResult.WIRE.decode(encoded);
+                sharesObjects |= result.sharesObjects();
                 if (attempts.add(result)) {
                     balance.add(result.report().attempt().stage(), result.segments());
                     System.out.print(result.shown());

@@ -24,7 +24,8 @@ class ChosenAttemptsTest {
                         new AttemptId("job", StageKind.MAP.stage(), 0, attempt), digest, Map.of("my.records", 5L)),
                 null,
                 "",
-                new SegmentCounts(List.of(), List.of()));
+                new SegmentCounts(List.of(), List.of()),
+                false);
     }
 
     @Test

@@ -1,13 +1,16 @@
 package io.rondo.worker.attempt;
 
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.lifecycle.FullHeap;
 import io.rondo.base.time.Clock;
 import io.rondo.engine.data.storage.JobStorages;
 import io.rondo.engine.executed.attempt.UserCode;
+import io.rondo.jobmaster.client.protocol.AttemptId;
 import io.rondo.jobmaster.client.protocol.Replanning;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.plan.cores.IdleCores;
+import io.rondo.worker.heap.HeapGate;
 import io.rondo.worker.log.AttemptOutput;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,34 +44,61 @@ public final class Attempts implements AutoCloseable {
             Assignment assignment, CodeSource source, RunningAttempt attempt, Duration limit, Supplier<String> log) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
+        AttemptInHeap inHeap = new AttemptInHeap(attempt, cause -> failures.report(attempt, cause, log.get()));
+        FullHeap fullHeap = new FullHeap();
         JobStorages.Use storages = JobStorages.use(uri -> environment.storages().of(uri));
         try (storages) {
             attempt.begin(thread::interrupt);
             timeouts.enter(attempt, limit, log);
             return assignment instanceof Assignment.RunOutput step && environment instanceof AttemptEnvironment ofWorker
                     ? SinkStep.run(step, source.get(), ofWorker)
-                    : runTask(attempt, source.get());
+                    : runTask(attempt, source.get(), inHeap);
         } catch (Exception | Error e) {
-            Report.Failed failed = failures.report(attempt, e, log.get());
-            if (failed.kind() != ErrorKind.RETRYABLE && !attempt.cancelled()) {
-                AttemptOutput.addTrace(e instanceof UserCode.Failed ? e.getCause() : e);
+            Throwable cause = inHeap.causeOf(e);
+            boolean crowdedOut = FullHeap.hasCaused(cause) && inHeap.makeRoom();
+            while (true) {
+                try {
+                    return crowdedOut ? crowdedOut(attempt.id()) : failure(attempt, cause, log);
+                } catch (OutOfMemoryError ofOtherTasks) {
+                    fullHeap.pauseOrThrow(ofOtherTasks);
+                }
             }
-            return failed;
         } finally {
+            inHeap.leave();
             timeouts.leave(attempt);
             attempt.end();
             thread.setContextClassLoader(before);
         }
     }
 
-    private Report runTask(RunningAttempt attempt, JobCode code) throws Exception {
+    /** The report of an attempt that has run out of memory beside others. The master repeats its task, and counts no failure. */
+    public static Report.Failed crowdedOut(AttemptId id) {
+        return new Report.Failed(
+                id,
+                ErrorKind.RETRYABLE,
+                "cancelled",
+                "The heap was full while other tasks or threads ran in it. The task's next attempt has fewer beside it.",
+                "",
+                "");
+    }
+
+    private Report.Failed failure(RunningAttempt attempt, Throwable cause, Supplier<String> log) {
+        Report.Failed failed = failures.report(attempt, cause, log.get());
+        if (failed.kind() != ErrorKind.RETRYABLE && !attempt.cancelled()) {
+            AttemptOutput.addTrace(cause instanceof UserCode.Failed ? cause.getCause() : cause);
+        }
+        return failed;
+    }
+
+    private Report runTask(RunningAttempt attempt, JobCode code, AttemptInHeap inHeap) throws Exception {
         if (attempt.id().stage() == Replanning.STAGE) {
             return EarlierJobs.replan(attempt.id(), code);
         }
-        IdleCores cores = IdleCores.open(attempt::lentCores, System::nanoTime);
+        IdleCores cores = inHeap.enter(
+                HeapGate.ofProcess().join(inHeap, code.limitOf(attempt.id().stage()), environment.memory()));
         try (cores;
                 TaskClasses.Lease classes = code.lease()) {
-            Report report = new WorkerAttempt(attempt, code, classes, environment).run();
+            Report report = new WorkerAttempt(attempt, code, classes, environment, inHeap.pass()).run();
             classes.succeeded();
             return attempt.measured(report);
         } finally {

@@ -21,6 +21,7 @@ import io.rondo.engine.recorded.graph.JobPlan;
 import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.JobSubmission.Artifact;
+import io.rondo.worker.heap.StageLimit;
 import io.rondo.worker.shuffle.JobLocations;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -59,6 +60,9 @@ public final class JobCode implements AutoCloseable {
     private final SharedObjects shared = new SharedObjects();
     private final Map<Integer, byte[]> choices = new ConcurrentHashMap<>();
     private final JobLocations locations = new JobLocations();
+
+    private final Map<Integer, StageLimit> stageLimits = new ConcurrentHashMap<>();
+    private volatile int mostThreads = Integer.MAX_VALUE;
 
     private JobCode(
             JobSubmission submission,
@@ -194,8 +198,17 @@ public final class JobCode implements AutoCloseable {
         return loader;
     }
 
-    SharedObjects shared() {
+    public SharedObjects shared() {
         return shared;
+    }
+
+    /** Limits the threads that run beside any of the job's attempts. To be called before the first one. */
+    public void limitThreads(int most) {
+        mostThreads = most;
+    }
+
+    StageLimit limitOf(int stage) {
+        return stageLimits.computeIfAbsent(stage, first -> new StageLimit(mostThreads));
     }
 
     JobLocations locations() {

@@ -29,6 +29,7 @@ import io.rondo.jobmaster.client.protocol.StageNumbers;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.jobmaster.client.protocol.StepRows;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.worker.heap.HeapGate;
 import io.rondo.worker.shuffle.KeptOutputs;
 import io.rondo.worker.shuffle.ShuffleReader;
 import java.io.IOException;
@@ -49,6 +50,7 @@ final class WorkerAttempt implements AttemptHost {
     private final JobCode code;
     private final TaskClasses.Lease classes;
     private final AttemptServices services;
+    private final HeapGate.Pass pass;
     private final StageGraph graph;
     private final StageNumbers numbers;
     private final Stage stage;
@@ -57,8 +59,14 @@ final class WorkerAttempt implements AttemptHost {
     private final ShuffleReader shuffles;
     private final AttemptOutputs outputs;
 
-    WorkerAttempt(RunningAttempt attempt, JobCode code, TaskClasses.Lease classes, AttemptServices services) {
+    WorkerAttempt(
+            RunningAttempt attempt,
+            JobCode code,
+            TaskClasses.Lease classes,
+            AttemptServices services,
+            HeapGate.Pass pass) {
         this.attempt = attempt;
+        this.pass = pass;
         this.id = attempt.id();
         this.code = code;
         this.classes = classes;
@@ -144,7 +152,12 @@ final class WorkerAttempt implements AttemptHost {
     public List<SegmentSource> fetch(Stage sender, int segment, IntConsumer progress)
             throws IOException, InterruptedException {
         ShuffleReader.Wanted wanted = new ShuffleReader.Wanted(id, numbers.of(sender), sender.tasks(), segment);
-        return shuffles.fetch(wanted, attempt::report, progress);
+        pass.fetches(true);
+        try {
+            return shuffles.fetch(wanted, attempt::report, progress);
+        } finally {
+            pass.fetches(false);
+        }
     }
 
     @Override
@@ -188,7 +201,18 @@ final class WorkerAttempt implements AttemptHost {
 
     @Override
     public void running(Driver driver) {
+        pass.works();
         attempt.probe().ifPresent(probe -> probe.countRows(new StepRows(graph, stage), driver));
+    }
+
+    @Override
+    public void copiesInstances() {
+        pass.copiesInstances();
+    }
+
+    @Override
+    public void madeSharedObject() {
+        pass.madeSharedObject();
     }
 
     @Override

@@ -14,7 +14,8 @@ public sealed interface FromChild
                 FromChild.Printed,
                 FromChild.Vacated,
                 FromChild.AskGrant,
-                FromChild.Stack {
+                FromChild.Stack,
+                FromChild.SharesObjects {
     /** A report of a running attempt. */
     record InterimReport(Report report) implements FromChild {}
 
@@ -45,4 +46,7 @@ public sealed interface FromChild
 
     /** Asks for the use of a bucket. The worker knows whose job this is, and where the bucket is. */
     record AskGrant(long request, String bucket) implements FromChild {}
+
+    /** The job has shared objects to close, so the process should get {@link ToChild.End} before it is killed. */
+    record SharesObjects() implements FromChild {}
 }

@@ -27,6 +27,7 @@ import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.JobCode;
 import io.rondo.worker.attempt.JobLoaders;
 import io.rondo.worker.attempt.RunningAttempt;
+import io.rondo.worker.heap.HeapGate;
 import io.rondo.worker.log.AttemptOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,7 +64,8 @@ final class JobProcess {
     private final Thread exitHook = new Thread(this::exiting, "rondo-exit");
     private final Closer connections = new Closer();
 
-    private JobCode code;
+    /** Changed only under this object's monitor. */
+    private volatile JobCode code;
 
     private static final class Running {
         private final RunningAttempt attempt;
@@ -108,7 +110,7 @@ final class JobProcess {
                 bulk,
                 new ParentMapOutputs(pipe),
                 scratch,
-                new WorkerMemory(begin.memoryBytes(), begin.slots()),
+                new WorkerMemory(begin.memoryBytes(), HeapGate.usualTasks(begin.slots())),
                 "give each task more with rondo.task-memory"));
         Runtime.getRuntime().addShutdownHook(exitHook);
     }
@@ -116,6 +118,9 @@ final class JobProcess {
     /** Closes the job's classes and connections. Returns what cannot be undone, if anything. */
     synchronized Optional<String> end() {
         try {
+            if (code != null) {
+                code.shared().close();
+            }
             Optional<String> doubt = code == null ? Optional.empty() : JobTraces.unreadableState(code.loader());
             if (doubt.isPresent()) {
                 return doubt;
@@ -209,6 +214,9 @@ final class JobProcess {
         Report end = one.log.during(() -> attempts.run(
                 assignment, this::code, one.attempt, begin.submission().taskTimeoutHere(), one.log::tail));
         running.remove(one.attempt.id());
+        if (sharesObjects()) {
+            send(new FromChild.SharesObjects());
+        }
         send(new FromChild.Ended(end));
         if (end instanceof Report.Failed failed && failed.code().equals(ErrorCode.OUT_OF_MEMORY.text())) {
             // other threads may have failed too, so the process cannot be trusted
@@ -216,9 +224,15 @@ final class JobProcess {
         }
     }
 
+    private boolean sharesObjects() {
+        JobCode loaded = code;
+        return loaded != null && loaded.shared().holdsObjectsOfProgram();
+    }
+
     private synchronized JobCode code() throws IOException {
         if (code == null) {
             code = JobCode.load(begin.submission(), store, directory.resolve(".code"), new JobLoaders());
+            code.limitThreads(begin.mostThreads());
         }
         return code;
     }

@@ -1,5 +1,6 @@
 package io.rondo.worker.child;
 
+import io.rondo.base.lifecycle.Crashes;
 import io.rondo.worker.log.AttemptOutput;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -59,6 +60,17 @@ public final class TaskProcessMain {
         FileOutputStream out = new FileOutputStream(TO_WORKER, true);
         AttemptOutput.intercept(false);
         Thread.setDefaultUncaughtExceptionHandler(TaskProcessMain::uncaught);
+        Crashes.reportTo(new Crashes.Owner() {
+            @Override
+            public void threadDied(Thread thread, Throwable cause) {
+                // The default handler is called next.
+            }
+
+            @Override
+            public void outOfMemory() {
+                Runtime.getRuntime().halt(OUT_OF_MEMORY);
+            }
+        });
         MessagePipe<ToChild, FromChild> pipe = MessagePipe.ofChild(in, out);
         try {
             if (List.of(arguments).contains(REUSABLE)) {

@@ -30,6 +30,7 @@ public sealed interface ToChild
      * @param certificate takes the place of the token on a cluster with certificates
      * @param asksForGrants whether buckets are used only as the worker allows
      * @param shortcuts the host on which the worker listens, by the address that it announces
+     * @param mostThreads how many tasks and lent threads may run at once, after earlier processes of the job have run out of memory
      */
     record Begin(
             String job,
@@ -43,7 +44,8 @@ public sealed interface ToChild
             Store store,
             Optional<Bundle.Text> certificate,
             boolean asksForGrants,
-            Map<String, String> shortcuts)
+            Map<String, String> shortcuts,
+            int mostThreads)
             implements ToChild {}
 
     /** The process is done with its job, of which no attempt runs. The next message begins another job. */

@@ -13,6 +13,7 @@ import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskMemory;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.RunningAttempt;
 import io.rondo.worker.child.ToChild;
 import io.rondo.worker.log.LogSink;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +51,9 @@ public final class ChildJvmTaskRunner implements TaskRunner {
     private final Optional<JobCertificates> certificates;
     private final ProcessPool pool;
 
+    /** For the jobs of which a process has died of a full heap: how many threads their next process may run at once. */
+    private final Map<String, Integer> mostThreads = new ConcurrentHashMap<>();
+
     /** @param certifier asks the master for the key and certificate of a job */
     public ChildJvmTaskRunner(
             TaskProcesses processes,
@@ -74,6 +79,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
 
     @Override
     public Report run(Assignment assignment, JobSubmission submission, RunningAttempt attempt, LogSink log) {
+        int allowed = mostThreads.getOrDefault(attempt.id().job(), Integer.MAX_VALUE);
         ProcessPool.Member member;
         try {
             member = pool.acquire(request(assignment, submission, attempt, log));
@@ -91,9 +97,16 @@ public final class ChildJvmTaskRunner implements TaskRunner {
             return ExitReport.cancelled(attempt.id());
         }
         try {
-            return RelativePaths.explained(
-                    member.process().run(assignment, attempt, log),
-                    submission.jvmPerTask() ? Optional.empty() : processes.machine());
+            Report report = member.process().run(assignment, attempt, log);
+            if (needsOwnProcess(attempt.id(), submission)) {
+                member.process().closeSharedObjects();
+            }
+            int tasks = Math.min(allowed, member.process().tasksAtFullHeap());
+            if (tasks > 1 && report instanceof Report.Failed) {
+                mostThreads.merge(attempt.id().job(), tasks / 2, Math::min);
+                return Attempts.crowdedOut(attempt.id());
+            }
+            return RelativePaths.explained(report, submission.jvmPerTask() ? Optional.empty() : processes.machine());
         } finally {
             pool.release(member);
         }
@@ -140,7 +153,8 @@ public final class ChildJvmTaskRunner implements TaskRunner {
                         processes.store().timeout().toMillis()),
                 bundle,
                 processes.buckets().isPresent(),
-                shortcuts);
+                shortcuts,
+                mostThreads.getOrDefault(job, Integer.MAX_VALUE));
     }
 
     private void keepUp() {
@@ -175,6 +189,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
         try {
             pool.forget(job);
         } finally {
+            mostThreads.remove(job);
             dropUnusedCertificate(job);
         }
     }

@@ -92,6 +92,12 @@ final class ChildProcess {
     /** Whether an attempt has failed or was cancelled, and so may have left the process in any state. */
     private volatile boolean troubled;
 
+    /** Whether the job has shared objects in the process that are yet to be closed. */
+    private volatile boolean sharesObjects;
+
+    /** The attempts that were in the process when it died of a full heap; 0 if it has not. */
+    private volatile int tasksAtFullHeap;
+
     private volatile boolean stopping;
     private volatile Report.Failed cause;
     private volatile ExitReport exit;
@@ -244,20 +250,38 @@ final class ChildProcess {
         if (gone() || troubled) {
             return false;
         }
-        synchronized (this) {
-            certificate = null;
-            lastLog = (bytes, offset, length) -> {};
-            vacated = new CompletableFuture<>();
-            post(new ToChild.End());
-        }
-        Optional<String> trace = vacated.completeOnTimeout(
-                        Optional.of("a process that does not answer"), VACATING_SECONDS, TimeUnit.SECONDS)
-                .join();
+        Optional<String> trace = askToEnd();
         trace.ifPresent(left -> LOG.info(
                 "The process of {} is not kept warm, since the job has left {}",
                 job(),
                 left.substring(0, Math.min(left.length(), MAX_TRACE_CHARS))));
         return trace.isEmpty();
+    }
+
+    /** Lets the job close its shared objects, if it has any, before the process is killed. */
+    void closeSharedObjects() {
+        if (sharesObjects && !stopping && process.isAlive() && pending.isEmpty()) {
+            retired = true;
+            askToEnd();
+        }
+    }
+
+    /** Returns what the job has left in the process. */
+    private Optional<String> askToEnd() {
+        synchronized (this) {
+            certificate = null;
+            sharesObjects = false;
+            lastLog = (bytes, offset, length) -> {};
+            vacated = new CompletableFuture<>();
+            post(new ToChild.End());
+        }
+        return vacated.completeOnTimeout(
+                        Optional.of("a process that does not answer"), VACATING_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    int tasksAtFullHeap() {
+        return tasksAtFullHeap;
     }
 
     /** Nothing tells whose the output of native code, of a child process or of the JVM is, so all attempts get it. */
@@ -412,6 +436,8 @@ final class ChildProcess {
             if (pending.containsKey(hold.map())) {
                 outputs.add(hold.map(), MapOutput.decode(Path.of(hold.file()), hold.index()));
             }
+        } else if (message instanceof FromChild.SharesObjects) {
+            sharesObjects = true;
         } else if (message instanceof FromChild.Vacated answer) {
             vacated.complete(answer.trace());
         } else if (message instanceof FromChild.Stack sent) {
@@ -481,6 +507,7 @@ final class ChildProcess {
             kill();
             code = -1;
         }
+        tasksAtFullHeap = code == TaskProcessMain.OUT_OF_MEMORY && cause == null ? pending.size() : 0;
         exit = new ExitReport(code, stopping, cause, jvm, log.tail(LOG_TIMEOUT));
         vacated.complete(Optional.of("a process that has exited"));
         ExitReport known = exit;

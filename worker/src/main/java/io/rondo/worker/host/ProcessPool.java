@@ -316,6 +316,7 @@ final class ProcessPool {
             changed();
         }
         if (!kept && workspace != null) {
+            all.forEach(member -> member.process.closeSharedObjects());
             all.forEach(member -> member.process.close());
             workspace.close();
         }

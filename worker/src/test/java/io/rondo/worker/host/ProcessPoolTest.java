@@ -132,7 +132,8 @@ class ProcessPoolTest {
                         new ToChild.Store(1, 1, 1 << 20, 1_000),
                         Optional.empty(),
                         false,
-                        Map.of()),
+                        Map.of(),
+                        Integer.MAX_VALUE),
                 new JobMapOutputs(job, workspace.jobDirectory(), null));
     }
 }

@@ -37,6 +37,9 @@ public final class IdleCores implements AutoCloseable {
     /** The thread for whose work the owner waits, or null. */
     volatile Thread awaited;
 
+    /** The size of {@link #threads}, for threads that must not wait for the monitor. */
+    private volatile int started;
+
     // This object's monitor guards the following fields.
     private final Deque<Fork<?>> queue = new ArrayDeque<>();
     private final List<Thread> threads = new ArrayList<>();
@@ -93,6 +96,11 @@ public final class IdleCores implements AutoCloseable {
     /** The number of cores that are lent now, besides the owner's own. */
     public int count() {
         return lent.getAsInt();
+    }
+
+    /** The number of lent threads that have been started. For any thread. */
+    public int startedThreads() {
+        return started;
     }
 
     public long nanoTime() {
@@ -159,6 +167,7 @@ public final class IdleCores implements AutoCloseable {
             Thread thread = new LentThread("lent-core-" + threads.size());
             thread.start();
             threads.add(thread);
+            started = threads.size();
         }
         notify();
     }

@@ -209,8 +209,10 @@ final class LineScanner {
         try {
             buffer = Arrays.copyOf(buffer, 2L * buffer.length < limit.bytes() ? 2 * buffer.length : largest);
         } catch (OutOfMemoryError e) { // the setting is too high for the heap, or other tasks have long lines too
-            throw refusal(place() + " is longer than " + (buffer.length >> 20)
+            UnreadableInput refused = refusal(place() + " is longer than " + (buffer.length >> 20)
                     + " MiB, and the heap has no room for more of it");
+            refused.initCause(e);
+            throw refused;
         }
     }
 

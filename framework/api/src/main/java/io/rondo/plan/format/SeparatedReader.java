@@ -120,8 +120,10 @@ abstract class SeparatedReader<K> implements RecordReader<K, String> {
             try {
                 buffer = Arrays.copyOf(buffer, (int) (2L * filled < limit.bytes() ? 2L * filled : largest));
             } catch (OutOfMemoryError e) {
-                throw refusal(place() + " is longer than " + (filled >> 20)
+                UnreadableInput refused = refusal(place() + " is longer than " + (filled >> 20)
                         + " MiB, and the heap has no room for more of it");
+                refused.initCause(e);
+                throw refused;
             }
         }
         int read = file.read(bufferAt + filled, buffer, filled, buffer.length - filled);

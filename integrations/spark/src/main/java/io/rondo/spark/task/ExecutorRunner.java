@@ -16,6 +16,7 @@ import io.rondo.spark.shared.StageWork;
 import io.rondo.spark.shared.TaskFailed;
 import io.rondo.worker.attempt.JobCode;
 import io.rondo.worker.attempt.JobLoaders;
+import io.rondo.worker.heap.HeapGate;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,7 +40,8 @@ public final class ExecutorRunner implements StageRunner {
     private final LoadedJobs jobs = new LoadedJobs();
     private final WorkerMemory memory = new WorkerMemory(
             (long) (Runtime.getRuntime().maxMemory() * MEMORY_SHARE),
-            spark.conf().getInt("spark.executor.cores", Runtime.getRuntime().availableProcessors()));
+            HeapGate.usualTasks(spark.conf()
+                    .getInt("spark.executor.cores", Runtime.getRuntime().availableProcessors())));
 
     @Override
     public Iterator<Tuple2<Integer, byte[]>> run(StageWork work, int task, Inputs inputs, TaskContext context) {
@@ -71,6 +73,11 @@ public final class ExecutorRunner implements StageRunner {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public void end(String job) throws IOException {
+        jobs.end(job);
     }
 
     private JobCode load(StageWork work) throws IOException {

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /**
  * The code of the jobs in an executor, whose tasks share classes and broadcast tables. Spark does not tell an executor
- * that a job is over, so the code that was idle for longest is closed. Thread-safe.
+ * that a job is over, and the driver does so only for a job with shared objects. So the code that was idle for longest is closed. Thread-safe.
  */
 final class LoadedJobs {
     private static final int MAX_IDLE = 4;
@@ -35,6 +35,12 @@ final class LoadedJobs {
                 .toList();
         if (idle.size() > MAX_IDLE) {
             loaded.remove(idle.get(0)).close();
+        }
+    }
+
+    synchronized void end(String job) throws IOException {
+        if (loaded.containsKey(job) && !runningTasks.containsKey(job)) {
+            loaded.remove(job).close();
         }
     }
 }

@@ -75,7 +75,8 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
                     hung == null ? end : hung,
                     manifest,
                     shown.toString(),
-                    new SegmentCounts(sent, List.copyOf(received)));
+                    new SegmentCounts(sent, List.copyOf(received)),
+                    code.shared().holdsObjectsOfProgram());
         }
     }
 

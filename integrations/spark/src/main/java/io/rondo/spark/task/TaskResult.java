@@ -10,8 +10,10 @@ import java.util.Map;
  *
  * @param manifest null unless the stage writes to outputs
  * @param shown the table of {@code Dataset.show}; empty for other stages
+ * @param sharesObjects whether the program has shared objects in the attempt's executor
  */
-public record TaskResult(Report report, TaskManifest manifest, String shown, SegmentCounts segments) {
+public record TaskResult(
+        Report report, TaskManifest manifest, String shown, SegmentCounts segments, boolean sharesObjects) {
     public static final Wire<TaskResult> WIRE = Wire.of(TaskResult.class);
 
     public Map<String, Long> counters() {

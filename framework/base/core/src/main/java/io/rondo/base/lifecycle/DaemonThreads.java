@@ -23,7 +23,16 @@ public final class DaemonThreads implements ThreadFactory {
     public Thread newThread(Runnable task) {
         Thread thread = new Thread(task, "rondo-" + name + "-" + count.incrementAndGet());
         thread.setDaemon(true);
+        thread.setUncaughtExceptionHandler(DaemonThreads::uncaught);
         return thread;
+    }
+
+    /** An exception ends one task of a pool, but after an error any thread may wait for what was lost. */
+    private static void uncaught(Thread thread, Throwable failure) {
+        if (failure instanceof Error) {
+            Crashes.threadDied(thread, failure);
+        }
+        thread.getThreadGroup().uncaughtException(thread, failure);
     }
 
     /**

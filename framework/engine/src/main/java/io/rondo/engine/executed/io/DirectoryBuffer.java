@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.io;
 
+import io.rondo.engine.executed.resources.ConnectorMemory;
 import io.rondo.engine.executed.segment.PagedBytes;
 import io.rondo.engine.recorded.graph.StepTypes;
 import io.rondo.plan.bytes.ByteInput;
@@ -32,6 +33,7 @@ final class DirectoryBuffer implements Closeable {
     private final PagedBytes file;
     private final UnaryOperator<String> paths;
     private final Map<String, Directory> directories = new LinkedHashMap<>();
+    private final Runnable releaseMemory = ConnectorMemory.reserve(MAX_BYTES);
     private long buffered;
 
     /** Takes the records of a directory. */
@@ -88,6 +90,7 @@ final class DirectoryBuffer implements Closeable {
 
     @Override
     public void close() throws IOException {
+        releaseMemory.run();
         file.close();
     }
 

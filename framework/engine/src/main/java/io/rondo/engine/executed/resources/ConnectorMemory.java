@@ -1,6 +1,6 @@
 package io.rondo.engine.executed.resources;
 
-/** Lets a connector, which has no context, charge an index to the attempt on whose thread it is called. */
+/** Lets a connector or a format, which has no context, charge an index or a buffer to the attempt on whose thread it is called. */
 public final class ConnectorMemory implements AutoCloseable {
     private static final ThreadLocal<ConnectorMemory> CURRENT = new ThreadLocal<>();
 
@@ -27,6 +27,16 @@ public final class ConnectorMemory implements AutoCloseable {
             memory.pinned = bytes;
             memory.share.pin(memory, bytes, memory.progress);
         }
+    }
+
+    /** Charges a buffer that will grow to this size, until the result is run or the attempt ends. Outside one, nothing counts. */
+    public static Runnable reserve(long bytes) {
+        ConnectorMemory memory = CURRENT.get();
+        if (memory == null) {
+            return () -> {};
+        }
+        memory.share.need(bytes);
+        return () -> memory.share.releaseNeeded(bytes);
     }
 
     @Override

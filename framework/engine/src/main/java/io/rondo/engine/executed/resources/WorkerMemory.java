@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Shares a worker's memory for data among its attempts. Half of it is guaranteed, in equal parts for each slot. The
+ * Shares a worker's memory for data among its attempts. Half of it is guaranteed, in equal parts for each slot, to the attempts that come first. The
  * other half is lent for sorts and for segments, so that an attempt that is alone, or whose neighbours need
  * little, writes fewer scratch files. An attempt never waits for memory: what it is not granted, it writes to a file.
  *
@@ -27,7 +27,7 @@ public final class WorkerMemory {
     private final int slots;
     private final long share;
     private final long guarantee;
-    private final Share keptOutputs = new Share(0);
+    private final Share keptOutputs = new Share(false);
     private final Map<Object, Pin> pins = new HashMap<>();
 
     /** The data that can be revoked, oldest first, and the shares that it is charged to. */
@@ -44,6 +44,14 @@ public final class WorkerMemory {
 
     private long pinned;
 
+    /** The guarantees that no open share has. */
+    private int vacant;
+
+    /** The part of {@link #used} that was {@linkplain Share#need needed}, and the shares that have needed any. */
+    private long needed;
+
+    private int needy;
+
     private static final class Pin {
         long bytes;
         int holders;
@@ -56,6 +64,7 @@ public final class WorkerMemory {
         this.share = bytes / this.slots;
         this.guarantee = share / 2;
         this.free = bytes - guarantee * this.slots;
+        this.vacant = this.slots;
     }
 
     /** Number of slots that share the memory. */
@@ -69,8 +78,20 @@ public final class WorkerMemory {
     }
 
     /** Opens the share of one attempt, to be closed at its end. */
-    public Share open() {
-        return new Share(guarantee);
+    public synchronized Share open() {
+        boolean guaranteed = vacant > 0;
+        vacant -= guaranteed ? 1 : 0;
+        return new Share(guaranteed);
+    }
+
+    /** The bytes that are pinned or were granted. More attempts would share them, and not add to them. */
+    public synchronized long granted() {
+        return used - needed + pinned;
+    }
+
+    /** How many attempts the account could hold if each needed as much as the present ones do. */
+    public synchronized int tasksThatFit() {
+        return needed == 0 ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, total * needy / needed);
     }
 
     /** The share of the map outputs that stay in memory after their attempts. It has no guarantee. */
@@ -110,28 +131,54 @@ public final class WorkerMemory {
 
     /** The memory of one attempt. */
     public final class Share implements AutoCloseable {
+        private final boolean guaranteed;
+
         /** Unused bytes of the guarantee. */
         private long own;
+
+        /** The part of {@link #taken} that was needed. */
+        private long buffers;
 
         private long borrowed;
         private long taken;
         private final Set<Object> ownPins = new HashSet<>();
         private boolean closed;
 
-        private Share(long own) {
-            this.own = own;
+        private Share(boolean guaranteed) {
+            this.guaranteed = guaranteed;
+            this.own = guaranteed ? guarantee : 0;
         }
 
-        /** Takes memory that the attempt must have, even if none is free. */
+        /** Takes memory for a buffer that the attempt must have, even if none is free. */
         public void need(long bytes) {
             synchronized (WorkerMemory.this) {
-                long borrow = bytes - Math.min(bytes, own);
-                own -= bytes - borrow;
-                borrowed += borrow;
-                free -= borrow;
-                taken += bytes;
-                used += bytes;
+                take(bytes);
+                addBuffers(bytes);
             }
+        }
+
+        /** Returns the memory of such a buffer before the attempt ends. */
+        public void releaseNeeded(long bytes) {
+            synchronized (WorkerMemory.this) {
+                long held = Math.min(bytes, buffers);
+                addBuffers(-held);
+                release(held);
+            }
+        }
+
+        private void addBuffers(long bytes) {
+            needy += Long.signum(buffers + bytes) - Long.signum(buffers);
+            buffers += bytes;
+            needed += bytes;
+        }
+
+        private void take(long bytes) {
+            long borrow = bytes - Math.min(bytes, own);
+            own -= bytes - borrow;
+            borrowed += borrow;
+            free -= borrow;
+            taken += bytes;
+            used += bytes;
         }
 
         /** Takes memory, first from the guarantee. Returns false, and takes none, if there is not enough. */
@@ -140,7 +187,7 @@ public final class WorkerMemory {
                 if (closed || bytes > available()) {
                     return false;
                 }
-                need(bytes);
+                take(bytes);
                 return true;
             }
         }
@@ -149,7 +196,7 @@ public final class WorkerMemory {
         public long acquireUpTo(long bytes) {
             synchronized (WorkerMemory.this) {
                 long granted = closed ? 0 : Math.min(bytes, available());
-                need(granted);
+                take(granted);
                 return granted;
             }
         }
@@ -216,7 +263,9 @@ public final class WorkerMemory {
         @Override
         public void close() {
             synchronized (WorkerMemory.this) {
+                addBuffers(-buffers);
                 release(taken);
+                vacant += guaranteed && !closed ? 1 : 0;
                 for (Object key : ownPins) {
                     if (--pins.get(key).holders == 0) {
                         resize(pins.remove(key), 0);

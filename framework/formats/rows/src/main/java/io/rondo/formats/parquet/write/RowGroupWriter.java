@@ -1,6 +1,7 @@
 package io.rondo.formats.parquet.write;
 
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.executed.resources.ConnectorMemory;
 import io.rondo.formats.file.RefusedRow;
 import io.rondo.formats.file.RowEncoding;
 import io.rondo.formats.row.RowType;
@@ -34,6 +35,7 @@ public final class RowGroupWriter implements RowEncoding.Rows {
     private final Shredder[] fields;
     private final FileLayout file;
     private final PageCompressor compressor;
+    private final Runnable releaseMemory;
     private final List<ChunkWriter> ending = new ArrayList<>();
     private int groupRows;
 
@@ -60,6 +62,7 @@ public final class RowGroupWriter implements RowEncoding.Rows {
             fields[i] = new Shredder(schemaFields.get(i), inOrder, 0);
         }
         file = new FileLayout(schema, out);
+        releaseMemory = ConnectorMemory.reserve(groupBytes + groupBytes / 4); // its buffers grow in steps
     }
 
     @Override
@@ -78,7 +81,8 @@ public final class RowGroupWriter implements RowEncoding.Rows {
                 return new IllegalStateException(
                         "A value of " + (column.longest >> 20) + " MiB in the column "
                                 + String.join(".", column.leaf.path())
-                                + " is too large to be written as Parquet with this heap. Raise the heap to eight times its size.");
+                                + " is too large to be written as Parquet with this heap. Raise the heap to eight times its size.",
+                        e);
             }
         }
         throw e;
@@ -195,6 +199,7 @@ public final class RowGroupWriter implements RowEncoding.Rows {
             throw explained(e);
         }
         file.finish();
+        releaseMemory.run();
     }
 
     /** The length of the row groups that are written. */

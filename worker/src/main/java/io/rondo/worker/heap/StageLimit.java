@@ -1,0 +1,12 @@
+package io.rondo.worker.heap;
+
+/** Stands for the attempts of one stage in one process, and remembers how many threads they can bear in their heap. */
+public final class StageLimit {
+    /** The monitor of the {@link HeapGate} guards it. */
+    int threads;
+
+    /** @param threads the most that may run while an attempt of the stage does, its own included */
+    public StageLimit(int threads) {
+        this.threads = threads;
+    }
+}
