@@ -111,6 +111,9 @@ public final class Worker implements AutoCloseable {
     /** Number of the last poll. */
     private volatile long sequence;
 
+    /** Of the newest master that has answered; for the polling thread. */
+    private long epoch;
+
     private volatile boolean leaving;
     private volatile boolean closed;
 
@@ -195,7 +198,7 @@ public final class Worker implements AutoCloseable {
     /** The loop begins again if it meets a heap that tasks have filled, as it would after a lost reply. */
     private void start(String name, Runnable loop) {
         FullHeap fullHeap = new FullHeap();
-        Thread thread = new DaemonThreads(name).newThread(() -> {
+        Thread thread = new DaemonThreads(name).newVitalThread(() -> {
             for (boolean ended = false; !ended && !closed; ) {
                 long before = sequence;
                 try {
@@ -208,9 +211,8 @@ public final class Worker implements AutoCloseable {
                     fullHeap.pauseOrThrow(e);
                 } catch (RuntimeException e) {
                     if (!closed) {
-                        Crashes.threadDied(Thread.currentThread(), e);
+                        throw e;
                     }
-                    throw e;
                 }
             }
         });
@@ -251,7 +253,7 @@ public final class Worker implements AutoCloseable {
     }
 
     private void poll(JobMasterClient polled) {
-        long epoch = 0;
+
         boolean register = true;
         TaskMemory memory = settings.taskMemory();
         MachineSampler machine = new MachineSampler(settings.scratch());
@@ -354,17 +356,29 @@ public final class Worker implements AutoCloseable {
         AttemptLog log = logs.open(assignment.attempt());
         RunningAttempt attempt = new RunningAttempt(assignment.attempt(), report -> passOn(report, log));
         if (!closed && running.putIfAbsent(assignment.attempt(), attempt) == null) {
-            slots.run(attempt.id(), () -> {
-                if (!attempt.cancelled()) {
+            try {
+                slots.run(attempt.id(), () -> runAndReport(assignment, attempt, log));
+            } catch (OutOfMemoryError e) {
+                cancel(attempt.id()); // the next poll does not list it, so the master assigns it again
+                throw e;
+            }
+        }
+    }
 
-                    long begun = System.nanoTime();
-                    Report end = run(assignment, attempt, log);
-                    if (!attempt.cancelled()) {
-                        metrics.ended(end, System.nanoTime() - begun);
-                    }
-                    reportEnd(end, log);
-                }
-            });
+    private void runAndReport(Assignment assignment, RunningAttempt attempt, AttemptLog log) {
+        if (attempt.cancelled()) {
+            return;
+        }
+        try {
+            long begun = System.nanoTime();
+            Report end = run(assignment, attempt, log);
+            if (!attempt.cancelled()) {
+                metrics.ended(end, System.nanoTime() - begun);
+            }
+            reportEnd(end, log);
+        } catch (OutOfMemoryError e) { // without the report the job would wait for ever
+            Crashes.threadDied(Thread.currentThread(), e);
+            throw e;
         }
     }
 

@@ -9,6 +9,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
+import io.rondo.api.Range;
 import io.rondo.api.SaveMode;
 import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
@@ -27,6 +28,7 @@ import io.rondo.jobmaster.client.protocol.ClientProtocol.JobState;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.submit.JobPreparation;
+import io.rondo.testing.Conditions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -300,6 +302,49 @@ class TaskProcessesTest {
         Failure failure = failureOf(Hoards.class);
         assertEquals("RESOURCE", failure.kind());
         assertFailure(failure, AT_LINE_2, "out of memory", "MiB", "rondo.task-memory");
+    }
+
+    /** Each of four tasks keeps 60% of a heap for as long as it runs, and all share an object that notes its end in a file. */
+    static final class Crowded implements Program {
+        record Model(Path ends) implements AutoCloseable {
+            @Override
+            public void close() throws IOException {
+                Files.writeString(ends, "closed");
+            }
+        }
+
+        static final class Large implements Mapper<Long, Void, Long, Long> {
+            private byte[][] table;
+
+            @Override
+            public void setup(TaskContext context) {
+                table = new byte[(int) (Runtime.getRuntime().maxMemory() * 0.6) >> 16][1 << 16];
+            }
+
+            @Override
+            public void map(Long number, Void none, Emitter<Long, Long> out) throws Exception {
+                TaskContext.current()
+                        .shared(
+                                "model",
+                                task -> new Model(Path.of(task.settings().get("ends"))));
+                out.emit(0L, 1L + table[0][0]);
+            }
+        }
+
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Range.of(400_000, 4)).map(Large.class).fold(Long::sum).write(Text.table(args.get(1)));
+        }
+    }
+
+    @Test
+    void tasksThatFitOnlyAloneSucceedAndTheirSharedObjectIsClosed() {
+        Path ends = directory.resolve("ends");
+        asked.put("ends", ends.toString());
+        asked.put("rondo.task-memory", "128m");
+        JobStatus end = jobs.await(submit(Crowded.class), status -> {});
+        assertEquals(JobState.SUCCEEDED, end.state(), () -> String.valueOf(end.failure()));
+        Conditions.until("the shared object is closed", () -> Files.exists(ends));
     }
 
     static final class TellsItsJvm extends Counting {

@@ -1,5 +1,6 @@
 package io.rondo.worker.attempt;
 
+import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.lifecycle.FullHeap;
 import io.rondo.base.time.Clock;
@@ -71,13 +72,14 @@ public final class Attempts implements AutoCloseable {
         }
     }
 
-    /** The report of an attempt that has run out of memory beside others. The master repeats its task, and counts no failure. */
+    /** The report of an attempt that has run out of memory beside others. Its kind tells the master to count no failure. */
     public static Report.Failed crowdedOut(AttemptId id) {
         return new Report.Failed(
                 id,
                 ErrorKind.RETRYABLE,
-                "cancelled",
-                "The heap was full while other tasks or threads ran in it. The task's next attempt has fewer beside it.",
+                ErrorCode.OUT_OF_MEMORY.text(),
+                "The heap was full while other tasks or threads ran in it. If the job allows the task another attempt, that has fewer"
+                        + " beside it. Otherwise lower rondo.slots, or raise the heap.",
                 "",
                 "");
     }

@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
  *       process has {@linkplain Crashes crashed}.
  * </ol>
  *
- * <p>One task may always run. A task that fetches keeps out no task of another stage, since it may be waiting for that one.
+ * <p>One task may always run. A task that has to wait for its input keeps out no task of another stage, since it may be waiting for that one.
  *
  * <p>This object's monitor guards its state and that of its passes. A thread watches the heap while there are any. It may find the heap
  * full, so it neither iterates nor boxes on its way to an eviction.
@@ -37,6 +37,12 @@ public final class HeapGate {
 
     /** The time that an attempt has to stop, while the heap remains full. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** No task is admitted while an evicted attempt still holds its memory, but one that never stops must not keep all out. */
+    private static final long LEAVING_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** A fetch that lasts so long may be waiting for another task. */
+    private static final long WAITING_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** An attempt makes no progress if it is this many times slower than it has been. */
     private static final int STALLED_SLOWDOWN = 10_000;
@@ -122,28 +128,40 @@ public final class HeapGate {
 
     /** Admits the tasks that fit, and divides the remaining threads among those that run. */
     private void admit() {
-        boolean isFirst = true;
+        long now = clock.getAsLong();
+        boolean awaitsEviction = false;
         for (int i = 0; i < passes.size(); i++) {
+            Pass pass = passes.get(i);
+            pass.waitsForOthers = pass.fetching && now - pass.fetchingSince >= WAITING_NANOS;
+            awaitsEviction |= pass.evicted && !pass.abandoned && now - pass.evictedAt < LEAVING_NANOS;
+        }
+        boolean isFirst = true;
+        for (int i = 0; i < passes.size() && !awaitsEviction; i++) {
             Pass next = passes.get(i);
             if (!next.admitted) {
                 int others = tasksBeside(next);
                 next.admitted = others == 0 || (isFirst && others < Math.min(mostTasks(next), mostBeside(next)));
                 isFirst &= next.admitted;
                 if (next.admitted) {
-                    next.begin();
+                    next.began = now;
+                    next.allowed = next.stage.threads;
                     notifyAll();
                 }
             }
         }
-        int tasks = tasksBeside(null);
+        lend();
+    }
+
+    /** The youngest tasks get the remainder, as they do of the idle cores. */
+    private void lend() {
+        int tasks = Math.max(1, tasksBeside(null));
         for (int i = 0, place = 0; i < passes.size(); i++) {
             Pass pass = passes.get(i);
             if (pass.runs()) {
-                int most = Math.max(pass.copiesInstances ? 0 : limit.trusted(), limit.proven());
-                int spare = Math.max(0, Math.min(most, mostBeside(pass)) - tasks);
-                // The youngest get the remainder, as they do of the idle cores. A pool has one thread more than it has
-                // cores.
-                pass.cores = Math.max(0, (spare + place++) / tasks - 1);
+                int unproven = pass.copiesInstances ? pass.obviouslyFitting : limit.trusted();
+                int most = Math.min(Math.max(Math.min(unproven, limit.trusted()), limit.proven()), mostBeside(pass));
+                int threads = (Math.max(0, most - tasks) + place++) / tasks;
+                pass.cores = Math.max(0, threads - 1); // a pool has one thread more than it has cores
                 pass.company = Math.max(pass.company, tasksBeside(pass) + 1 + pass.tenant.lentThreads());
             }
         }
@@ -177,6 +195,12 @@ public final class HeapGate {
                 look();
             } catch (OutOfMemoryError e) {
                 // The next look tries again.
+            } catch (RuntimeException | Error e) {
+                synchronized (this) {
+                    watched = false; // the next attempt starts another thread
+                }
+                Crashes.threadDied(Thread.currentThread(), e);
+                throw e;
             }
         }
     }
@@ -244,6 +268,7 @@ public final class HeapGate {
     private synchronized Pass relieve(Congestion.Level level, long now) {
         noteThrashing(level == Congestion.Level.THRASHING, now);
         if (level == Congestion.Level.NONE) {
+            limit.relax(now);
             return null;
         }
         int threads = 0;
@@ -255,7 +280,7 @@ public final class HeapGate {
             youngest = pass.runs() ? pass : youngest;
             stopping = pass.evicted && !pass.abandoned ? pass : stopping;
         }
-        limit.stepBack(threads);
+        limit.stepBack(threads, now);
         admit();
         if (!thrashing) {
             return null;
@@ -269,6 +294,7 @@ public final class HeapGate {
         } else if (now - thrashingSince >= (isCrowded ? EVICTION_NANOS : STALL_NANOS)) {
             HeapReserve.FOR_CLEANUP.release();
             youngest.evicted = true;
+            youngest.evictedAt = now;
             youngest.tenant.evict(stalled);
             beginInterval(now);
         }
@@ -308,12 +334,18 @@ public final class HeapGate {
         private boolean admitted;
         private boolean working;
         private boolean fetching;
+        private boolean waitsForOthers;
         private boolean copiesInstances;
         private boolean evicted;
         private boolean abandoned;
 
         private long began;
+        private long fetchingSince;
+        private long evictedAt;
         private long stepsBefore;
+
+        /** Of the {@link ThreadLimit}, once the attempt's own instance was set up. */
+        private int obviouslyFitting;
 
         /** The stage's limit when the attempt began. */
         private int allowed;
@@ -332,18 +364,13 @@ public final class HeapGate {
             this.account = account;
         }
 
-        private void begin() {
-            began = clock.getAsLong();
-            allowed = stage.threads;
-        }
-
         /** The code of a cancelled attempt may never end, so nobody waits for it. */
         private boolean runs() {
             return admitted && !tenant.cancelled();
         }
 
         private boolean isBeside(Pass other) {
-            return this != other && runs() && !(fetching && other != null && other.stage != stage);
+            return this != other && runs() && !(waitsForOthers && other != null && other.stage != stage);
         }
 
         private int threads() {
@@ -391,14 +418,16 @@ public final class HeapGate {
         public void fetches(boolean fetches) {
             synchronized (HeapGate.this) {
                 fetching = fetches;
+                fetchingSince = clock.getAsLong();
                 admit();
             }
         }
 
-        /** Says that each lent thread gets an instance of the user's, which may hold a large table. No such thread is trusted. */
+        /** Says that each lent thread gets an instance of the user's, which may hold a large table. These threads must be shown to fit. */
         public void copiesInstances() {
             synchronized (HeapGate.this) {
                 copiesInstances = true;
+                obviouslyFitting = limit.obviouslyFitting();
                 admit();
             }
         }

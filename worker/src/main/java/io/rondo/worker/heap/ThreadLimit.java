@@ -36,11 +36,14 @@ final class ThreadLimit {
     /** A peak counts for this long or twice as long, since a reducer's need comes and goes with each group. */
     private static final long PEAK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long RELAXING_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     /** After a collection of its own, it waits this many times as long before the next, and twice as long each time. */
     private static final int PAUSE_PER_COLLECTION = 20;
 
     private final Heap heap;
     private int trusted;
+    private long trustedSince;
     private int proven;
 
     /** What the heap holds whatever the number of threads. */
@@ -99,9 +102,23 @@ final class ThreadLimit {
     }
 
     /** Says that these threads keep the collector busy. */
-    void stepBack(int running) {
+    void stepBack(int running, long now) {
+        trustedSince = now;
         trusted = Math.min(trusted, Math.max(1, running / 2));
         forget();
+    }
+
+    /** Says that the collector is not busy. After a while the trusted limit doubles again, since the cause may have passed. */
+    void relax(long now) {
+        if (now - trustedSince >= RELAXING_NANOS) {
+            trusted = Math.min(trustedIn(heap.max()), 2 * trusted);
+            trustedSince = now;
+        }
+    }
+
+    /** The trusted threads that would fit even if each needed all that is in the heap now, garbage included. It needs no round. */
+    int obviouslyFitting() {
+        return (int) Math.min(trusted, usableOf(heap) / Math.max(1, heap.used()));
     }
 
     /**

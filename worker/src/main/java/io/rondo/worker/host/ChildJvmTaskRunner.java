@@ -101,9 +101,9 @@ public final class ChildJvmTaskRunner implements TaskRunner {
             if (needsOwnProcess(attempt.id(), submission)) {
                 member.process().closeSharedObjects();
             }
-            int tasks = Math.min(allowed, member.process().tasksAtFullHeap());
-            if (tasks > 1 && report instanceof Report.Failed) {
-                mostThreads.merge(attempt.id().job(), tasks / 2, Math::min);
+            int threads = Math.min(allowed, member.process().threadsAtFullHeap());
+            if (threads > 1 && report instanceof Report.Failed failed && ExitReport.isOfMemory(failed)) {
+                mostThreads.merge(attempt.id().job(), threads / 2, Math::min);
                 return Attempts.crowdedOut(attempt.id());
             }
             return RelativePaths.explained(report, submission.jvmPerTask() ? Optional.empty() : processes.machine());

@@ -17,6 +17,7 @@ import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskStack;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
+import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.RunningAttempt;
 import io.rondo.worker.child.FromChild;
 import io.rondo.worker.child.MessagePipe;
@@ -95,8 +96,8 @@ final class ChildProcess {
     /** Whether the job has shared objects in the process that are yet to be closed. */
     private volatile boolean sharesObjects;
 
-    /** The attempts that were in the process when it died of a full heap; 0 if it has not. */
-    private volatile int tasksAtFullHeap;
+    /** The attempts and lent cores that the process had when it ran out of memory; 0 if it has not. */
+    private volatile int threadsAtFullHeap;
 
     private volatile boolean stopping;
     private volatile Report.Failed cause;
@@ -280,8 +281,14 @@ final class ChildProcess {
                 .join();
     }
 
-    int tasksAtFullHeap() {
-        return tasksAtFullHeap;
+    private int threads() {
+        return pending.values().stream()
+                .mapToInt(one -> 1 + one.attempt().offeredCores())
+                .sum();
+    }
+
+    int threadsAtFullHeap() {
+        return threadsAtFullHeap;
     }
 
     /** Nothing tells whose the output of native code, of a child process or of the JVM is, so all attempts get it. */
@@ -413,6 +420,9 @@ final class ChildProcess {
                 throw new IOException("it has sent a forged report");
             }
             AttemptId id = ended.report().attempt();
+            if (ended.report().equals(Attempts.crowdedOut(id))) {
+                threadsAtFullHeap = Math.max(2, threads());
+            }
             Pending known = pending.remove(id);
             hung.remove(id);
             if (ended.report() instanceof Report.Failed failed && ExitReport.endsProcess(failed)) {
@@ -507,7 +517,9 @@ final class ChildProcess {
             kill();
             code = -1;
         }
-        tasksAtFullHeap = code == TaskProcessMain.OUT_OF_MEMORY && cause == null ? pending.size() : 0;
+        if (code == TaskProcessMain.OUT_OF_MEMORY && cause == null) {
+            threadsAtFullHeap = threads();
+        }
         exit = new ExitReport(code, stopping, cause, jvm, log.tail(LOG_TIMEOUT));
         vacated.complete(Optional.of("a process that has exited"));
         ExitReport known = exit;

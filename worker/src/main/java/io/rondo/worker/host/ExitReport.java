@@ -30,6 +30,10 @@ record ExitReport(int code, boolean stopped, Report.Failed cause, TaskJvm jvm, S
         return failed.code().equals(ErrorCode.TASK_TIMEOUT.text());
     }
 
+    static boolean isOfMemory(Report.Failed failed) {
+        return failed.code().equals(ErrorCode.OUT_OF_MEMORY.text());
+    }
+
     /** Whether the process ends after such a failure. */
     static boolean endsProcess(Report.Failed failed) {
         return FATAL_CODES.contains(failed.code());

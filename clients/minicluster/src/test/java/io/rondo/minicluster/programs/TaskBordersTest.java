@@ -20,6 +20,7 @@ import io.rondo.engine.planned.job.JobPlanner;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.LoadedProgram;
 import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.engine.planned.job.StateReport;
 import io.rondo.engine.planned.physical.Stage;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -27,13 +28,17 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.text.SimpleDateFormat;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -108,7 +113,7 @@ class TaskBordersTest {
         }
     }
 
-    private record Planned(List<Integer> tasks, List<String> state, List<String> notices) {}
+    private record Planned(List<Integer> tasks, List<String> state, List<String> notices, String report) {}
 
     /** Plans a job on a sparse file, which nothing reads. */
     private Planned plan(
@@ -137,7 +142,11 @@ class TaskBordersTest {
                     .explain(request);
             List<String> state = new ArrayList<>();
             job.state().stream().filter(step -> !step.stateless()).forEach(step -> state.add(step.reason()));
-            return new Planned(job.graph().stages().stream().map(Stage::tasks).toList(), state, notices);
+            return new Planned(
+                    job.graph().stages().stream().map(Stage::tasks).toList(),
+                    state,
+                    notices,
+                    StateReport.of(job.state()).text());
         } finally {
             ProcessLog.divert(event -> false);
         }
@@ -180,6 +189,108 @@ class TaskBordersTest {
                 () -> Observed.ofSteps(all -> all.map(n -> n).stateless().perTask()));
     }
 
+    /** Each function does one thing to a static field, as declared programs do. */
+    @SuppressWarnings({"DateFormatConstant", "JavaUtilDate"})
+    static final class Statics {
+        static final List<String> NAMES = new ArrayList<>();
+        static final Map<String, List<String>> LISTS = new HashMap<>();
+        static final Map<String, Integer> CACHE = new ConcurrentHashMap<>();
+        static final AtomicInteger TALLY = new AtomicInteger();
+        static final int[][] GRID = new int[2][2];
+        static final SimpleDateFormat YEAR = new SimpleDateFormat("yyyy", Locale.ROOT);
+        static final ThreadLocal<SimpleDateFormat> OWN_YEAR =
+                ThreadLocal.withInitial(() -> new SimpleDateFormat("yyyy", Locale.ROOT));
+        static final Statics INSTANCE = new Statics();
+        static String last;
+
+        int calls;
+
+        static Statics instance() {
+            return INSTANCE;
+        }
+
+        int count() {
+            return ++calls;
+        }
+
+        static boolean fill(List<String> list, String line) {
+            return Collections.addAll(list, line);
+        }
+
+        static String reads(String line) {
+            List<String> copy = new ArrayList<>(NAMES);
+            for (String name : NAMES) {
+                copy.add(name + last + Arrays.toString(GRID[0]) + instance().calls);
+            }
+            return copy
+                    + OWN_YEAR.get().format(new Date(0))
+                    + NAMES.stream().filter(line::contains).count()
+                    + LISTS.get(line);
+        }
+
+        static String afterUnseenCode(String line) throws Exception {
+            return String.class.getMethod("trim").invoke(line) + formats();
+        }
+
+        static String formats() {
+            return YEAR.format(new Date(0));
+        }
+    }
+
+    static final class TalliesInSetup extends Words {
+        @Override
+        public void setup(TaskContext context) {
+            Statics.TALLY.incrementAndGet();
+        }
+    }
+
+    private void assertOverruled(String field, Function<Dataset<Long, String>, Dataset<?, ?>> steps) {
+        assertFixed(
+                "it changes the static field Statics." + field,
+                lines -> steps.apply(lines).stateless());
+        List<String> notices =
+                plan(1, slots(2), lines -> steps.apply(lines).stateless()).notices();
+        assertEquals(1, notices.size(), notices::toString);
+        assertTrue(notices.get(0).contains("declared stateless, but it changes the static field Statics." + field));
+    }
+
+    @Test
+    void aDeclarationDoesNotCoverAStaticFieldThatIsSeenToChange() {
+        assertOverruled("last", lines -> lines.map(line -> Statics.last = line));
+        assertOverruled("NAMES", lines -> lines.map(line -> Statics.NAMES.add(line)));
+        assertOverruled("NAMES", lines -> lines.map(line -> Statics.fill(Statics.NAMES, line)));
+        assertOverruled(
+                "NAMES",
+                lines -> lines.map(line -> {
+                    line.lines().forEach(Statics.NAMES::add);
+                    return line;
+                }));
+        assertOverruled(
+                "LISTS", lines -> lines.map(line -> Statics.LISTS.get(line).add(line)));
+        assertOverruled("GRID", lines -> lines.map(line -> Statics.GRID[0][1]++));
+        assertOverruled(
+                "INSTANCE", lines -> lines.map(line -> Statics.instance().count()));
+        assertOverruled("YEAR", lines -> lines.map(Statics::afterUnseenCode));
+        assertOverruled("TALLY", lines -> lines.map(TalliesInSetup.class));
+    }
+
+    @Test
+    void readingAndThreadSafeChangesRemainTheAuthorsWord() {
+        assertFitted(lines -> lines.map(Statics::reads).stateless());
+        assertFitted(lines -> lines.map(line -> Statics.CACHE.computeIfAbsent(line, String::length))
+                .stateless());
+        assertFitted(lines -> lines.map(line -> Statics.TALLY.incrementAndGet()).stateless());
+    }
+
+    @Test
+    void theDeclarationIsAdvisedOnlyWhereItWouldHold() {
+        assertTrue(
+                plan(1, slots(2), lines -> lines.map(WithSetup.class)).report().contains("add .stateless()"));
+        String report =
+                plan(1, slots(2), lines -> lines.map(TalliesInSetup.class)).report();
+        assertTrue(report.contains("Statics.TALLY") && !report.contains("stateless()"), report);
+    }
+
     @Test
     void codeThatCouldSeeATasksBordersGetsWholeSplits() {
         assertFixed("AfterHeader.header may change", lines -> lines.map(AfterHeader.class));
@@ -207,9 +318,10 @@ class TaskBordersTest {
                 List.of(1, 2),
                 plan(30, small, lines -> lines.map(Words.class).reduce(Sum.class))
                         .tasks());
+        Planned withState = plan(30, small, lines -> lines.map(Words.class).reduce(WithCleanup.class));
         assertEquals(
-                new Planned(List.of(1, 1), List.of("WithCleanup has a cleanup"), List.of()),
-                plan(30, small, lines -> lines.map(Words.class).reduce(WithCleanup.class)));
+                new Planned(List.of(1, 1), List.of("WithCleanup has a cleanup"), List.of(), withState.report()),
+                withState);
     }
 
     @Test

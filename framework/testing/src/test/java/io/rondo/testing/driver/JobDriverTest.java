@@ -12,6 +12,7 @@ import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.Reducer;
+import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.api.io.Attempt;
 import io.rondo.api.io.Committer;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -417,5 +419,62 @@ class JobDriverTest {
     void aSinkIsCommittedOnce() throws Exception {
         JobDriver.verify(job(ToSink.class));
         assertEquals(1, ToSink.PUBLISHED.get());
+    }
+
+    /** Leaves a unit for its mapper in the thread that runs {@code define}. */
+    static final class UnitOfThread implements Program {
+        private static final ThreadLocal<String> UNIT = new ThreadLocal<>();
+
+        static final class WithUnit implements Mapper<Long, String, String, String> {
+            @Override
+            public void map(Long offset, String line, Emitter<String, String> out) {
+                out.emit(line, String.valueOf(UNIT.get()));
+            }
+        }
+
+        @Override
+        public void define(Plan plan, Args args) {
+            UNIT.set("euro");
+            plan.read(Text.lines(args.get(0))).map(WithUnit.class).stateless().write(Text.table(args.get(1)));
+        }
+    }
+
+    @Test
+    void aDeclaredStepThatDependsOnItsThreadIsFound() {
+        String message = failure(UnitOfThread.class);
+        assertBegins("UnitOfThread writes other rows to main on several threads.", message);
+        assertTrue(message.contains("Likely cause: A step is declared stateless()"), message);
+    }
+
+    static final class Translates implements Mapper<Long, String, String, String> {
+        @Override
+        public void map(Long offset, String line, Emitter<String, String> out) throws Exception {
+            TaskContext task = TaskContext.current();
+            task.counter("lines", "all").add(1);
+            Map<String, String> names = task.shared("names", first -> Map.of("shop,amount", "header"));
+            if (names.containsKey(line)) {
+                out.emit(line, names.get(line));
+            }
+        }
+    }
+
+    static final class Translation implements Program {
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0))).map(Translates.class).write(Text.table(args.get(1)));
+        }
+    }
+
+    @Test
+    void allDriversGiveAMapperItsTaskAndSharedObjects() throws Exception {
+        assertEquals(
+                "shop,amount\theader\n",
+                JobDriver.verify(job(Translation.class)).text("main"));
+        MapDriver.of(Translates.class)
+                .input(0L, "shop,amount")
+                .input(12L, "north,0.1")
+                .expect("shop,amount", "header")
+                .expectCounter("lines", "all", 2)
+                .verify();
     }
 }

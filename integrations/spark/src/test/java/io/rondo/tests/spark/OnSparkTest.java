@@ -90,6 +90,18 @@ class OnSparkTest {
     }
 
     @Test
+    void theTasksOfAnExecutorShareAnObjectUntilTheJobEnds() throws Exception {
+        Path events = directory.resolve("events");
+        try (SparkProcess spark = new SparkProcess(
+                LAUNCHER, directory, "local[2]", List.of(), List.of(), Sharing.class, "out", events.toString())) {
+            spark.ends(0, "SUCCEEDED");
+        }
+        assertEquals(List.of("made", "closed"), Files.readAllLines(events));
+        String success = Files.readString(directory.resolve("out/_SUCCESS"));
+        assertTrue(success.contains("\"test.rows\": 40"), success);
+    }
+
+    @Test
     void copyRunsThereByBothCommands() throws Exception {
         Files.copy(Coverage.SAMPLES.resolve("city.xlsx"), directory.resolve("city.xlsx"));
         try (SparkProcess spark =

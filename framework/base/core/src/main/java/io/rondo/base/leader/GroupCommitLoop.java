@@ -118,7 +118,7 @@ public final class GroupCommitLoop<C, R, E> implements LeaderLoop<C> {
         this.minOverlapping = limits.minOverlapping();
         this.hasSessions = journal.level() >= SessionTable.LEVEL;
         this.stallDetector = new StallDetector(name, clock, limits.stall());
-        this.thread = new DaemonThreads(name).newThread(this::run);
+        this.thread = new DaemonThreads(name).newVitalThread(this::run);
     }
 
     /** Recovers the state, hands out the effects to resume, and starts the loop. Blocks during recovery. */

@@ -27,9 +27,19 @@ public final class DaemonThreads implements ThreadFactory {
         return thread;
     }
 
-    /** An exception ends one task of a pool, but after an error any thread may wait for what was lost. */
+    /** A thread without which its master or worker cannot go on. Whatever ends it is a {@linkplain Crashes crash}. */
+    public Thread newVitalThread(Runnable loop) {
+        Thread thread = newThread(loop);
+        thread.setUncaughtExceptionHandler((ended, failure) -> {
+            Crashes.threadDied(ended, failure);
+            uncaught(ended, failure);
+        });
+        return thread;
+    }
+
+    /** A pool replaces its threads, and a heap that tasks have filled may end an idle one. Any other error is a crash. */
     private static void uncaught(Thread thread, Throwable failure) {
-        if (failure instanceof Error) {
+        if (failure instanceof Error && !(failure instanceof OutOfMemoryError)) {
             Crashes.threadDied(thread, failure);
         }
         thread.getThreadGroup().uncaughtException(thread, failure);

@@ -7,9 +7,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Shares a worker's memory for data among its attempts. Half of it is guaranteed, in equal parts for each slot, to the attempts that come first. The
- * other half is lent for sorts and for segments, so that an attempt that is alone, or whose neighbours need
- * little, writes fewer scratch files. An attempt never waits for memory: what it is not granted, it writes to a file.
+ * Shares a worker's memory for data among its attempts. Half of it is guaranteed, in equal parts for each slot, to the
+ * attempts that come first. The other half is lent for sorts and for segments, so that an attempt that is alone, or whose
+ * neighbours need little, writes fewer scratch files. A running attempt never waits for memory: what it is not granted,
+ * it writes to a file.
  *
  * <p>An attempt may borrow at most two thirds of what it has borrowed and what is free, so that later attempts find
  * some.

@@ -68,9 +68,11 @@ public final class KeySampler {
                 if (partitions > 1 && followsInputs(plan, step) && isRepeatable(plan, effects, step)) {
                     StageGraph graph = PhysicalPlanner.forSample(plan, sizes, step);
                     int records = (int) Math.min(MAX_RECORDS, (long) RECORDS_PER_RANGE * partitions);
-                    List<KeyRanges.Sample> sample =
-                            new KeySampler(sources).sample(graph, plan.leadingTo(step), records);
-                    found = found.with(step, KeyRanges.boundaries(sample, partitions));
+                    KeySampler sampler = new KeySampler(sources);
+                    try (sampler.context) {
+                        List<KeyRanges.Sample> sample = sampler.sample(graph, plan.leadingTo(step), records);
+                        found = found.with(step, KeyRanges.boundaries(sample, partitions));
+                    }
                 }
             }
         }

@@ -2,7 +2,10 @@ package io.rondo.engine.executed.sampling;
 
 import io.rondo.api.Counter;
 import io.rondo.api.Emitter;
+import io.rondo.api.Function1;
+import io.rondo.api.TaskContext;
 import io.rondo.engine.data.storage.Storage;
+import io.rondo.engine.executed.attempt.SharedObjects;
 import io.rondo.engine.executed.task.ClientContext;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +13,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** The context of a mapper that runs on a sample: its counters and named outputs are discarded. */
-final class SamplingContext extends ClientContext {
+final class SamplingContext extends ClientContext implements AutoCloseable {
+    private final SharedObjects shared = new SharedObjects();
+
     SamplingContext(Map<String, String> settings, List<Path> files, Function<String, Storage> storages) {
         super(settings, files, storages);
     }
@@ -50,5 +55,15 @@ final class SamplingContext extends ClientContext {
     @Override
     public <K, V> Emitter<K, V> output(String name) {
         return (key, value) -> {};
+    }
+
+    @Override
+    public <T> T shared(String name, Function1<TaskContext, T> make) throws Exception {
+        return shared.get(name, () -> make.apply(this), this::progress);
+    }
+
+    @Override
+    public void close() {
+        shared.close();
     }
 }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * Finds the {@linkplain Pipeline pipelines} of a physical plan, and says why the user's other steps run on one thread.
  *
- * <p>A loop finishes each batch before it passes that on, so it only needs a stateless function. A line of operators on
+ * <p>A loop finishes each batch before it passes that on, so it only needs a stateless function that leaves named outputs alone. A line of operators on
  * single records passes its results on later, while the operators before and beside it go ahead. So nothing after
  * the line may be able to see those operators.
  */
@@ -72,7 +72,8 @@ final class Pipelines {
             return;
         }
         boolean loops = LOOPS.contains(node.operator());
-        Optional<String> reason = obstacleOf(node).or(() -> loops ? Optional.empty() : obstacleToWaiting(node));
+        Optional<String> reason =
+                obstacleOf(node).or(() -> loops ? effects.withCallbacks(step).useOfTask() : obstacleToWaiting(node));
         if (reason.isEmpty()) {
             found.add(
                     loops

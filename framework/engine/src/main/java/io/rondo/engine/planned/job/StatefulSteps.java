@@ -33,7 +33,8 @@ import java.util.Optional;
  *
  * <p>A step is stateless if its author declares so and it is not seen to change a static field. It is also stateless if
  * {@link PlanEffects#withCallbacks} is certain of it and its class has no field that may change, no {@code setup} and no
- * {@code cleanup}. Any other step is assumed to keep state. The steps that lead to it get fixed tasks too: it may run in their tasks, and their number decides the order in which its values arrive.
+ * {@code cleanup}. Any other step is assumed to keep state. The steps that lead to it get fixed tasks too: it may run in
+ * their tasks, and their number decides the order in which its values arrive.
  *
  * <p>For one thread.
  */

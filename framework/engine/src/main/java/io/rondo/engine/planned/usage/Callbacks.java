@@ -2,12 +2,21 @@ package io.rondo.engine.planned.usage;
 
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.planned.usage.code.CallGraph;
+import io.rondo.engine.planned.usage.code.Callee;
 import io.rondo.engine.planned.usage.code.Members;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
 
 /**
  * Gives {@link ReachableCode} the code that no instruction of a step names, but that others call for the step: {@code "at " +
@@ -25,6 +34,7 @@ final class Callbacks {
     private final Products ofInitialisers = new Products();
     private final TypeParts inRows = new TypeParts();
     private final TypeParts inStaticFields = new TypeParts();
+    private final Set<Class<?>> rows = new HashSet<>();
     private final Set<Class<?>> initialised = new HashSet<>();
 
     private Callbacks(ReachableCode code, Products ofEarlierSteps) {
@@ -36,30 +46,78 @@ final class Callbacks {
     /** @param rows the types of all that the step reads, emits or looks up */
     static void follow(ReachableCode code, List<DataType> rows, Products ofEarlierSteps) {
         Callbacks callbacks = new Callbacks(code, ofEarlierSteps);
-        rows.forEach(callbacks.inRows::add);
+        code.attempt(() -> rows.forEach(callbacks.inRows::add));
         for (int before = -1; before < code.size(); ) {
             before = code.size();
-            callbacks.addAll();
-            code.follow();
+            code.attempt(callbacks::addAll);
+            code.attempt(code::follow);
         }
         callbacks.doubtUnseenObjects();
+        code.attempt(callbacks::noteChangedStaticFields);
     }
 
     private void addAll() {
         for (Class<?> type : code.usedClasses()) {
-            if (initialised.add(type)) {
+            if (initialised.add(type) && isRead(type)) {
                 addInitialiser(type);
             }
         }
         for (Field field : code.staticFields()) {
-            inStaticFields.add(TypeParts.resolved(field.getGenericType(), Map.of()));
+            if (effects.isCertain() || code.own().has(field.getType())) {
+                addStaticField(field);
+            }
         }
         addAdmitted(ofEarlierSteps, inRows);
         addAdmitted(code.products(), inRows);
         addAdmitted(ofInitialisers, inStaticFields);
         inStaticFields.ofUser().forEach(code::addProduct);
-        inRows.ofUser().forEach(code::addRow);
+        inRows.ofUser().stream().filter(type -> isRead(type) && rows.add(type)).forEach(this::addRow);
         code.addMethodsOfObject();
+    }
+
+    private boolean isRead(Class<?> type) {
+        return effects.isCertain() || code.own().has(type);
+    }
+
+    /** Any code may have assigned a field that is not final, so no initialiser tells the class of its object. */
+    private void addStaticField(Field field) {
+        DataType type = TypeParts.resolved(field.getGenericType(), Map.of());
+        inStaticFields.add(type);
+        if (!Modifier.isFinal(field.getModifiers()) && type.type().isInterface()) {
+            effects.unseen("the static field " + Members.nameOf(field));
+        }
+    }
+
+    /** Codecs, readers and writers take a row apart with its accessors, and build it again. */
+    private void addRow(Class<?> type) {
+        code.addProduct(type);
+        code.use(type);
+        if (type.isInterface() || Enum.class.isAssignableFrom(type)) {
+            return;
+        }
+        CallGraph calls = code.calls();
+        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+            code.add(calls.declared(type, "<init>", Type.getConstructorDescriptor(constructor)));
+        }
+        Set<String> accessors = calls.lineage(type)
+                .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
+                .map(field -> field.getName().toLowerCase(Locale.ROOT))
+                .flatMap(name -> Stream.of(name, "get" + name, "is" + name, "set" + name))
+                .collect(Collectors.toSet());
+        Stream.of(type.getMethods())
+                .filter(method -> accessors.contains(method.getName().toLowerCase(Locale.ROOT)))
+                .map(method -> calls.selected(type, method.getName(), Type.getMethodDescriptor(method)))
+                .filter(accessor -> accessor != null && reachesOut(accessor))
+                .forEach(code::add);
+    }
+
+    /** A plain setter changes only the row that is being built. */
+    private static boolean reachesOut(Callee accessor) {
+        return Stream.of(accessor.code().instructions.toArray())
+                .mapToInt(AbstractInsnNode::getOpcode)
+                .anyMatch(opcode -> opcode == Opcodes.GETSTATIC
+                        || opcode == Opcodes.PUTSTATIC
+                        || (opcode >= Opcodes.INVOKEVIRTUAL && opcode <= Opcodes.INVOKEDYNAMIC));
     }
 
     private void addAdmitted(Products products, TypeParts parts) {
@@ -82,8 +140,8 @@ final class Callbacks {
     private void addInitialiser(Class<?> type) {
         ReachableCode initialiser = code.ownCodeFrom(type, CallGraph.INITIALISER);
         ofInitialisers.addAll(initialiser.products());
-        initialiser.usedClasses().forEach(code::use);
-        for (Field field : initialiser.effects().staticFieldsThatMayChange()) {
+        initialiser.usedClasses().stream().filter(code.own()::has).forEach(code::use);
+        for (Field field : initialiser.staticChanges().seen().keySet()) {
             if (field.getDeclaringClass() != type) {
                 effects.shares("the static field " + Members.nameOf(field));
                 effects.change();
@@ -103,5 +161,21 @@ final class Callbacks {
                 .openToAnyCode()
                 .ifPresent(
                         type -> effects.unseen("a static field that may hold any subclass of " + type.getSimpleName()));
+    }
+
+    private void noteChangedStaticFields() {
+        code.staticChanges().seen().forEach((field, change) -> {
+            if (change == ValueChanges.Change.PLAIN || isChangedInSetup(field)) {
+                effects.seenToChange(field);
+            }
+        });
+    }
+
+    /** Each thread makes an instance and sets it up, so even a thread-safe change would be made too often. */
+    private boolean isChangedInSetup(Field field) {
+        return effects.mappersAndReducers().stream()
+                .flatMap(code.calls()::lineage)
+                .flatMap(type -> Stream.of(code.ownCodeFrom(type, "setup"), code.ownCodeFrom(type, "<init>")))
+                .anyMatch(setup -> setup.staticChanges().seen().containsKey(field));
     }
 }

@@ -69,7 +69,7 @@ final class CapturedObjects {
             return;
         } else if (inEngine && object instanceof Class<?> named && isMapperOrReducer(named)) {
             code.effects().callsMapperOrReducer(named);
-            code.own(named);
+            code.own().add(named);
             code.addConstructed(named); // which the engine makes for this step alone
             return;
         }
@@ -84,7 +84,7 @@ final class CapturedObjects {
         }
         if (inEngine && KnownClasses.isOfUser(type)) {
             code.effects().calls(object);
-            code.own(type);
+            code.own().add(type);
             if (isMapperOrReducer(type)) {
                 code.effects().callsMapperOrReducer(type);
             }

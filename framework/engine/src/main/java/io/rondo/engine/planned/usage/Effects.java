@@ -40,12 +40,12 @@ public final class Effects {
 
     /** @param functions the user's objects, the engine's that hold such, or the class of a mapper or reducer */
     public static Effects of(Iterable<Object> functions) {
-        return new ReachableCode(new Effects(), List.of()).followCalls(functions);
+        return new ReachableCode(List.of()).followCalls(functions);
     }
 
     /** The effects of one call, such as that of a row's constructor. */
     static Effects ofCall(Class<?> caller, MethodInsnNode call) {
-        ReachableCode code = new ReachableCode(new Effects(), List.of());
+        ReachableCode code = new ReachableCode(List.of());
         code.attempt(() -> {
             code.call(caller, call);
             code.follow();
@@ -55,7 +55,7 @@ public final class Effects {
 
     /** The effects of all that a codec or the JDK may call on the objects of a type. */
     static Effects ofRows(DataType type) {
-        return new ReachableCode(new Effects(), List.of()).followCallbacks(List.of(type), new Products());
+        return new ReachableCode(List.of()).followCallbacks(List.of(type), new Products());
     }
 
     Effects copy() {
@@ -91,7 +91,7 @@ public final class Effects {
 
     /** Whether a call may leave a trace, so that it must not be made twice. */
     public boolean leavesTrace() {
-        return logs || changesSharedState() || useOfTask != null;
+        return logs || changesSharedState();
     }
 
     /** Whether they may change something that another function reads. No function reads a log. */

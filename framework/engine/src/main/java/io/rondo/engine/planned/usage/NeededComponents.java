@@ -85,7 +85,9 @@ public final class NeededComponents {
             FunctionUse use = FunctionUse.of(function, 0, Subject.unlessThrown(record));
             if (!use.escapes() && !use.returned()) {
                 Effects effects = Effects.of(List.of(function));
-                if (!effects.leavesTrace() && !effects.counts()) {
+                if (!effects.leavesTrace()
+                        && !effects.counts()
+                        && effects.useOfTask().isEmpty()) {
                     return use.read();
                 }
             }

@@ -55,7 +55,7 @@ public final class PlanEffects {
     /** The effects of what the step's functions call themselves. */
     public Effects of(Step step) {
         if (!codes.containsKey(step.id())) {
-            ReachableCode code = new ReachableCode(new Effects(), exactRows);
+            ReachableCode code = new ReachableCode(exactRows);
             ofCalls.put(step.id(), code.followCalls(step.functions()));
             codes.put(step.id(), code);
         }

@@ -6,7 +6,6 @@ import io.rondo.api.TaskContext;
 import io.rondo.engine.data.bytecode.ClassFile;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Properties;
-import io.rondo.engine.planned.loading.Organisations;
 import io.rondo.engine.planned.usage.code.CallGraph;
 import io.rondo.engine.planned.usage.code.Callee;
 import io.rondo.engine.planned.usage.code.KnownClasses;
@@ -14,27 +13,22 @@ import io.rondo.engine.planned.usage.code.Members;
 import io.rondo.engine.planned.usage.code.UnknownCode;
 import io.rondo.engine.planned.usage.code.ValueUses;
 import java.lang.invoke.SerializedLambda;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -65,9 +59,6 @@ final class ReachableCode {
 
     private record VirtualCall(Class<?> named, String name, String descriptor) {}
 
-    /** An instruction that assigns a static field, or that yields its object. */
-    private record StaticAccess(Callee method, AbstractInsnNode instruction, Field field) {}
-
     private final CallGraph calls;
     private final CapturedObjects captured = new CapturedObjects(this);
     private final Deque<Callee> unread = new ArrayDeque<>();
@@ -82,23 +73,24 @@ final class ReachableCode {
     private final Products products = new Products();
     private final Set<Class<?>> usedClasses = new LinkedHashSet<>();
     private final Set<Field> staticFields = new LinkedHashSet<>();
-    private final List<StaticAccess> staticAccesses = new ArrayList<>();
+    private final OwnCode own;
+    private final StaticChanges staticChanges;
 
-    /** The {@link Organisations} of the functions, whose code is the program's own. */
-    private final Set<String> organisations = new HashSet<>();
+    private Effects effects = new Effects();
 
-    private Effects effects;
-    private boolean readsOwnCodeInDoubt;
+    /** How many more of the program's own methods it reads in spite of a doubt. */
+    private int ownMethodsLeft;
 
     /** @param rows classes whose methods, as those of a record, run only where the program calls them */
-    ReachableCode(Effects effects, List<Class<?>> rows) {
-        this(effects, new CallGraph());
+    ReachableCode(List<Class<?>> rows) {
+        this(new CallGraph(), new OwnCode());
         this.receivers.addAll(rows);
     }
 
-    private ReachableCode(Effects effects, CallGraph calls) {
-        this.effects = effects;
+    private ReachableCode(CallGraph calls, OwnCode own) {
         this.calls = calls;
+        this.own = own;
+        this.staticChanges = new StaticChanges(calls, own);
     }
 
     /** Runs a part of the analysis. Whatever goes wrong in it is a doubt. */
@@ -122,43 +114,10 @@ final class ReachableCode {
     /** Runs the second round, and returns its effects. Those of the first stay as they are. */
     Effects followCallbacks(List<DataType> rows, Products ofEarlierSteps) {
         effects = effects.copy();
-        readsOwnCodeInDoubt = true;
-
+        ownMethodsLeft = MAX_OWN_METHODS;
         attempt(captured::visitComparators);
-        attempt(() -> Callbacks.follow(this, rows, ofEarlierSteps));
-        for (Map.Entry<Field, ValueChanges.Change> seen : staticChanges().entrySet()) {
-            if (seen.getValue() == ValueChanges.Change.PLAIN || isChangedInSetup(seen.getKey())) {
-                effects.seenToChange(seen.getKey());
-            }
-        }
+        Callbacks.follow(this, rows, ofEarlierSteps);
         return effects;
-    }
-
-    private Map<Field, ValueChanges.Change> staticChanges() {
-        Map<Field, ValueChanges.Change> changes = new LinkedHashMap<>();
-        for (StaticAccess access : staticAccesses) {
-            attempt(() -> {
-                ValueChanges.Change change = access.instruction.getOpcode() == Opcodes.PUTSTATIC
-                        ? ValueChanges.Change.PLAIN
-                        : valueChanges().ofField(access.method, access.instruction, access.field);
-                if (change != ValueChanges.Change.NONE && isOwn(access.field.getDeclaringClass())) {
-                    changes.merge(access.field, change, ValueChanges.Change::or);
-                }
-            });
-        }
-        return changes;
-    }
-
-    private ValueChanges valueChanges() {
-        return new ValueChanges(calls, this::isOwn);
-    }
-
-    /** Each thread makes an instance and sets it up, so even a thread-safe change would be made too often. */
-    private boolean isChangedInSetup(Field field) {
-        return effects.mappersAndReducers().stream()
-                .flatMap(calls::lineage)
-                .flatMap(type -> Stream.of(ownCodeFrom(type, "setup"), ownCodeFrom(type, "<init>")))
-                .anyMatch(setup -> setup.staticChanges().containsKey(field));
     }
 
     /** Reads the own code that a class's methods of this name lead to, apart from this analysis. */
@@ -174,25 +133,24 @@ final class ReachableCode {
     }
 
     private ReachableCode ownCode(Class<?> host, Consumer<ReachableCode> roots) {
-        ReachableCode apart = new ReachableCode(new Effects(), calls);
-        apart.effects.unseen("libraries");
-        apart.readsOwnCodeInDoubt = true;
-        apart.organisations.addAll(organisations);
-        apart.own(host);
+        ReachableCode apart = new ReachableCode(calls, own.with(host));
+        apart.effects.unseen("libraries"); // so it reads none
+        apart.ownMethodsLeft = MAX_OWN_METHODS;
         apart.attempt(() -> roots.accept(apart));
         apart.attempt(apart::follow);
         return apart;
     }
 
-    /** Takes a class, and all of its organisation, for the program's own code. */
-    void own(Class<?> type) {
-        if (KnownClasses.isOfUser(type)) {
-            organisations.add(Organisations.of(type.getName()));
-        }
+    OwnCode own() {
+        return own;
     }
 
-    private boolean isOwn(Class<?> type) {
-        return KnownClasses.isOfUser(type) && organisations.contains(Organisations.of(type.getName()));
+    CallGraph calls() {
+        return calls;
+    }
+
+    StaticChanges staticChanges() {
+        return staticChanges;
     }
 
     Effects effects() {
@@ -250,31 +208,6 @@ final class ReachableCode {
         addObjectOf(type);
         use(type);
         add(calls.declared(type, "<init>", "()V"));
-    }
-
-    /** Adds an object that codecs, readers and writers take apart and build again. */
-    void addRow(Class<?> type) {
-        addProduct(type);
-        use(type);
-        if (type.isEnum() || type.isInterface() || Enum.class.isAssignableFrom(type)) {
-            return;
-        }
-        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-            add(calls.declared(type, "<init>", Type.getConstructorDescriptor(constructor)));
-        }
-        Set<String> accessors = new HashSet<>();
-        calls.lineage(type)
-                .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
-                .forEach(field -> {
-                    for (String prefix : List.of("", "get", "is", "set")) {
-                        accessors.add(prefix + field.getName().toLowerCase(Locale.ROOT));
-                    }
-                });
-        for (Method method : type.getMethods()) {
-            if (accessors.contains(method.getName().toLowerCase(Locale.ROOT))) {
-                add(calls.selected(type, method.getName(), Type.getMethodDescriptor(method)));
-            }
-        }
     }
 
     /** Adds {@code toString}, {@code equals} and {@code hashCode} of all objects, also of records and enums. */
@@ -359,7 +292,7 @@ final class ReachableCode {
         do {
             while (hasMoreToRead()) {
                 Callee method = unread.remove();
-                if (effects.isCertain() || isOwn(method.owner())) {
+                if (effects.isCertain() || (own.has(method.owner()) && ownMethodsLeft-- > 0)) {
                     attempt(() -> read(method));
                 }
             }
@@ -376,7 +309,7 @@ final class ReachableCode {
     }
 
     private boolean hasMoreToRead() {
-        return !unread.isEmpty() && (effects.isCertain() || (readsOwnCodeInDoubt && found.size() <= MAX_OWN_METHODS));
+        return !unread.isEmpty() && (effects.isCertain() || ownMethodsLeft > 0);
     }
 
     private void dispatch(VirtualCall call) {
@@ -391,7 +324,7 @@ final class ReachableCode {
         }
     }
 
-    private void add(Callee callee) {
+    void add(Callee callee) {
         if (callee != null && !KnownClasses.isOfRondo(callee.owner()) && found.add(callee)) {
             unread.add(callee);
             if (found.size() > MAX_METHODS) {
@@ -431,19 +364,11 @@ final class ReachableCode {
         }
     }
 
-    /** Notes a call that yields a shared object, or the object of a static field, as a singleton's getter does. */
     private void noteResult(Callee method, MethodInsnNode call) {
-        if (asksForSharedObject(call)) {
-            if (valueChanges().ofResult(method, call) != ValueChanges.Change.NONE) {
-                effects.seesTask("it changes a shared object");
-            }
-        } else if (call.desc.endsWith(";") && isOwn(Members.load(method.owner(), call.owner))) {
-            Callee getter = calls.target(method.owner(), call, null);
-            FieldInsnNode returned = getter == null ? null : ValueChanges.returnedField(getter, Opcodes.GETSTATIC);
-            if (returned != null) {
-                Field field = Members.field(Members.load(getter.owner(), returned.owner), returned.name);
-                staticAccesses.add(new StaticAccess(method, call, field));
-            }
+        if (!asksForSharedObject(call)) {
+            staticChanges.addIfGetter(method, call);
+        } else if (new ValueChanges(calls, own).ofResult(method, call) != ValueChanges.Change.NONE) {
+            effects.seesTask("it changes a shared object");
         }
     }
 
@@ -524,11 +449,22 @@ final class ReachableCode {
         if (body != null && asksForSharedObject(nextOperation(made))) {
             addSharedObject(body);
         } else if (body != null) {
-            addLambda(new Products.Lambda(
-                    Members.load(caller, Type.getReturnType(made.desc).getInternalName()), body));
+            Class<?> type = Members.load(caller, Type.getReturnType(made.desc).getInternalName());
+            if (isUsedUp(made)) {
+                receivers.add(type);
+                call(caller, body.call());
+            } else {
+                addLambda(new Products.Lambda(type, body));
+            }
         } else if (!made.bsm.getOwner().startsWith("java/lang/")) {
             effects.unseen("code that is linked when it runs");
         }
+    }
+
+    /** Whether a lambda goes straight into a stream or a {@code forEach}, so that no object keeps it. */
+    private static boolean isUsedUp(InvokeDynamicInsnNode made) {
+        return nextOperation(made) instanceof MethodInsnNode call
+                && (call.owner.startsWith("java/util/stream/") || call.name.equals("forEach"));
     }
 
     private static AbstractInsnNode nextOperation(AbstractInsnNode instruction) {
@@ -543,12 +479,13 @@ final class ReachableCode {
     private void addSharedObject(LambdaBody maker) {
         ReachableCode making = ownCode(maker.host(), apart -> apart.call(maker.host(), maker.call()));
         for (Class<?> type : making.products.classes) {
-            if (isOwn(type)) {
+            if (own.has(type)) {
                 addObjectOf(type, method -> !method.getName().equals("close"));
             } else {
                 receivers.add(type);
             }
         }
+        making.products.lambdas.forEach(this::addLambda);
     }
 
     private void access(Callee method, FieldInsnNode access, boolean inComparison) {
@@ -578,7 +515,7 @@ final class ReachableCode {
             addWhatIsInitialised(field.getDeclaringClass());
             if (named != System.class && !onlyReads(method, access, field)) {
                 effects.mayChange(field);
-                staticAccesses.add(new StaticAccess(method, access, field));
+                staticChanges.add(method, access, field);
             }
         }
     }

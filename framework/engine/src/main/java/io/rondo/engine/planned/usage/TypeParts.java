@@ -109,7 +109,13 @@ final class TypeParts {
         return open.stream()
                 .filter(part -> KnownClasses.isOfUser(part)
                         ? !part.isEnum()
-                        : Set.of(Object.class, Comparable.class, Serializable.class, Record.class)
+                        : Set.of(
+                                                Object.class,
+                                                Comparable.class,
+                                                Serializable.class,
+                                                Record.class,
+                                                Iterable.class,
+                                                CharSequence.class)
                                         .contains(part)
                                 || part.isAnnotationPresent(FunctionalInterface.class))
                 .findFirst();

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -36,8 +36,9 @@ final class ValueChanges {
 
     private static final String CONCURRENT_PACKAGE = "java/util/concurrent/";
 
-    /** These calls, as {@code owner.name}, change their receiver. */
+    /** The JDK's calls, as {@code owner.name}. Most programs never need these patterns compiled. */
     private static final class Calls {
+        /** These change their receiver. */
         static final Pattern CHANGING = Pattern.compile(
                 "java/util/(?!Optional|Locale|UUID|function/|stream/|logging/|regex/Pattern)[\\w/$]+\\.((add|put|remove|retain"
                         + "|set|replace|compute|offer|poll)\\w*|clear|merge|sort|push|pop|load|flip|take|\\w+And[A-Z]\\w*"
@@ -48,42 +49,46 @@ final class ValueChanges {
                         + "|java/lang/StringBu\\w+\\.((append|delete|set)\\w*|insert|replace|reverse)"
                         + "|java/nio/\\w*Buffer\\.(put\\w*|clear|flip|rewind|compact)"
                         + "|java/io/\\w+\\.(write|append|read|print)\\w*"
-                        + "|(java/security/MessageDigest|javax/crypto/(Mac|Cipher))\\.(update|digest|reset|init|doFinal)"
-                        // These are static, and change their first argument.
-                        + "|java/util/(Collections|Arrays)\\.(fill|shuffle|reverse|rotate|swap|parallel\\w+)");
+                        + "|(java/security/MessageDigest|javax/crypto/(Mac|Cipher))\\.(update|digest|reset|init|doFinal)");
+
+        /** These are static, and change their first argument. */
+        static final Pattern CHANGING_ARGUMENT = Pattern.compile(
+                "java/util/(Collections|Arrays)\\.(addAll|setAll|replaceAll|sort|fill|shuffle|reverse|rotate|swap|parallel\\w+)");
 
         /** These return a part or a view of their receiver. */
-        static final Pattern OPENING = Pattern.compile("(java/util/(?!function/|stream/)[\\w/$]+|java/lang/Iterable)"
-                + "\\.(get\\w*|computeIfAbsent|values|keySet|entrySet|iterator|listIterator|next|peek\\w*|subList)");
+        static final Pattern OPENING = Pattern.compile(
+                "(java/util/(?!function/|stream/)[\\w/$]+|java/lang/Iterable)"
+                        + "\\.(get\\w*|computeIfAbsent|next|peek\\w*|(?<view>values|keySet|entrySet|iterator|listIterator|subList))");
     }
 
     private final CallGraph calls;
-    private final Predicate<Class<?>> isOwn;
+    private final OwnCode own;
     private final Map<Callee, ValueUses> usesByMethod = new HashMap<>();
     private final Set<AbstractInsnNode> followed = new HashSet<>();
 
-    /** @param isOwn tells the program's classes from those of libraries */
-    ValueChanges(CallGraph calls, Predicate<Class<?>> isOwn) {
+    ValueChanges(CallGraph calls, OwnCode own) {
         this.calls = calls;
-        this.isOwn = isOwn;
+        this.own = own;
     }
 
     /** What happens to the result of an instruction. */
     Change ofResult(Callee method, AbstractInsnNode value) {
         followed.clear();
-        return follow(method, value);
+        return follow(method, value, false);
     }
 
     /** The same if the result is the object in a field. */
     Change ofField(Callee method, AbstractInsnNode value, Field field) {
-        return inField(ofResult(method, value), field);
+        followed.clear();
+        return follow(method, value, isConcurrent(field));
     }
 
-    private Change follow(Callee method, AbstractInsnNode value) {
+    /** @param concurrent whether the value is a concurrent collection or a view of one, whatever its declared type */
+    private Change follow(Callee method, AbstractInsnNode value, boolean concurrent) {
         Change found = Change.NONE;
         if (followed.add(value)) {
             for (ValueUses.Use use : usesIn(method).of(value)) {
-                found = found.or(by(method, use.instruction(), use.operand()));
+                found = found.or(by(method, use.instruction(), use.operand(), concurrent));
             }
         }
         return found;
@@ -93,36 +98,41 @@ final class ValueChanges {
         return usesByMethod.computeIfAbsent(method, first -> new ValueUses(method, true));
     }
 
-    private Change by(Callee method, AbstractInsnNode use, int operand) {
+    private Change by(Callee method, AbstractInsnNode use, int operand, boolean concurrent) {
         int opcode = use.getOpcode();
         LambdaBody lambda = LambdaBody.madeBy(method.owner(), use);
-        if (lambda != null) {
-            return byCall(method.owner(), lambda.call(), operand); // what a lambda captures is its first arguments
+        if (lambda != null) { // what it captures is its first arguments
+            return byCall(method.owner(), lambda.call(), operand, concurrent);
         } else if (use instanceof MethodInsnNode call) {
-            boolean opens = operand == 0
-                    && (Calls.OPENING.matcher(call.owner + "." + call.name).matches()
-                            || (opcode != Opcodes.INVOKESTATIC && isOwn.test(Members.load(method.owner(), call.owner))))
-                    && !call.name.equals("<init>")
-                    && returnsPart(method.owner(), call);
-            return byCall(method.owner(), call, operand).or(opens ? follow(method, use) : Change.NONE);
+            Change direct = byCall(method.owner(), call, operand, concurrent);
+            return operand == 0 && opcode != Opcodes.INVOKESTATIC
+                    ? direct.or(byResult(method, call, concurrent))
+                    : direct;
         } else if (operand != 0) {
             return Change.NONE;
         } else if (opcode == Opcodes.PUTFIELD || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)) {
             return Change.PLAIN;
         } else if (opcode == Opcodes.GETFIELD) {
-            FieldInsnNode access = (FieldInsnNode) use;
-            return inField(follow(method, use), Members.field(Members.load(method.owner(), access.owner), access.name));
+            return follow(method, use, isConcurrent(fieldOf(method, (FieldInsnNode) use)));
         }
-        return opcode == Opcodes.CHECKCAST || opcode == Opcodes.AALOAD ? follow(method, use) : Change.NONE;
+        return opcode == Opcodes.CHECKCAST || opcode == Opcodes.AALOAD ? follow(method, use, concurrent) : Change.NONE;
     }
 
-    /** Of the program's methods only a getter does. Any other may return a new object, which its caller is free to change. */
-    private boolean returnsPart(Class<?> caller, MethodInsnNode call) {
-        Class<?> named = Members.load(caller, call.owner);
-        return !isOwn.test(named)
-                || calls.named(named, call.name, call.desc)
-                        .map(callee -> returnedField(callee, Opcodes.GETFIELD))
-                        .isPresent();
+    /** Of the program's methods only a getter returns a part. Any other may return a new object, which its caller is free to change. */
+    private Change byResult(Callee method, MethodInsnNode call, boolean concurrent) {
+        Class<?> named = Members.load(method.owner(), call.owner);
+        Callee callee =
+                own.has(named) ? calls.named(named, call.name, call.desc).orElse(null) : null;
+        FieldInsnNode returned = callee == null ? null : returnedField(callee, Opcodes.GETFIELD);
+        if (returned != null) {
+            return follow(method, call, isConcurrent(fieldOf(callee, returned)));
+        }
+        Matcher opening = Calls.OPENING.matcher(call.owner + "." + call.name);
+        return opening.matches() ? follow(method, call, concurrent && opening.group("view") != null) : Change.NONE;
+    }
+
+    private static Field fieldOf(Callee method, FieldInsnNode access) {
+        return Members.field(Members.load(method.owner(), access.owner), access.name);
     }
 
     /** The instruction with this opcode whose field a method returns; null if there is none. */
@@ -137,33 +147,30 @@ final class ValueChanges {
         return null;
     }
 
-    private Change byCall(Class<?> caller, MethodInsnNode call, int operand) {
+    private Change byCall(Class<?> caller, MethodInsnNode call, int operand, boolean concurrent) {
         Class<?> named = Members.load(caller, call.owner);
-        if (isOwn.test(named)) {
-            Callee callee = calls.named(named, call.name, call.desc).orElse(null);
-            if (callee != null) {
-                return callee.is(Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE) || call.name.equals("<init>")
-                        ? Change.NONE
-                        : follow(callee, usesIn(callee).parameter(operand));
-            }
+        Callee callee =
+                own.has(named) ? calls.named(named, call.name, call.desc).orElse(null) : null;
+        if (callee != null) {
+            return callee.is(Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE) || call.name.equals("<init>")
+                    ? Change.NONE
+                    : follow(callee, usesIn(callee).parameter(operand), concurrent);
         }
         while (named != null && !KnownClasses.isOfJdk(named)) { // the method may be inherited, as from a HashMap
-            named = isOwn.test(named) ? named.getSuperclass() : null;
+            named = own.has(named) ? named.getSuperclass() : null;
         }
         String name = named == null ? "" : named.getName().replace('.', '/') + "." + call.name;
+        Pattern changing = call.getOpcode() == Opcodes.INVOKESTATIC ? Calls.CHANGING_ARGUMENT : Calls.CHANGING;
         if (name.equals("java/lang/System.arraycopy")
                 ? operand != 2
-                : operand != 0 || !Calls.CHANGING.matcher(name).matches()) {
+                : operand != 0 || !changing.matcher(name).matches()) {
             return Change.NONE;
         }
-        return name.startsWith(CONCURRENT_PACKAGE) ? Change.CONCURRENT : Change.PLAIN;
+        return concurrent || name.startsWith(CONCURRENT_PACKAGE) ? Change.CONCURRENT : Change.PLAIN;
     }
 
     /** A field that is declared as a {@code Map} may be given a concurrent one. */
-    private Change inField(Change change, Field field) {
-        if (change != Change.PLAIN) {
-            return change;
-        }
+    private boolean isConcurrent(Field field) {
         boolean isConcurrent = field.getType().getName().replace('.', '/').startsWith(CONCURRENT_PACKAGE);
         for (Callee method : calls.methodsOf(field.getDeclaringClass())) {
             for (AbstractInsnNode instruction : method.code().instructions) {
@@ -173,7 +180,7 @@ final class ValueChanges {
                                 && makerBefore(instruction).startsWith(CONCURRENT_PACKAGE);
             }
         }
-        return isConcurrent ? Change.CONCURRENT : Change.PLAIN;
+        return isConcurrent;
     }
 
     /** The class whose constructor or factory has left the value for a store; empty if it came from elsewhere. */

@@ -86,7 +86,9 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
      * @param sameBefore how many of them had the same message
      */
     Verdict ofTask(ErrorKind kind, String code, int failuresBefore, int sameBefore) {
-        if (UNCOUNTED_CODES.contains(code)) {
+        // A worker says that a lack of memory is retryable as long as it can run fewer tasks beside the next attempt.
+        boolean crowdedOut = kind == ErrorKind.RETRYABLE && code.equals(ErrorCode.OUT_OF_MEMORY.text());
+        if (UNCOUNTED_CODES.contains(code) || (crowdedOut && maxAttempts > 1)) {
             return Verdict.RETRY_UNCOUNTED;
         }
         ErrorKind counted = COUNTED_AS.getOrDefault(code, kind);

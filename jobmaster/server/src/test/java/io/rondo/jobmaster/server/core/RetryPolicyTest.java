@@ -47,6 +47,7 @@ class RetryPolicyTest {
                         new Row(RESOURCE, "out-of-memory", 0, 0, RETRY),
                         new Row(RESOURCE, "out-of-memory", 1, 0, RETRY),
                         new Row(RESOURCE, "out-of-memory", 1, 1, FAIL_JOB),
+                        new Row(RETRYABLE, "out-of-memory", 3, 3, RETRY_UNCOUNTED), // beside other tasks
                         new Row(USER, "input-record-too-large", 0, 0, FAIL_JOB), // every attempt meets a limit
                         new Row(USER, "file-not-on-worker", 2, 2, RETRY),
                         new Row(USER, "directory-refused", 0, 0, FAIL_JOB),
@@ -62,6 +63,11 @@ class RetryPolicyTest {
                         row.verdict(),
                         RETRIES.ofTask(row.kind(), row.code(), row.before(), row.same()),
                         row::toString));
+    }
+
+    @Test
+    void aTaskThatIsAllowedOneAttemptIsNotRepeatedWithFewerBesideIt() {
+        assertEquals(FAIL_JOB, new RetryPolicy(1).ofTask(RETRYABLE, "out-of-memory", 0, 0));
     }
 
     private record OutputRow(OutputAction action, ErrorKind kind, int before, int same, Verdict verdict) {}
