@@ -38,6 +38,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TimeZone;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -299,6 +300,12 @@ class TaskBordersTest {
         assertFixed("WithSetup has a setup", lines -> lines.map(WithSetup.class));
         assertFixed("NumbersItself.MADE", lines -> lines.map(NumbersItself.class));
         assertFixed("SharesFormat.", lines -> lines.map(SharesFormat.class));
+        assertFixed(
+                "TimeZone",
+                lines -> lines.map(line -> {
+                    TimeZone.setDefault(TimeZone.getTimeZone(line));
+                    return line;
+                }));
         assertFixed("command", lines -> lines.pipe("tail -n +2"));
         assertFixed(
                 "partitioner",

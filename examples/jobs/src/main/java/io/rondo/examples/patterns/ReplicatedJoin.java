@@ -8,7 +8,6 @@ import io.rondo.api.Program;
 import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.formats.Csv;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -41,7 +40,7 @@ public final class ReplicatedJoin implements Program {
             }
         }
 
-        private Map<String, String> readCountries(TaskContext task) throws IOException {
+        private Map<String, String> readCountries(TaskContext task) throws Exception {
             Map<String, String> countries = new HashMap<>();
             try (var rows = task.read(Csv.rows(users, User.class))) {
                 while (rows.next()) {

@@ -431,7 +431,7 @@ final class ReachableCode {
         } else if (call.name.equals("identityHashCode") || call.owner.equals("java/util/IdentityHashMap")) {
             effects.compare();
             effects.change();
-        } else if (!KnownClasses.isConfined(call)) {
+        } else if (!KnownClasses.isConfined(call) || call.name.equals("setDefault")) { // of a time zone or a locale
             effects.shares("what " + call.owner.substring(call.owner.lastIndexOf('/') + 1) + " reaches");
             effects.change();
         } else if (!KnownClasses.onlyReads(call) || call.desc.contains("Ljava/util/Random;")) {
@@ -515,8 +515,8 @@ final class ReachableCode {
             addWhatIsInitialised(field.getDeclaringClass());
             if (named != System.class && !onlyReads(method, access, field)) {
                 effects.mayChange(field);
-                staticChanges.add(method, access, field);
             }
+            staticChanges.add(method, access, field);
         }
     }
 
