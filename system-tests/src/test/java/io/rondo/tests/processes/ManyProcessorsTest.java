@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,9 +96,10 @@ class ManyProcessorsTest {
     }
 
     private static long work(byte[][] table, long n) {
+        byte[] row = table[(int) (n % table.length)];
         long sum = 1;
         for (int i = 0; i < 50_000; i++) {
-            sum += table[(int) (n % table.length)][i];
+            sum += row[i];
         }
         return sum;
     }
@@ -147,12 +150,7 @@ class ManyProcessorsTest {
                 "-Djava.io.tmpdir=" + directory,
                 "io.rondo.cli.SubmitCommand",
                 "--quiet",
-                Path.of(Jobs.class
-                                .getProtectionDomain()
-                                .getCodeSource()
-                                .getLocation()
-                                .toURI())
-                        .toString(),
+                emptyJar().toString(),
                 Jobs.class.getName(),
                 job,
                 directory.resolve("out").toString()));
@@ -160,6 +158,13 @@ class ManyProcessorsTest {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();
+    }
+
+    /** The command finds the program on its own class path. */
+    private Path emptyJar() throws IOException {
+        Path jar = directory.resolve("empty.jar");
+        new JarOutputStream(Files.newOutputStream(jar), new Manifest()).close();
+        return jar;
     }
 
     private String log() {

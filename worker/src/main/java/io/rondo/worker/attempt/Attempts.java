@@ -59,7 +59,9 @@ public final class Attempts implements AutoCloseable {
             boolean crowdedOut = FullHeap.hasCaused(cause) && inHeap.makeRoom();
             while (true) {
                 try {
-                    return crowdedOut ? crowdedOut(attempt.id()) : failure(attempt, cause, log);
+                    return crowdedOut
+                            ? crowdedOut(attempt.id(), environment.memoryAdvice())
+                            : failure(attempt, cause, log);
                 } catch (OutOfMemoryError ofOtherTasks) {
                     fullHeap.pauseOrThrow(ofOtherTasks);
                 }
@@ -73,13 +75,13 @@ public final class Attempts implements AutoCloseable {
     }
 
     /** The report of an attempt that has run out of memory beside others. Its kind tells the master to count no failure. */
-    public static Report.Failed crowdedOut(AttemptId id) {
+    public static Report.Failed crowdedOut(AttemptId id, String memoryAdvice) {
         return new Report.Failed(
                 id,
                 ErrorKind.RETRYABLE,
                 ErrorCode.OUT_OF_MEMORY.text(),
-                "The heap was full while other tasks or threads ran in it. If the job allows the task another attempt, that has fewer"
-                        + " beside it. Otherwise lower rondo.slots, or raise the heap.",
+                "The heap was full while several tasks or threads ran in it, so fewer will run at once. To run more, load large tables with"
+                        + " TaskContext.shared, or " + memoryAdvice + ".",
                 "",
                 "");
     }

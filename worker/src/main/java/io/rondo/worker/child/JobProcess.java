@@ -111,7 +111,7 @@ final class JobProcess {
                 new ParentMapOutputs(pipe),
                 scratch,
                 new WorkerMemory(begin.memoryBytes(), HeapGate.usualTasks(begin.slots())),
-                "give each task more with rondo.task-memory"));
+                TaskProcessMain.MEMORY_ADVICE));
         Runtime.getRuntime().addShutdownHook(exitHook);
     }
 

@@ -18,6 +18,9 @@ public final class TaskProcessMain {
     /** Exit code if an attempt ran out of memory. */
     public static final int OUT_OF_MEMORY = 97;
 
+    /** What to raise then, as a clause. */
+    public static final String MEMORY_ADVICE = "give each task more with rondo.task-memory";
+
     /**
      * Stands before the command. It moves the worker's pipes away from standard input and output, which native code,
      * child processes and a crashing JVM use whatever System.out is.

@@ -15,6 +15,7 @@ import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
 import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.RunningAttempt;
+import io.rondo.worker.child.TaskProcessMain;
 import io.rondo.worker.child.ToChild;
 import io.rondo.worker.log.LogSink;
 import io.rondo.worker.shuffle.MapOutputRegistry;
@@ -104,7 +105,7 @@ public final class ChildJvmTaskRunner implements TaskRunner {
             int threads = Math.min(allowed, member.process().threadsAtFullHeap());
             if (threads > 1 && report instanceof Report.Failed failed && ExitReport.isOfMemory(failed)) {
                 mostThreads.merge(attempt.id().job(), threads / 2, Math::min);
-                return Attempts.crowdedOut(attempt.id());
+                return Attempts.crowdedOut(attempt.id(), TaskProcessMain.MEMORY_ADVICE);
             }
             return RelativePaths.explained(report, submission.jvmPerTask() ? Optional.empty() : processes.machine());
         } finally {

@@ -1,5 +1,6 @@
 package io.rondo.worker.host;
 
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.DaemonThreads;
 import io.rondo.base.security.Bundle;
@@ -17,7 +18,6 @@ import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.TaskStack;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Assignment;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.Report;
-import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.RunningAttempt;
 import io.rondo.worker.child.FromChild;
 import io.rondo.worker.child.MessagePipe;
@@ -420,7 +420,9 @@ final class ChildProcess {
                 throw new IOException("it has sent a forged report");
             }
             AttemptId id = ended.report().attempt();
-            if (ended.report().equals(Attempts.crowdedOut(id))) {
+            if (ended.report() instanceof Report.Failed failed
+                    && ExitReport.isOfMemory(failed)
+                    && failed.kind() == ErrorKind.RETRYABLE) {
                 threadsAtFullHeap = Math.max(2, threads());
             }
             Pending known = pending.remove(id);

@@ -245,6 +245,16 @@ class TaskBordersTest {
         }
     }
 
+    @SuppressWarnings("JavaUtilDate")
+    static final class KeepsStaticFormat extends Words {
+        private final SimpleDateFormat year = Statics.YEAR;
+
+        @Override
+        public void map(Long offset, String line, Emitter<String, Long> out) {
+            out.emit(year.format(new Date(offset)), 1L);
+        }
+    }
+
     private void assertOverruled(String field, Function<Dataset<Long, String>, Dataset<?, ?>> steps) {
         assertFixed(
                 "it changes the static field Statics." + field,
@@ -272,6 +282,7 @@ class TaskBordersTest {
         assertOverruled(
                 "INSTANCE", lines -> lines.map(line -> Statics.instance().count()));
         assertOverruled("YEAR", lines -> lines.map(Statics::afterUnseenCode));
+        assertOverruled("YEAR", lines -> lines.map(KeepsStaticFormat.class));
         assertOverruled("TALLY", lines -> lines.map(TalliesInSetup.class));
     }
 

@@ -1,7 +1,6 @@
 package io.rondo.kryo;
 
 import com.esotericsoftware.kryo.Kryo;
-import com.esotericsoftware.kryo.KryoException;
 import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
@@ -9,12 +8,6 @@ import com.esotericsoftware.kryo.serializers.CollectionSerializer;
 import com.esotericsoftware.kryo.serializers.MapSerializer;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.Codecs;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.ObjectInputFilter;
-import java.io.ObjectInputStream;
-import java.io.ObjectOutputStream;
 import java.time.ZonedDateTime;
 import java.util.Calendar;
 import java.util.Collection;
@@ -38,9 +31,6 @@ import java.util.function.Predicate;
 /** The {@linkplain ExactForm exact forms} of the JDK's classes of which Kryo leaves something out. */
 @SuppressWarnings({"unchecked", "JavaUtilDate"}) // each form gets only objects of its class
 final class JdkForms {
-    private static final String ZONE_CLASSES =
-            "java.util.TimeZone;java.util.SimpleTimeZone;sun.util.calendar.ZoneInfo;!*";
-
     private final Encoding encoding;
     private final Class<?> type;
     private final Serializer<?> usual;
@@ -65,7 +55,7 @@ final class JdkForms {
         } else if (type == Locale.class) {
             return form(new LanguageTag(), locale -> !locale.getScript().isEmpty() || locale.hasExtensions());
         } else if (TimeZone.class.isAssignableFrom(type)) {
-            return form(new AsBytes<>(JdkForms::encode, JdkForms::decode), JdkForms::hasOwnRules);
+            return form(new OwnZone(), JdkForms::hasOwnRules);
         } else if (type == GregorianCalendar.class) {
             // Kryo reads each calendar as one of the default locale's kind.
             boolean otherKind = Calendar.getInstance().getClass() != type;
@@ -152,26 +142,6 @@ final class JdkForms {
     /** Kryo writes only a zone's id. */
     private static boolean hasOwnRules(TimeZone zone) {
         return !zone.equals(TimeZone.getTimeZone(zone.getID()));
-    }
-
-    /** A zone shows its rules only to Java's serialisation. */
-    private static byte[] encode(TimeZone zone) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
-            out.writeObject(zone);
-        } catch (IOException e) {
-            throw new KryoException(e);
-        }
-        return bytes.toByteArray();
-    }
-
-    private static TimeZone decode(byte[] bytes) {
-        try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes))) {
-            in.setObjectInputFilter(ObjectInputFilter.Config.createFilter(ZONE_CLASSES));
-            return (TimeZone) in.readObject();
-        } catch (IOException | ClassNotFoundException e) {
-            throw new KryoException(e);
-        }
     }
 
     private static final class AsBytes<T> extends Serializer<T> {

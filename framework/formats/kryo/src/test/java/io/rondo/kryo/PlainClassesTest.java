@@ -330,6 +330,11 @@ class PlainClassesTest {
         return cache.toString();
     }
 
+    private static TimeZone renamed(TimeZone zone) {
+        zone.setID("Home");
+        return zone;
+    }
+
     private static TimeZone ownZone() {
         return new SimpleTimeZone(3_600_000, "Own", Calendar.MAY, 1, 0, 0, Calendar.JULY, 1, 0, 0);
     }
@@ -356,6 +361,30 @@ class PlainClassesTest {
                         new Time(1),
                         Timestamp.from(Instant.ofEpochSecond(-1, 1)),
                         ownZone(),
+                        new SimpleTimeZone(60_000, "Fixed"),
+                        new SimpleTimeZone(
+                                0,
+                                "Sundays",
+                                Calendar.MARCH,
+                                8,
+                                -Calendar.SUNDAY,
+                                0,
+                                Calendar.OCTOBER,
+                                -20,
+                                -Calendar.SUNDAY,
+                                0),
+                        new SimpleTimeZone(
+                                0,
+                                "Last",
+                                Calendar.MARCH,
+                                -1,
+                                Calendar.SUNDAY,
+                                0,
+                                Calendar.OCTOBER,
+                                2,
+                                Calendar.SUNDAY,
+                                0),
+                        renamed(TimeZone.getTimeZone("Europe/Berlin")),
                         TimeZone.getTimeZone("Asia/Tokyo"),
                         GregorianCalendar.from(REPEATED_HOUR),
                         new GregorianCalendar(ownZone()),

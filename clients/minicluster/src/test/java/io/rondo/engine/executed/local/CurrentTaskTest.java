@@ -163,15 +163,16 @@ class CurrentTaskTest {
                 "it calls TaskContext.task",
                 rows -> rows.map(row -> TaskContext.current().task()));
         assertState(
-                "it changes a shared object",
+                "it changes an object of TaskContext.shared that is not thread-safe",
                 rows -> rows.map(row -> TaskContext.current()
                         .shared("seen", task -> new ArrayList<Row>())
                         .add(row)));
         assertState(
-                "it changes a shared object",
+                "it changes an object of TaskContext.shared that is not thread-safe",
                 rows -> rows.map(row -> TaskContext.current()
-                        .shared("format", task -> new SimpleDateFormat("yyyy", Locale.ROOT))
-                        .format(new Date(0))));
+                                .shared("format", task -> new SimpleDateFormat("yyyy", Locale.ROOT))
+                                .format(new Date(0)))
+                        .stateless());
     }
 
     private void assertFails(String message, Function<Dataset<Long, Row>, Dataset<?, ?>> steps) {

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.Program;
+import io.rondo.engine.planned.job.JobClassLoader;
 import io.rondo.engine.recorded.Plans;
 import io.rondo.testing.Rounds;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +121,8 @@ class HiddenFormatsTest {
                     };
             String type = source == Source.INPUT ? "T" : "Long";
             // The other steps keep to the task's thread, so that each lent thread is one of the step under test.
-            String rows = source == Source.INPUT ? "made" : "numbers";
+            String made = "numbers.map((Long n) -> " + hiding.made + ").perTask()";
+            String rows = source == Source.INPUT ? made : "numbers";
             String call =
                     switch (step) {
                         case LAMBDA ->
@@ -144,7 +145,7 @@ class HiddenFormatsTest {
                     }
                     public void define(Plan plan, Args args) {
                         var numbers = plan.read(Range.of(20, 1)).mapWithKey((n, none) -> n).perTask().keyBy(n -> n).perTask();
-                        var made = numbers.map((Long n) -> MADE).perTask();
+
                         Lookup<Long, T> table = TABLE;
                         ROWS.write(Text.values(args.get(0)));
                     }
@@ -161,8 +162,7 @@ class HiddenFormatsTest {
                             safe ? "TIME.format(java.time.Instant.ofEpochMilli(n))" : "TIME.format(new Date(n))")
                     .replace("TYPE", type)
                     .replace("BODY", body + " out.emit(key, String.valueOf((Object) (" + hiding.used + ")));")
-                    .replace("MADE", hiding.made)
-                    .replace("TABLE", source == Source.LOOKUP ? "made.lookup()" : "null")
+                    .replace("TABLE", source == Source.LOOKUP ? made + ".lookup()" : "null")
                     .replace("ROWS", rows + call);
         }
 
@@ -206,7 +206,7 @@ class HiddenFormatsTest {
 
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         try (URLClassLoader loader =
-                new URLClassLoader(new URL[] {directory.toUri().toURL()}, before)) {
+                new JobClassLoader(List.of(directory.toUri().toURL()), before)) {
             Thread.currentThread().setContextClassLoader(loader);
             for (int i = 0; i < cases.size(); i++) {
                 check(cases.get(i), loader.loadClass("Job" + i).asSubclass(Program.class));
@@ -225,8 +225,8 @@ class HiddenFormatsTest {
         assertEquals(20, run.lines().size(), hidden::toString);
         if (hidden.safe) {
             assertEquals(List.of(), reasons, hidden::toString);
-            // The values of a lookup that are no plain data are decoded on the task's thread.
-            assertTrue(run.lentThreads() > 0 || hidden.source == Source.LOOKUP, hidden::toString);
+            // A row that has no exact copy, and a lookup that is no plain data, keep even a stateless step on the task's thread.
+            assertTrue(run.lentThreads() > 0 || hidden.source != Source.MADE, hidden::toString);
         } else {
             assertEquals(0, run.lentThreads(), hidden::toString);
             assertTrue(reasons.stream().anyMatch(reason -> reason.contains(".TIME")), () -> hidden + ": " + reasons);

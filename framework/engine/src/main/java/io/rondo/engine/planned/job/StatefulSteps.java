@@ -64,7 +64,7 @@ public final class StatefulSteps {
             Optional<String> state = stateOf(step, sharedStateChanges);
             if (state.isPresent()) {
                 boolean declarable = step.state() == StateScope.UNDECLARED
-                        && changedStaticFields(step).isEmpty();
+                        && seenToChange(step).isEmpty();
                 verdicts.add(new Verdict(step, false, state.get(), declarable));
                 fixedSteps.or(plan.leadingTo(step.id()));
             } else if (step.state() == StateScope.STATELESS) {
@@ -105,14 +105,14 @@ public final class StatefulSteps {
     /** @param sharedStateChanges whether any step of the plan may change something that steps share */
     private Optional<String> stateOf(Step step, boolean sharedStateChanges) {
         if (step.state() == StateScope.STATELESS) {
-            return changedStaticFields(step).map(fields -> "it changes " + fields);
+            return seenToChange(step).map(what -> "it changes " + what);
         } else if (step.state() != StateScope.UNDECLARED) {
             return Optional.of("it is declared " + step.state().method());
         }
         Effects own = effects.withCallbacks(step);
-        Optional<String> fields = changedStaticFields(step);
-        if (fields.isPresent()) {
-            return Optional.of("it changes " + fields.get());
+        Optional<String> changed = seenToChange(step);
+        if (changed.isPresent()) {
+            return Optional.of("it changes " + changed.get());
         } else if (own.readsCounter()) {
             return Optional.of("it reads a counter of its task");
         } else if (step.form() instanceof Form.Pipe) {
@@ -144,8 +144,11 @@ public final class StatefulSteps {
                 .map(type -> "each task opens " + type.getName() + " anew");
     }
 
-    /** Such as "the static field Find.brands". Empty if the step is not seen to change any. */
-    private Optional<String> changedStaticFields(Step step) {
+    /** What all threads of the step would share and change, such as "the static field Find.brands". */
+    private Optional<String> seenToChange(Step step) {
+        if (effects.withCallbacks(step).racesOnSharedObject()) {
+            return Optional.of("an object of TaskContext.shared that is not thread-safe");
+        }
         List<String> names = effects.withCallbacks(step).staticFieldsSeenToChange().stream()
                 .map(Members::nameOf)
                 .toList();
@@ -215,9 +218,10 @@ public final class StatefulSteps {
     void noteOverruledDeclarations() {
         verdicts.stream()
                 .filter(verdict -> !verdict.stateless() && verdict.step().state() == StateScope.STATELESS)
-                .map(verdict -> verdict.step().shown() + " is declared stateless, but " + verdict.reason()
-                        + ", which all its threads would share. So it runs as a step with state, on one thread of each task."
-                        + " Use an instance field, or TaskContext.shared for a table that is read once.")
+                .map(
+                        verdict -> verdict.step().shown() + " is declared stateless, but " + verdict.reason()
+                                + ". So it runs as a step with state, on one thread of each task, and the tasks of a process still share that."
+                                + " Let each instance make an object of its own, or use TaskContext.shared for a table that is only read.")
                 .distinct()
                 .forEach(Warnings::notice);
     }

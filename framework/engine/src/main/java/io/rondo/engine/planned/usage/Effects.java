@@ -34,6 +34,7 @@ public final class Effects {
     private boolean compares;
     private boolean asksForInput;
     private boolean usesSharedObject;
+    private boolean racesOnSharedObject;
     private boolean seen = true;
 
     Effects() {}
@@ -75,6 +76,7 @@ public final class Effects {
         copy.compares = compares;
         copy.asksForInput = asksForInput;
         copy.usesSharedObject = usesSharedObject;
+        copy.racesOnSharedObject = racesOnSharedObject;
         copy.seen = seen;
         return copy;
     }
@@ -175,6 +177,17 @@ public final class Effects {
 
     void useSharedObject() {
         usesSharedObject = true;
+    }
+
+    /** Whether they are seen to change such an object in a way that is not thread-safe. */
+    public boolean racesOnSharedObject() {
+        return racesOnSharedObject;
+    }
+
+    void changeSharedObject(boolean races) {
+        shares("a shared object that it changes");
+        changes = true;
+        racesOnSharedObject |= races;
     }
 
     void calls(Object function) {

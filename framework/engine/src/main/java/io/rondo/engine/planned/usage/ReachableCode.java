@@ -367,8 +367,11 @@ final class ReachableCode {
     private void noteResult(Callee method, MethodInsnNode call) {
         if (!asksForSharedObject(call)) {
             staticChanges.addIfGetter(method, call);
-        } else if (new ValueChanges(calls, own).ofResult(method, call) != ValueChanges.Change.NONE) {
-            effects.seesTask("it changes a shared object");
+            return;
+        }
+        ValueChanges.Change change = new ValueChanges(calls, own).ofResult(method, call);
+        if (change != ValueChanges.Change.NONE) {
+            effects.changeSharedObject(change == ValueChanges.Change.PLAIN);
         }
     }
 

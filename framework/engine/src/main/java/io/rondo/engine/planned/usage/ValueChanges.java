@@ -8,6 +8,7 @@ import io.rondo.engine.planned.usage.code.ValueUses;
 import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -108,6 +109,8 @@ final class ValueChanges {
             return operand == 0 && opcode != Opcodes.INVOKESTATIC
                     ? direct.or(byResult(method, call, concurrent))
                     : direct;
+        } else if (opcode == Opcodes.PUTFIELD && operand == 1) {
+            return byAlias(fieldOf(method, (FieldInsnNode) use), concurrent);
         } else if (operand != 0) {
             return Change.NONE;
         } else if (opcode == Opcodes.PUTFIELD || (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE)) {
@@ -116,6 +119,21 @@ final class ValueChanges {
             return follow(method, use, isConcurrent(fieldOf(method, (FieldInsnNode) use)));
         }
         return opcode == Opcodes.CHECKCAST || opcode == Opcodes.AALOAD ? follow(method, use, concurrent) : Change.NONE;
+    }
+
+    /** The value was stored in an instance's field, so what the class does to that field's object, it does to the value. */
+    private Change byAlias(Field field, boolean concurrent) {
+        Change found = Change.NONE;
+        for (Callee method :
+                own.has(field.getDeclaringClass()) ? calls.methodsOf(field.getDeclaringClass()) : List.<Callee>of()) {
+            for (AbstractInsnNode instruction : method.code().instructions) {
+                if (instruction.getOpcode() == Opcodes.GETFIELD
+                        && ((FieldInsnNode) instruction).name.equals(field.getName())) {
+                    found = found.or(follow(method, instruction, concurrent));
+                }
+            }
+        }
+        return found;
     }
 
     /** Of the program's methods only a getter returns a part. Any other may return a new object, which its caller is free to change. */
@@ -152,7 +170,7 @@ final class ValueChanges {
         Callee callee =
                 own.has(named) ? calls.named(named, call.name, call.desc).orElse(null) : null;
         if (callee != null) {
-            return callee.is(Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE) || call.name.equals("<init>")
+            return callee.is(Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)
                     ? Change.NONE
                     : follow(callee, usesIn(callee).parameter(operand), concurrent);
         }
