@@ -6,6 +6,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.Closer;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.lifecycle.FullHeap;
 import io.rondo.base.lifecycle.RepeatedTask;
 import io.rondo.base.security.Secrets;
 import io.rondo.base.time.Clock;
@@ -52,6 +53,7 @@ public final class EmbeddedEngine implements Engine {
     private final CompletableFuture<MiniCluster> starting;
     private final PathResolution paths = new PathResolution(true);
     private final Storage localFiles = new LocalStorage();
+    private final FullHeap fullHeap = new FullHeap();
     private final Outcomes outcomes = new Outcomes();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(new DaemonThreads("outcomes"));
@@ -165,6 +167,23 @@ public final class EmbeddedEngine implements Engine {
 
     @Override
     public JobStatus watch(String job, long known, long millis) {
+        while (true) { // tasks share this heap, and one that fills it is repeated with fewer beside it
+            try {
+                JobStatus status = watchOnce(job, known, millis);
+                fullHeap.passed();
+                return status;
+            } catch (OutOfMemoryError e) {
+                fullHeap.pauseOrThrow(e);
+            } catch (RondoException e) {
+                if (!(e.getCause() instanceof OutOfMemoryError ofMaster)) {
+                    throw e;
+                }
+                fullHeap.pauseOrThrow(ofMaster);
+            }
+        }
+    }
+
+    private JobStatus watchOnce(String job, long known, long millis) {
         JobStatus status = outcomes.of(job)
                 .orElseGet(() ->
                         runs.status(job, () -> cluster().protocols().jobs().watch(job, known, millis)));

@@ -225,7 +225,8 @@ class HiddenFormatsTest {
         assertEquals(20, run.lines().size(), hidden::toString);
         if (hidden.safe) {
             assertEquals(List.of(), reasons, hidden::toString);
-            // A row that has no exact copy, and a lookup that is no plain data, keep even a stateless step on the task's thread.
+            // A row that has no exact copy, and a lookup that is no plain data, keep even a stateless step on the
+            // task's thread.
             assertTrue(run.lentThreads() > 0 || hidden.source != Source.MADE, hidden::toString);
         } else {
             assertEquals(0, run.lentThreads(), hidden::toString);

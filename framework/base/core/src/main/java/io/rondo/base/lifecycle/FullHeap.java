@@ -1,22 +1,23 @@
 package io.rondo.base.lifecycle;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * Lets repeatable work outlast a heap that tasks have filled. The JVM throws its error at whichever thread allocates next, and the
- * task that has caused it usually fails a moment later. It allocates nothing. For one thread.
+ * task that has caused it usually fails a moment later. It allocates nothing. Thread-safe.
  */
 public final class FullHeap {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int MAX_TRIES = 50;
     private static final int MAX_CAUSES = 20;
 
-    private int failures;
+    private final AtomicInteger failures = new AtomicInteger();
 
     /** Pauses before the next try. Throws the error if too many tries in a row have met one. */
     public void pauseOrThrow(OutOfMemoryError e) {
-        if (++failures > MAX_TRIES) {
+        if (failures.incrementAndGet() > MAX_TRIES) {
             throw e;
         }
         LockSupport.parkNanos(PAUSE_NANOS);
@@ -24,7 +25,7 @@ public final class FullHeap {
 
     /** Says that a try has succeeded. */
     public void passed() {
-        failures = 0;
+        failures.set(0);
     }
 
     /** Whether a lack of memory is the failure or one of its causes. */
