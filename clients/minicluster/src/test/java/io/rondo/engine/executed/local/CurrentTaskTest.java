@@ -182,7 +182,7 @@ class CurrentTaskTest {
 
     @Test
     void mistakesAreNamed() {
-        assertFails("not in define", rows -> rows.map(String.valueOf(TaskContext.current())::equals));
+        assertFails("not in define", rows -> rows.limit(TaskContext.current().task()));
         assertFails(
                 "the shared object none has returned null",
                 rows -> rows.map(row -> TaskContext.current().<String>shared("none", task -> null)));

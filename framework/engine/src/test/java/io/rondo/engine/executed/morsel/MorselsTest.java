@@ -124,10 +124,11 @@ class MorselsTest {
         private Thread thread;
 
         @Override
-        public void setup(TaskContext task) {
+        public void setup(TaskContext task) throws Exception {
             context = task;
             thread = Thread.currentThread();
-            OPEN.incrementAndGet();
+            // A setup that changes a static field itself would lose its threads.
+            task.shared("open instances", first -> OPEN).incrementAndGet();
             task.counter("test", "setups").add(1);
             task.output("aside").emit("header", task.input());
         }
