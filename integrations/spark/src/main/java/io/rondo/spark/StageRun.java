@@ -8,7 +8,6 @@ import io.rondo.jobmaster.client.protocol.JobFile;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
 import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
-import io.rondo.spark.shared.JobEnd;
 import io.rondo.spark.shared.StageRdd;
 import io.rondo.spark.shared.StageWork;
 import io.rondo.spark.task.JobDescription;
@@ -80,9 +79,19 @@ final class StageRun {
 
     /** Spark has no call to all executors, but it deals the tasks of a stage to them in turn. A busy executor may get none. */
     private void endOnExecutors() throws InterruptedException {
-        int slots = driver.spark().defaultParallelism();
-        Future<?> ending =
-                driver.spark().parallelize(Collections.nCopies(slots, 0), slots).foreachAsync(new JobEnd(watch.job()));
+        StageWork work = new StageWork(
+                watch.job(),
+                StageWork.END_OF_JOB,
+                description,
+                driver.hadoop(),
+                new HashMap<>(),
+                new ArrayList<>(),
+                results);
+        List<List<String>> anyHosts = Collections.nCopies(driver.spark().defaultParallelism(), List.of());
+        driver.spark().setCallSite("close shared objects");
+        Future<?> ending = new StageRdd(driver.spark().sc(), work, anyHosts, new HashMap<>())
+                .toJavaRDD()
+                .countAsync();
         try {
             ending.get(END_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {

@@ -1,6 +1,5 @@
 package io.rondo.spark.shared;
 
-import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -70,11 +69,6 @@ public final class StageRdd extends RDD<Tuple2<Integer, byte[]>> implements Scal
         static final StageRunner RUNNER = ServiceLoader.load(StageRunner.class, EngineLoader.INSTANCE)
                 .findFirst()
                 .orElseThrow();
-    }
-
-    /** Tells the executor that calls this that a job is over. */
-    static void endJob(String job) throws IOException {
-        Loaded.RUNNER.end(job);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.rondo.spark.shared;
 
-import java.io.IOException;
 import java.util.Iterator;
 import java.util.Optional;
 import org.apache.spark.TaskContext;
@@ -21,7 +20,4 @@ public interface StageRunner {
      * @throws TaskFailed if the attempt has failed
      */
     Iterator<Tuple2<Integer, byte[]>> run(StageWork work, int task, Inputs inputs, TaskContext context);
-
-    /** Says that a job is over, so that its shared objects are closed. Repeatable. */
-    void end(String job) throws IOException;
 }

@@ -23,4 +23,7 @@ public record StageWork(
         Map<Integer, byte[]> choices,
         List<Integer> partitions,
         CollectionAccumulator<byte[]> results)
-        implements Serializable {}
+        implements Serializable {
+    /** In place of a stage. Its tasks only tell their executors that the job is over. */
+    public static final int END_OF_JOB = Integer.MIN_VALUE;
+}

@@ -45,6 +45,10 @@ public final class ExecutorRunner implements StageRunner {
 
     @Override
     public Iterator<Tuple2<Integer, byte[]>> run(StageWork work, int task, Inputs inputs, TaskContext context) {
+        if (work.stage() == StageWork.END_OF_JOB) {
+            end(work.job());
+            return Collections.emptyIterator();
+        }
         // Spark's attempt number begins anew when a stage is computed again, so it cannot name private files.
         AttemptId id = new AttemptId(work.job(), work.stage(), task, Math.toIntExact(context.taskAttemptId()));
         File[] disks = spark.blockManager().diskBlockManager().localDirs();
@@ -75,9 +79,12 @@ public final class ExecutorRunner implements StageRunner {
         }
     }
 
-    @Override
-    public void end(String job) throws IOException {
-        jobs.end(job);
+    private void end(String job) {
+        try {
+            jobs.end(job);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private JobCode load(StageWork work) throws IOException {
