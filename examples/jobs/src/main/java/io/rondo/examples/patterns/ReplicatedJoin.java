@@ -2,18 +2,27 @@ package io.rondo.examples.patterns;
 
 import io.rondo.api.Args;
 import io.rondo.api.Emitter;
+import io.rondo.api.Lookup;
 import io.rondo.api.Mapper;
 import io.rondo.api.Plan;
 import io.rondo.api.Program;
 import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import io.rondo.formats.Csv;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Properties;
 
 /**
- * Adds the user's country to each visit, from a table that each process reads once and all its threads share. The tasks open the
- * file of users themselves, so on a cluster give its URI, such as {@code rondo:/users.csv}.
+ * Adds the user's country to each visit, without shuffling the visits. It shows both ways to give every task a table:
+ *
+ * <ul>
+ *   <li>The users are an input of the job, so they become a {@link Lookup}.
+ *   <li>The countries' names are an optional side file, so they become a {@linkplain TaskContext#shared shared object}. Give lines
+ *       such as {@code NL=Netherlands} with {@code --files names.properties -D country-names=names.properties}.
+ * </ul>
  */
 public final class ReplicatedJoin implements Program {
     record Visit(String user, String page) {}
@@ -22,32 +31,38 @@ public final class ReplicatedJoin implements Program {
 
     @Override
     public void define(Plan plan, Args args) {
-        plan.read(Csv.rows(args.get(0), Visit.class))
-                .map(new AddCountry(args.get(1)))
-                .write(Text.table(args.get(2)));
+        var users =
+                plan.read(Csv.rows(args.get(1), User.class)).keyBy(User::name).lookup();
+        plan.read(Csv.rows(args.get(0), Visit.class)).map(new AddCountry(users)).write(Text.table(args.get(2)));
     }
 
-    /** It has no {@code setup} and no field that changes, so it runs on all idle cores without a declaration. */
-    record AddCountry(String users) implements Mapper<Long, Visit, String, String> {
+    /** It has no {@code setup} and no field that changes, so it is stateless without a declaration. */
+    record AddCountry(Lookup<String, User> users) implements Mapper<Long, Visit, String, String> {
         @Override
         public void map(Long position, Visit visit, Emitter<String, String> out) throws Exception {
             TaskContext task = TaskContext.current();
-            Map<String, String> countries = task.shared("countries", this::readCountries);
-            if (countries.containsKey(visit.user())) {
-                out.emit(visit.user(), visit.page() + "\t" + countries.get(visit.user()));
-            } else {
+            User user = users.get(visit.user());
+            if (user == null) {
                 task.counter("visits", "of unknown users").add(1);
+                return;
             }
+            Map<String, String> names = task.shared("country names", ReplicatedJoin::readCountryNames);
+            out.emit(visit.user(), visit.page() + "\t" + names.getOrDefault(user.country(), user.country()));
         }
+    }
 
-        private Map<String, String> readCountries(TaskContext task) throws Exception {
-            Map<String, String> countries = new HashMap<>();
-            try (var rows = task.read(Csv.rows(users, User.class))) {
-                while (rows.next()) {
-                    countries.put(rows.value().name(), rows.value().country());
+    private static Map<String, String> readCountryNames(TaskContext task) throws IOException {
+        Map<String, String> names = new HashMap<>();
+        String file = task.settings().get("country-names");
+        if (file != null) {
+            try (var text = Files.newBufferedReader(task.file(file))) {
+                Properties lines = new Properties();
+                lines.load(text);
+                for (String code : lines.stringPropertyNames()) {
+                    names.put(code, lines.getProperty(code));
                 }
             }
-            return countries;
         }
+        return names;
     }
 }

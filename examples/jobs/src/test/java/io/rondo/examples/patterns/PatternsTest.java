@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rondo.api.KeyValue;
@@ -235,6 +236,27 @@ class PatternsTest {
     void mappersJoinWithAReplicatedTable() throws Exception {
         run(ReplicatedJoin.class, visits, users, out);
         assertLines(joinedVisits(), out);
+    }
+
+    @Test
+    void theReplicatedTableIsAnInputLikeAnyOther() throws Exception {
+        Submission missing = rondo.job(ReplicatedJoin.class, visits, "no-users.csv", out);
+        Exception early = assertThrows(Exception.class, missing::submit);
+        assertTrue(early.getMessage().contains("no-users.csv does not exist"), early::toString);
+
+        String repeated = file("repeated.csv", Stream.of("name,country", "ada,NL", "ada,DE"));
+        Exception refusal = assertThrows(Exception.class, () -> run(ReplicatedJoin.class, visits, repeated, secondOut));
+        assertTrue(refusal.getMessage().contains("ada"), refusal::toString);
+    }
+
+    @Test
+    void mappersShareATableFromASideFile(@TempDir Path local) throws Exception {
+        Path names = Files.writeString(local.resolve("names.properties"), "JP=日本\n");
+        Progress end = run(rondo.job(ReplicatedJoin.class, visits, users, out)
+                .files(names)
+                .setting("country-names", "names.properties"));
+        assertLines(joinedVisits().map(line -> line.replace("\tJP", "\t日本")), out);
+        assertEquals(DATA.visits.size() - knownVisits().count(), end.counter("visits", "of unknown users"));
     }
 
     @Test
