@@ -79,11 +79,20 @@ final class Callbacks {
         return effects.isCertain() || code.own().has(type);
     }
 
-    /** Any code may have assigned a field that is not final, so no initialiser tells the class of its object. */
+    /**
+     * An initialiser tells only which object a final field has. Any code, such as {@code define}, may have filled that object, or
+     * assigned a field that is not final.
+     */
     private void addStaticField(Field field) {
         DataType type = TypeParts.resolved(field.getGenericType(), Map.of());
         inStaticFields.add(type);
-        if (!Modifier.isFinal(field.getModifiers()) && type.type().isInterface()) {
+        TypeParts ofAnyCode = new TypeParts();
+        if (Modifier.isFinal(field.getModifiers())) {
+            ofAnyCode.addContents(type);
+        } else {
+            ofAnyCode.add(type);
+        }
+        if (ofAnyCode.hasOpenPart()) {
             effects.unseen("the static field " + Members.nameOf(field));
         }
     }

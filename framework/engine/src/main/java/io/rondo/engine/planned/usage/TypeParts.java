@@ -17,6 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 
 /**
  * The classes that objects of some declared types consist of. A part is <em>open</em> if its object may be of a class that the
@@ -25,6 +29,10 @@ import java.util.Set;
 final class TypeParts {
     /** A generic type may contain ever new types. */
     private static final int MAX_TYPES = 1_000;
+
+    /** A comparator, and the key functions from which the JDK composes one. */
+    private static final List<Class<?>> ORDERINGS = List.of(
+            Comparator.class, Function.class, ToIntFunction.class, ToLongFunction.class, ToDoubleFunction.class);
 
     private final Set<DataType> seen = new HashSet<>();
     private final Set<Class<?>> ofUser = new LinkedHashSet<>();
@@ -45,6 +53,17 @@ final class TypeParts {
             if (KnownClasses.isOfJdk(type) ? !Modifier.isFinal(type.getModifiers()) : type.isInterface()) {
                 open.add(type);
             }
+        }
+    }
+
+    /** Adds what an object of this type holds, without the object itself. */
+    void addContents(DataType declared) {
+        if (declared.type().isArray()) {
+            add(declared);
+        } else if (KnownClasses.isOfUser(declared.type())) {
+            addMembers(declared);
+        } else if (!KnownClasses.isConstant(declared.type())) {
+            declared.bindings().values().forEach(this::add);
         }
     }
 
@@ -96,9 +115,13 @@ final class TypeParts {
 
     /** Whether an object of this class may be in an open part. A sorted collection also holds a comparator. */
     boolean admits(Class<?> type) {
-        return open.stream()
-                .anyMatch(part -> part.isAssignableFrom(type)
-                        || (Comparator.class.isAssignableFrom(type) && KnownClasses.isOfJdk(part)));
+        boolean mayOrder = ORDERINGS.stream().anyMatch(ordering -> ordering.isAssignableFrom(type));
+        return open.stream().anyMatch(part -> part.isAssignableFrom(type) || (mayOrder && KnownClasses.isOfJdk(part)));
+    }
+
+    /** The subclasses of an enum do not count, since its initialiser makes them all. */
+    boolean hasOpenPart() {
+        return open.stream().anyMatch(part -> !part.isEnum());
     }
 
     /**
