@@ -10,6 +10,7 @@ import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.jobmaster.client.protocol.StageSpec;
 import io.rondo.spark.shared.StageRdd;
 import io.rondo.spark.shared.StageWork;
+import io.rondo.spark.shared.TaskFailed;
 import io.rondo.spark.task.JobDescription;
 import io.rondo.spark.task.TaskResult;
 import java.util.ArrayList;
@@ -70,6 +71,9 @@ final class StageRun {
     void run() throws ExecutionException, InterruptedException {
         try {
             runStages();
+        } catch (ExecutionException e) {
+            sharesObjects |= TaskFailed.leftSharedObjects(e);
+            throw e;
         } finally {
             if (sharesObjects) {
                 endOnExecutors();

@@ -62,14 +62,16 @@ public final class ExecutorRunner implements StageRunner {
             SparkAttempt attempt = new SparkAttempt(id, work, inputs, context, scratch, memory);
             TaskResult result = attempt.run(code);
             if (result.report() instanceof Report.Failed failed) {
-                throw failure(new Failure(
-                        failed.kind().name(),
-                        failed.code(),
-                        failed.message(),
-                        failed.where(),
-                        failed.attempt().toString(),
-                        executor(),
-                        ""));
+                throw failure(
+                        new Failure(
+                                failed.kind().name(),
+                                failed.code(),
+                                failed.message(),
+                                failed.where(),
+                                failed.attempt().toString(),
+                                executor(),
+                                ""),
+                        result.sharesObjects());
             }
             work.results().add(TaskResult.WIRE.encode(result));
             Optional<MapOutput> output = attempt.mapOutput();
@@ -96,7 +98,7 @@ public final class ExecutorRunner implements StageRunner {
                     SparkStorages.of(() -> work.hadoop().value().value()),
                     executor());
         } catch (RondoException e) {
-            throw failure(new Failure(e.kind().name(), e.code(), e.getMessage(), "", "", "", ""));
+            throw failure(new Failure(e.kind().name(), e.code(), e.getMessage(), "", "", "", ""), false);
         }
         return JobCode.of(
                 job.submission(),
@@ -112,7 +114,7 @@ public final class ExecutorRunner implements StageRunner {
                 + spark.blockManager().blockManagerId().host();
     }
 
-    private static TaskFailed failure(Failure failure) {
-        return new TaskFailed(failure.message(), Wire.of(Failure.class).encode(failure));
+    private static TaskFailed failure(Failure failure, boolean sharesObjects) {
+        return new TaskFailed(failure.message(), Wire.of(Failure.class).encode(failure), sharesObjects);
     }
 }

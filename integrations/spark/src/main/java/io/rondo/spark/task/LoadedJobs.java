@@ -4,9 +4,11 @@ import io.rondo.worker.attempt.Attempts;
 import io.rondo.worker.attempt.JobCode;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The code of the jobs in an executor, whose tasks share classes and broadcast tables. Spark does not tell an executor
@@ -20,6 +22,9 @@ final class LoadedJobs {
 
     private final Map<String, Integer> runningTasks = new HashMap<>();
 
+    /** Jobs that are over while Spark is still stopping their tasks. */
+    private final Set<String> ending = new HashSet<>();
+
     /** The code stays open until {@link #release} is called. */
     synchronized JobCode acquire(String job, Attempts.CodeSource source) throws IOException {
         JobCode code = loaded.containsKey(job) ? loaded.remove(job) : source.get();
@@ -30,6 +35,9 @@ final class LoadedJobs {
 
     synchronized void release(String job) throws IOException {
         runningTasks.compute(job, (same, tasks) -> tasks == 1 ? null : tasks - 1);
+        if (ending.remove(job)) {
+            end(job);
+        }
         List<String> idle = loaded.keySet().stream()
                 .filter(other -> !runningTasks.containsKey(other))
                 .toList();
@@ -39,7 +47,9 @@ final class LoadedJobs {
     }
 
     synchronized void end(String job) throws IOException {
-        if (loaded.containsKey(job) && !runningTasks.containsKey(job)) {
+        if (runningTasks.containsKey(job)) {
+            ending.add(job);
+        } else if (loaded.containsKey(job)) {
             loaded.remove(job).close();
         }
     }

@@ -102,6 +102,24 @@ class OnSparkTest {
     }
 
     @Test
+    void aSharedObjectIsClosedIfNoTaskSucceeds() throws Exception {
+        Path events = directory.resolve("events");
+        try (SparkProcess spark = new SparkProcess(
+                LAUNCHER,
+                directory,
+                "local[2]",
+                List.of(),
+                List.of(),
+                Sharing.class,
+                "out",
+                events.toString(),
+                "fail")) {
+            spark.ends(1, "the model has no answer");
+        }
+        assertEquals(List.of("made", "closed"), Files.readAllLines(events));
+    }
+
+    @Test
     void copyRunsThereByBothCommands() throws Exception {
         Files.copy(Coverage.SAMPLES.resolve("city.xlsx"), directory.resolve("city.xlsx"));
         try (SparkProcess spark =

@@ -12,18 +12,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Four map tasks share an object, which notes in a file when it is made and closed. */
+/** Four map tasks share an object, which notes in a file when it is made and closed. With a third argument, one task runs and fails. */
 final class Sharing implements Program {
     @Override
     public void define(Plan plan, Args args) {
         String events = args.get(1);
-        plan.read(Range.of(40, 4))
+        boolean fails = args.size() > 2;
+        plan.read(Range.of(40, fails ? 1 : 4))
                 .mapWithKey((number, nothing) -> {
                     TaskContext.current().counter("test", "rows").add(1);
-                    return TaskContext.current()
-                            .shared("model", task -> new Model(events))
-                            .events()
-                            .length();
+                    Model model = TaskContext.current().shared("model", task -> new Model(events));
+                    if (fails) {
+                        throw new IllegalStateException("the model has no answer");
+                    }
+                    return model.events().length();
                 })
                 .write(Text.table(args.get(0)));
     }
