@@ -136,18 +136,21 @@ public final class AttemptContext implements WorkerContext {
 
     @Override
     public <T> T shared(String name, Function1<TaskContext, T> make) throws Exception {
+        T known = job.shared().find(Objects.requireNonNull(name, "A shared object needs a name."));
+        if (known != null) { // user code asks for every record
+            return known;
+        }
         SharedObjects.Maker<T, Exception> maker = () -> {
             T made = make.apply(this);
             host.madeSharedObject();
             return made;
         };
-        return job.shared().get(Objects.requireNonNull(name, "A shared object needs a name."), maker, this::progress);
+        return job.shared().get(name, maker, this::progress);
     }
 
     @Override
     @SuppressWarnings("unchecked")
     public <K, V> Emitter<K, V> output(String name) {
-
         requireOwnThread(); // the emitter serves the thread that makes it
         // User code may call this for every record.
         return (Emitter<K, V>) named.computeIfAbsent(

@@ -37,12 +37,17 @@ public final class SharedObjects implements Closeable {
         return tables;
     }
 
+    /** The object of this key, or null if none has been made yet. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // all callers of a key ask for the same type
+    <T> T find(Object key) {
+        return (T) objects.get(key);
+    }
+
     /**
      * The one object of this key, which the first caller makes.
      *
      * @param progress is called while another thread makes an object, so that the caller is not taken for hung
      */
-    @SuppressWarnings("unchecked") // all callers of a key ask for the same type
     public <T, E extends Exception> T get(Object key, Maker<T, E> maker, Runnable progress)
             throws E, InterruptedException {
         while (!objects.containsKey(key)) {
@@ -56,7 +61,7 @@ public final class SharedObjects implements Closeable {
                 progress.run();
             }
         }
-        return (T) objects.get(key);
+        return find(key);
     }
 
     private <E extends Exception> void makeIfAbsent(Object key, Maker<?, E> maker) throws E {
