@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Chooses how a value is encoded. It has Kryo's usual bytes, which all releases read, unless these would change one of its
@@ -73,6 +74,10 @@ final class Encoding {
 
     boolean omits(String part) {
         return omitted.containsKey(part);
+    }
+
+    boolean omitsAny(Predicate<String> parts) {
+        return !omitted.isEmpty() && omitted.keySet().stream().anyMatch(parts);
     }
 
     /**

@@ -46,6 +46,11 @@ final class JdkForms {
         return new JdkForms(encoding, type, usual).find();
     }
 
+    /** Whether the present value leaves out an argument of the class's constructor, such as a comparator that is a lambda. */
+    static boolean omitsArgumentOf(Class<?> type, Encoding encoding) {
+        return encoding.omitsAny(part -> part.endsWith(" of a " + type.getName()));
+    }
+
     private Serializer<?> find() {
         if (type == ZonedDateTime.class) {
             Codec<ZonedDateTime> codec = Codecs.value(ZonedDateTime.class);

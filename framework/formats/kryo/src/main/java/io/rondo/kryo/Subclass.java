@@ -130,6 +130,20 @@ record Subclass(Class<?> type, Class<?> base, List<Field> fields, boolean overri
     boolean isItsFields() {
         boolean hashes = (Set.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))
                 && fields.stream().anyMatch(field -> field.getType().isArray());
-        return hasEmptyBase() && !hashes && !captures() && !hasTransientFields();
+        return hasEmptyBase() && !hashes && !captures() && !hasTransientFields() && !mayHaveSentinel();
+    }
+
+    /** Whether a static object may mark something in it, such as the end of a chain. A copy would not be taken for that mark. */
+    private boolean mayHaveSentinel() {
+        List<Class<?>> classes = fields.stream()
+                .<Class<?>>flatMap(field -> Stream.of(field.getDeclaringClass(), field.getType()))
+                .filter(one -> !isOfJdk(one) && !one.isEnum())
+                .toList();
+        return classes.stream()
+                .flatMap(one -> Stream.of(one.getDeclaredFields()))
+                .filter(field -> Modifier.isStatic(field.getModifiers()))
+                .map(Field::getType)
+                .anyMatch(mark -> mark == Object.class
+                        || (classes.contains(mark) && fields.stream().anyMatch(field -> field.getType() == mark)));
     }
 }

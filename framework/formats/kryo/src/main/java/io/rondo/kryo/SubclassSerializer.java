@@ -21,13 +21,17 @@ import java.util.stream.Stream;
  *
  * <pre>
  * object     rebuilt [usual bytes] field... [slice]
- * field      present [class and object]
+ * field      OMITTED | VALUE class and object | FIRST_VIEW+kind class and object behind the view
  * </pre>
  *
  * An object is first <em>rebuilt</em> in Kryo's usual way if only its own code can restore what is not written, such as a
  * transient index that {@code add} maintains.
  */
 final class SubclassSerializer extends Serializer<Object> {
+    private static final int OMITTED = 0;
+    private static final int VALUE = 1;
+    private static final int FIRST_VIEW = 2;
+
     private record Part(Field field, String name) {}
 
     private final Subclass subclass;
@@ -91,7 +95,8 @@ final class SubclassSerializer extends Serializer<Object> {
 
     /** Whether the present value writes objects of the class in this form. */
     boolean applies() {
-        if (subclass.hasEmptyBase() && !itsFields) {
+        if ((subclass.hasEmptyBase() && !itsFields)
+                || (subclass.hasWholeBase() && JdkForms.omitsArgumentOf(subclass.base(), encoding))) {
             encoding.notice(allFields + " is not serialised");
             return false;
         }
@@ -117,10 +122,10 @@ final class SubclassSerializer extends Serializer<Object> {
             usual.write(kryo, output, object);
         }
         for (Part part : parts) {
-            boolean present = !encoding.omits(part.name);
-            output.writeBoolean(present);
-            if (present) {
-                attempt(itsFields ? allFields : part.name, () -> kryo.writeClassAndObject(output, get(part, object)));
+            if (encoding.omits(part.name)) {
+                output.writeByte(OMITTED);
+            } else {
+                attempt(itsFields ? allFields : part.name, () -> writeField(kryo, output, object, get(part, object)));
             }
         }
         if (subclass.hasWholeBase()) {
@@ -128,7 +133,21 @@ final class SubclassSerializer extends Serializer<Object> {
         }
     }
 
+    /** A view of the object or of one of its fields must go on showing their changes, so it is written as a reference to them. */
+    @SuppressWarnings("EnumOrdinal")
+    private void writeField(Kryo kryo, Output output, Object object, Object value) {
+        ReadOnlyView view = ReadOnlyView.of(value);
+        boolean isLive = view != null && isOrHolds(object, view.backingOf(value));
+        output.writeByte(isLive ? FIRST_VIEW + view.ordinal() : VALUE);
+        kryo.writeClassAndObject(output, isLive ? view.backingOf(value) : value);
+    }
+
+    private boolean isOrHolds(Object object, Object other) {
+        return object == other || parts.stream().anyMatch(part -> get(part, object) == other);
+    }
+
     @Override
+    @SuppressWarnings("EnumOrdinal")
     public Object read(Kryo kryo, Input input, Class<?> type) {
         Object object;
         if (input.readBoolean()) {
@@ -138,8 +157,10 @@ final class SubclassSerializer extends Serializer<Object> {
             kryo.reference(object);
         }
         for (Part part : parts) {
-            if (input.readBoolean()) {
-                set(part, object, kryo.readClassAndObject(input));
+            int form = input.readByte();
+            if (form != OMITTED) {
+                Object value = kryo.readClassAndObject(input);
+                set(part, object, form == VALUE ? value : ReadOnlyView.values()[form - FIRST_VIEW].over(value));
             }
         }
         if (subclass.hasWholeBase()) {

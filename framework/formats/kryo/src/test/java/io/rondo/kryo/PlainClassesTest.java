@@ -28,6 +28,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.AbstractCollection;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -41,6 +42,7 @@ import java.util.EnumSet;
 import java.util.GregorianCalendar;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -514,6 +516,82 @@ class PlainClassesTest {
                     row.assertPassesDeclared();
                     assertThrows(IllegalArgumentException.class, row::assertPassesUndeclared);
                 }));
+    }
+
+    static final class Basket extends ArrayList<String> {
+        final Map<String, Integer> places = new TreeMap<>();
+        final Map<String, Integer> knownPlaces = Collections.unmodifiableMap(places);
+        final List<String> view = Collections.unmodifiableList(this);
+
+        @Override
+        public boolean add(String item) {
+            places.put(item, size());
+            return super.add(item);
+        }
+    }
+
+    @Test
+    void aSubclassKeepsTheViewsOfItselfAndOfItsFieldsAlive() {
+        Basket basket = new Basket();
+        basket.add("a");
+        Basket back = moved(basket);
+        back.add("b");
+        assertEquals(List.of("a", "b"), back.view);
+        assertEquals(Map.of("a", 0, "b", 1), back.knownPlaces);
+    }
+
+    static final class ByLength extends ConcurrentSkipListSet<String> {
+        ByLength() {
+            super(Comparator.comparing(String::length));
+        }
+    }
+
+    @Test
+    void aSubclassGetsAComparatorThatCannotBeSerialisedFromItsConstructor() {
+        ByLength words = new ByLength();
+        words.addAll(List.of("aa", "b"));
+        assertEquals(List.of("b", "aa"), List.copyOf(moved(words)));
+    }
+
+    static final class Linked extends AbstractCollection<String> {
+        static final class Node {
+            static final Node END = new Node();
+            String item;
+            Node next;
+        }
+
+        Node head = Node.END;
+
+        @Override
+        public boolean add(String item) {
+            Node node = new Node();
+            node.item = item;
+            node.next = head;
+            head = node;
+            return true;
+        }
+
+        private Stream<String> items() {
+            return Stream.iterate(head, node -> node != Node.END, node -> node.next)
+                    .map(node -> node.item);
+        }
+
+        @Override
+        public Iterator<String> iterator() {
+            return items().iterator();
+        }
+
+        @Override
+        public int size() {
+            return (int) items().count();
+        }
+    }
+
+    @Test
+    void aCollectionWithASentinelIsRebuiltFromItsElements() {
+        Linked words = new Linked();
+        abc(words);
+        assertEquals(Set.of("a", "b", "c"), Set.copyOf(moved(words)));
     }
 
     static final class Customer {
