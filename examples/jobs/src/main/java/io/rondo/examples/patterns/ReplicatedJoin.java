@@ -23,6 +23,8 @@ import java.util.Properties;
  *   <li>The countries' names are an optional side file, so they become a {@linkplain TaskContext#shared shared object}. Give lines
  *       such as {@code NL=Netherlands} with {@code --files names.properties -D country-names=names.properties}.
  * </ul>
+ *
+ * <p>Its arguments are a CSV file with the columns {@code user} and {@code page}, one with {@code name} and {@code country}, and the output.
  */
 public final class ReplicatedJoin implements Program {
     record Visit(String user, String page) {}

@@ -220,8 +220,8 @@ public final class StatefulSteps {
                 .filter(verdict -> !verdict.stateless() && verdict.step().state() == StateScope.STATELESS)
                 .map(
                         verdict -> verdict.step().shown() + " is declared stateless, but " + verdict.reason()
-                                + ". So it runs as a step with state, on one thread of each task, and the tasks of a process still share that."
-                                + " Let each instance make an object of its own, or use TaskContext.shared for a table that is only read.")
+                                + ". So it runs as a step with state, on one thread of each task. Its results can still be wrong, since tasks run side by side in one process."
+                                + " Keep what changes in a field of a Mapper or Reducer, and use TaskContext.shared only for what is read.")
                 .distinct()
                 .forEach(Warnings::notice);
     }
