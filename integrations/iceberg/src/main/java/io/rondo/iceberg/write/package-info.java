@@ -27,10 +27,6 @@
  * 10,000 keys, and would read at most 200 old rows for each. The first step of the commit searches once for all other
  * keys. It also compares the digests of all keys, since no task sees that another has the same key.
  *
- * <p>A search reads only the key and version columns, and only in files whose bounds allow one of its keys. The keys
- * take about 200 bytes each. Keys that do not fit into a part of the heap take further passes, which do not count
- * toward {@code rondo.task-timeout}.
- *
  * <p>When the upsert publishes, it searches again only in the files that others have added since, and in those that had
  * a newer row. It repeats this until no other commit overtakes it.
  *
