@@ -6,7 +6,19 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Records, each a key and a value, as a plan describes them; no data is read yet.
+ * A lazy collection of records, each a key and a value, with steps to map, filter, group, join, sort and write them.
+ * {@link Plan#read} returns the first one, and no data is read until the job runs. These steps count words, and write both
+ * all counts and the ten highest:
+ *
+ * <pre>{@code
+ * Dataset<String, Long> counts = plan.read(Text.lines(args.get(0)))
+ *         .flatMap(line -> line.split(" "))
+ *         .keyBy(word -> word)
+ *         .map(word -> 1L)
+ *         .fold(Long::sum);
+ * counts.write(Text.table(args.get(1)));
+ * counts.top(10, count -> count).write(Text.table(args.get(2)));
+ * }</pre>
  *
  * <p>A dataset never changes: each step returns a new one, so the program goes on with what the step returns. A step
  * that leads to no {@link #write} is refused when the program has returned.
@@ -65,13 +77,14 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     <R> Dataset<K, R> mapWithKey(Function2<? super K, ? super V, R> function);
 
     /**
-     * Replaces each value by all elements of the array that the function returns. Here and in the next two methods, the
-     * result may be empty, but null fails the job.
+     * Replaces each value by all elements of the array that the function returns. The result
+     * may be empty, but null fails the job.
      */
     <R> Dataset<K, R> flatMap(Function1<? super V, R[]> function);
 
     /**
-     * Replaces each value by all elements of the list, set or other iterable that the function returns.
+     * Replaces each value by all elements of the list, set or other iterable that the function returns. The result may be
+     * empty, but null fails the job.
      *
      * @param type the class of the elements, which Java does not keep for a lambda
      */
@@ -79,7 +92,10 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
         throw LaterSteps.missing(this, "flatMap");
     }
 
-    /** The same for a stream, which is read element by element on the task's thread, and then closed. */
+    /**
+     * Replaces each value by all elements of the stream that the function returns. The stream is read element by element on
+     * the thread that called the function, and then closed. It may be empty, but null fails the job.
+     */
     default <R> Dataset<K, R> flatMapStream(
             Function1<? super V, ? extends Stream<? extends R>> function, Class<R> type) {
         throw LaterSteps.missing(this, "flatMapStream");
@@ -286,7 +302,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
         throw LaterSteps.missing(this, "aggregate");
     }
 
-    /** The same with any number of aggregates; see {@link Grouped#aggregate(List, Function2)}. */
+    /** Computes several aggregates of all values in one pass; see {@link Grouped#aggregate(List, Function2)}. */
     default <R> Dataset<Void, R> aggregate(
             List<? extends Aggregate<? super V, ?>> aggregates, Function1<Aggregated, R> result) {
         throw LaterSteps.missing(this, "aggregate");
@@ -423,37 +439,37 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     @Override
     Dataset<K, V> fold(Combiner<V> fold);
 
-    /** Groups the records by their key; see {@link Grouped#combine(Combiner)}. */
+    /** Groups by key, and merges values before the shuffle; see {@link Grouped#combine(Combiner)}. */
     @Override
     Grouped<K, V> combine(Combiner<V> combiner);
 
-    /** Groups the records by their key; see {@link Grouped#combineWith(Class)}. */
+    /** Groups by key, with a reducer class as the combiner; see {@link Grouped#combineWith(Class)}. */
     default Grouped<K, V> combineWith(Class<? extends Reducer<? super K, V, K, V>> type) {
         throw LaterSteps.missing(this, "combineWith");
     }
 
-    /** Groups the records by their key; see {@link Grouped#combineWith(Reducer)}. */
+    /** Groups by key, with a reducer instance as the combiner; see {@link Grouped#combineWith(Reducer)}. */
     default Grouped<K, V> combineWith(Reducer<? super K, V, K, V> reducer) {
         throw LaterSteps.missing(this, "combineWith");
     }
 
-    /** Groups the records by their key; see {@link Grouped#partitionBy}. */
+    /** Groups by key, and chooses each key's reduce task; see {@link Grouped#partitionBy}. */
     @Override
     Grouped<K, V> partitionBy(Partitioner<K> partitioner);
 
     /**
-     * Groups the records by their key; see {@link Grouped#reducers}. Right after a sort, it sets the number of the
+     * Groups by key, in this many tasks; see {@link Grouped#reducers}. Right after a sort, it sets the number of the
      * sort's files instead. A count of 1 also keeps a sort's order through {@code map}, {@code flatMap} and
      * {@code filter} with functions.
      */
     @Override
     Grouped<K, V> reducers(int count);
 
-    /** Groups the records by their key; see {@link Grouped#reduce(Class)}. */
+    /** Reduces the values of each key with a reducer class; see {@link Grouped#reduce(Class)}. */
     @Override
     <K2, V2> Dataset<K2, V2> reduce(Class<? extends Reducer<? super K, V, K2, V2>> type);
 
-    /** Groups the records by their key; see {@link Grouped#reduce(Reducer)}. */
+    /** Reduces the values of each key with a reducer instance; see {@link Grouped#reduce(Reducer)}. */
     @Override
     <K2, V2> Dataset<K2, V2> reduce(Reducer<? super K, V, K2, V2> reducer);
 
@@ -514,7 +530,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
         throw LaterSteps.missing(this, "write");
     }
 
-    /** The same by two columns, the outer directory first. */
+    /** Writes each record to a directory for its values of two columns, the outer directory first. */
     default Dataset<K, V> write(
             Output<? super K, ? super V> sink,
             String first,
@@ -524,7 +540,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
         throw LaterSteps.missing(this, "write");
     }
 
-    /** The same by three columns. */
+    /** Writes each record to a directory for its values of three columns, the outermost directory first. */
     default Dataset<K, V> write(
             Output<? super K, ? super V> sink,
             String first,
@@ -537,7 +553,7 @@ public interface Dataset<K, V> extends Mapped<K, V>, RowWriting<K, V> {
     }
 
     /**
-     * The same by any number of columns.
+     * Writes each record to a directory for its values of any number of columns.
      *
      * @param values gives one value for each column; {@link java.util.Arrays#asList} allows nulls
      */

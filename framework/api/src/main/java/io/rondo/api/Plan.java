@@ -6,9 +6,22 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Takes the description of a job. A {@link Program} gets one and begins its datasets with {@link #read}. What can be
- * known to be wrong is refused with an {@link IllegalPlan}, by the step itself where possible, else when the program
- * has returned.
+ * The builder of a job, from which a {@link Program} gets its input {@linkplain Dataset datasets} and its counters. This
+ * body of {@link Program#define} names its job, drops blank lines and counts them:
+ *
+ * <pre>{@code
+ * plan.name("tidy");
+ * Counter blank = plan.counter("lines", "blank");
+ * plan.read(Text.lines(args.get(0)))
+ *         .filter(line -> {
+ *             if (line.isBlank()) blank.add(1);
+ *             return !line.isBlank();
+ *         })
+ *         .write(Text.values(args.get(1)));
+ * }</pre>
+ *
+ * <p>The job runs after {@code define} has returned. What can be known to be wrong is refused with an {@link IllegalPlan},
+ * by the step itself where possible, else when the program has returned.
  */
 @DoNotImplement
 public interface Plan {
