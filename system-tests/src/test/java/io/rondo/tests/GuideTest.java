@@ -100,6 +100,45 @@ class GuideTest {
     }
 
     @Test
+    void theProjectsMainRunsTwiceWithItsLibraryAndResource() throws Exception {
+        Path output = directory.resolve("by-country");
+        Object arguments = new String[] {directory.resolve("cities.txt").toString(), output.toString()};
+        for (int run = 0; run < 2; run++) {
+            loader.loadClass("Visits").getMethod("main", String[].class).invoke(null, arguments);
+            assertEquals("IT\t1\nNO\t2\n", Files.readString(output.resolve("part-r-00000")));
+        }
+    }
+
+    @Test
+    void theExamplesInTheJavadocRun() throws Exception {
+        String program = "public class %s implements Program { public void define(Plan plan, Args args) { %s } }";
+        compile("Grep", exampleOf("Program"));
+        compile("Tidy", program.formatted("Tidy", exampleOf("Plan")));
+        compile("Frequent", program.formatted("Frequent", exampleOf("Dataset")));
+        Path input = Files.writeString(directory.resolve("lines.txt"), "a b\n \na\n");
+
+        assertEquals("a b\na\n", run("Tidy", "lines.txt tidy"));
+        assertEquals("a\t2\nb\t1\n", run("Frequent", "lines.txt all-words top-words"));
+        Class<? extends Program> grep = loader.loadClass("Grep").asSubclass(Program.class);
+        TestJob job = TestJob.of(grep, input, directory.resolve("found"), "b");
+        assertEquals("a b\n", LocalJobRunner.run(job).text("main"));
+    }
+
+    private static String exampleOf(String type) throws IOException {
+        Path api = TestSources.root().resolve("framework/api/src/main/java/io/rondo/api");
+        String source = Files.readString(api.resolve(type + ".java"));
+        int start = source.indexOf("<pre>{@code") + "<pre>{@code".length();
+        return source.substring(start, source.indexOf("}</pre>")).replace("\n *", "\n");
+    }
+
+    private static void compile(String name, String code) throws IOException {
+        Path file = Files.writeString(directory.resolve(name + ".java"), "import io.rondo.api.*;" + code);
+        String classPath = System.getProperty("java.class.path");
+        ToolProvider javac = ToolProvider.findFirst("javac").orElseThrow();
+        assertEquals(0, javac.run(System.out, System.err, "-proc:none", "-cp", classPath, file.toString()));
+    }
+
+    @Test
     void theReadmesJobOnRecordsIsTheGuides() {
         String steps = readme.substring(readme.lastIndexOf("```java") + "```java".length(), readme.lastIndexOf("```"));
         assertTrue(guide.contains(steps.strip().indent(8)), steps);
