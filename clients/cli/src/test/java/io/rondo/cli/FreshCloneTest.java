@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.jar.JarFile;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A newcomer's first commands, in a copy of the sources, as a build must not touch the classes of this test. */
 @Tag("full")
 class FreshCloneTest {
+    private static final String KILL = "timeout -s KILL 3 ";
+
     @TempDir
     static Path directory;
 
@@ -109,6 +112,8 @@ class FreshCloneTest {
                 } else if (step instanceof PageSteps.Run run && run.command().startsWith("bin/minicluster")) {
                     cluster = bash(clone, "exec " + run.command()).start();
                     address = addressOf(cluster);
+                } else if (step instanceof PageSteps.Run run && run.command().startsWith(KILL)) {
+                    assertShown(run, killWhileRunning(run.command().substring(KILL.length())));
                 } else if (step instanceof PageSteps.Run run && !run.command().startsWith("./mvnw verify")) {
                     assertShown(run, succeed(clone, run.command().replace("ADDRESS", address)));
                 }
@@ -130,10 +135,27 @@ class FreshCloneTest {
                 .substring("ready ".length());
     }
 
+    /** Waits for the job to run and not for the page's seconds, so that the machine's speed does not matter. */
+    private static String killWhileRunning(String command) throws IOException, InterruptedException {
+        Process process = bash(clone, "exec " + command).start();
+        StringBuilder printed = new StringBuilder();
+        try {
+            var lines = process.inputReader().lines().iterator();
+            while (printed.indexOf(" running: ") < 0 && lines.hasNext()) {
+                printed.append(lines.next()).append('\n');
+            }
+        } finally {
+            process.destroyForcibly();
+        }
+        assertEquals(137, process.waitFor(), command + "\n" + printed);
+        return printed.toString();
+    }
+
     private static void assertShown(PageSteps.Run run, String printed) {
-        if (run.shown().endsWith("…\n")) {
-            String beginning = run.shown().substring(0, run.shown().lastIndexOf('…'));
-            assertTrue(printed.startsWith(beginning), run.command() + "\n" + printed);
+        if (run.shown().contains("…\n")) {
+            String[] parts = run.shown().split("…\n", -1);
+            String pattern = Stream.of(parts).map(Pattern::quote).collect(Collectors.joining("(?s:.*)"));
+            assertTrue(printed.matches(pattern), run.command() + "\n" + printed);
         } else if (!run.shown().isEmpty()) {
             assertEquals(run.shown(), printed, run.command());
         }

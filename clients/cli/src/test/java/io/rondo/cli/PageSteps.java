@@ -17,7 +17,7 @@ final class PageSteps {
 
     record Save(String file, String text) implements Step {}
 
-    /** @param shown the output that the page shows, or an empty string; if it ends with an ellipsis, its beginning */
+    /** @param shown the output that the page shows, or an empty string; an ellipsis that ends a line stands for any text */
     record Run(String command, String shown) implements Step {}
 
     private PageSteps() {}
