@@ -179,7 +179,10 @@ class FreshCloneTest {
         String tests = succeed(clone, commands.get(2) + " -B");
         assertTrue(tests.contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0"), tests);
         String others = tests.replaceAll("\u001b\\[[0-9;]*m", "").replaceAll("(?m)^\\[INFO].*$", "");
-        assertEquals("", others.strip(), "the engine logs nothing");
+        assertEquals(
+                "The steps of WordCount:\nStateless, since the code keeps nothing: map at WordCount.java:15, fold at WordCount.java:15",
+                others.strip(),
+                "JobDriver prints its verdicts, and the engine logs nothing");
 
         String ofAnEarlierRelease = succeed(project, "./mvnw -B test -Drondo.version=0.1.0-SNAPSHOT");
         assertTrue(ofAnEarlierRelease.contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0"), ofAnEarlierRelease);
