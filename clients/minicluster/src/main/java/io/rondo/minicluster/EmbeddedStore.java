@@ -196,4 +196,9 @@ final class EmbeddedStore implements FileStore {
     public void close() {
         store.close();
     }
+
+    @Override
+    public FileStore forClient(Object client) {
+        return store.get().forClient(client);
+    }
 }

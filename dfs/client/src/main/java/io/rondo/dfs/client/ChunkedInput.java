@@ -16,6 +16,8 @@ final class ChunkedInput implements StoreInput {
     private long windowStart;
     private int windowSize = MIN_WINDOW;
 
+    private volatile boolean unused = true;
+
     ChunkedInput(ChunkedFileReader file) {
         this.file = file;
     }
@@ -27,6 +29,7 @@ final class ChunkedInput implements StoreInput {
 
     @Override
     public int read(long position, byte[] target, int offset, int length) {
+        unused = false;
         if (position >= length()) {
             return -1;
         }
@@ -59,8 +62,14 @@ final class ChunkedInput implements StoreInput {
 
     @Override
     public synchronized void close() {
+        unused = false;
         window = new byte[0];
         filled = 0;
         file.close();
+    }
+
+    /** Whether it was neither read nor closed. */
+    boolean isUnused() {
+        return unused;
     }
 }

@@ -91,10 +91,23 @@ final class ChunkedOutput implements StoreOutput {
                         unrecorded.subList(0, more.size()).clear();
                     });
         } else if (last) {
-            // All chunks are recorded. The request only says that the writer is done, so its answer is not awaited.
-            namespace.send(new NamespaceRequest.AddChunks(
-                    UUID.randomUUID().toString(), file.inode(), file.generation(), recorded.size(), List.of(), true));
+            namespace.call(endOfWriting());
         }
+    }
+
+    /** Frees the file, whichever chunks it has. */
+    private NamespaceRequest endOfWriting() {
+        return new NamespaceRequest.AddChunks(
+                UUID.randomUUID().toString(), file.inode(), file.generation(), 0, List.of(), true);
+    }
+
+    /** The file as it was opened. */
+    PathStatus file() {
+        return file;
+    }
+
+    static boolean isFenced(RondoException refusal) {
+        return refusal.code().equals("writer-replaced");
     }
 
     @Override
@@ -109,7 +122,7 @@ final class ChunkedOutput implements StoreOutput {
         }
     }
 
-    private void requireUnbroken() {
+    void requireUnbroken() {
         if (broken) {
             throw RondoException.user(
                     "write-failed", "An earlier write to " + file.path() + " failed, so nothing can follow it.");
@@ -171,17 +184,38 @@ final class ChunkedOutput implements StoreOutput {
 
     @Override
     public void close() {
-        if (!closed) {
-            closed = true;
-            try {
-                if (!broken) {
-                    end();
-                }
-            } finally {
-                openFiles.remove(file);
-                buffer.close();
+        if (closed) {
+            return;
+        }
+        boolean ended = false;
+        try {
+            if (!broken) {
+                end();
+                ended = true;
+            }
+        } catch (RondoException e) {
+            if (e.is(ErrorCode.NO_SUCH_PATH)) {
+                throw new RondoException(
+                        e.kind(),
+                        e.code(),
+                        "The file " + file.path() + " was removed or replaced while it was being written.",
+                        e);
+            } else if (!isFenced(e) || !unrecorded.isEmpty()) { // a fenced writer keeps what it has synced
+                throw e;
+            }
+        } finally {
+            abandon();
+            if (!ended) { // only one try, since the store may not answer
+                namespace.tryOnce(endOfWriting());
             }
         }
+    }
+
+    /** Drops the bytes that are not synced, and tells the leader nothing. */
+    void abandon() {
+        closed = true;
+        openFiles.remove(file);
+        buffer.close();
     }
 
     private void end() {
@@ -193,5 +227,9 @@ final class ChunkedOutput implements StoreOutput {
             joinSmall();
         }
         record(true);
+    }
+
+    boolean isBroken() {
+        return broken;
     }
 }

@@ -28,6 +28,22 @@ public interface FileStore extends AutoCloseable {
         return "";
     }
 
+    /** Whether a master or a storage node of the store's cluster has this address, given as host:port. */
+    @Internal
+    default boolean isAt(String address) {
+        return false;
+    }
+
+    /**
+     * The store as another client of the same connection sees it. Closing the result ends only the open streams of that client.
+     *
+     * @param client tells clients apart by its identity
+     */
+    @Internal
+    default FileStore forClient(Object client) {
+        throw new UnsupportedOperationException(getClass().getName() + " serves one client.");
+    }
+
     Optional<PathStatus> status(String path);
 
     /** The children of a directory, sorted by name; for a file, the file itself. */
@@ -69,6 +85,12 @@ public interface FileStore extends AutoCloseable {
     /** Changes the mode, owner, group or times of a path. */
     void setAttributes(String path, AttributeChanges attributes);
 
+    /** The same for a caller that goes on to all paths below. The entries of a sealed directory may then change with it, at no cost. */
+    @Internal
+    default void setAttributesOfTop(String path, AttributeChanges attributes) {
+        setAttributes(path, attributes);
+    }
+
     /**
      * New attributes. A negative mode or time and an empty name keep the present value. Times are in milliseconds since
      * 1970.
@@ -78,7 +100,7 @@ public interface FileStore extends AutoCloseable {
     /** Totals, quotas and snapshots of directories. */
     DirectoryAdmin directoryAdmin();
 
-    /** Appends files to another and removes them, atomically and without copying. The same name twice is refused. */
+    /** Appends files to another and removes them, atomically and without copying. It refuses open files, and the same name twice. */
     void concat(String target, List<String> sources);
 
     /** Creates a file, which is visible at once and empty until the writer syncs or closes it. */
@@ -175,7 +197,7 @@ public interface FileStore extends AutoCloseable {
 
     /**
      * A file that is being written. {@link #close} makes it complete and durable, or abandons what is not yet synced if
-     * a write has failed.
+     * a write has failed. It fails if another client has removed or replaced the file, and frees the file in any case.
      */
     interface StoreOutput extends AutoCloseable {
         void write(byte[] bytes, int offset, int length) throws IOException;
@@ -204,6 +226,7 @@ public interface FileStore extends AutoCloseable {
     /** Reads a chunk that belongs to no file, such as a task's manifest. */
     byte[] readChunk(ChunkRef chunk);
 
+    /** Closes the files that are still being written, and gives a warning for each one whose bytes it cannot store. */
     @Override
     void close();
 }

@@ -49,7 +49,7 @@ final class FileTruncation {
             done = true;
         } finally {
             if (!done) {
-                namespace.send(new NamespaceRequest.AddChunks(
+                namespace.tryOnce(new NamespaceRequest.AddChunks(
                         newRequestId(),
                         file.status().inode(),
                         file.status().generation(),

@@ -24,24 +24,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Calls the namespace leader. Finds it, and retries for the given timeout while there is none. */
 public final class NamespaceClient {
     private static final LeaderLog LOG = new LeaderLog("The store's namespace leader");
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
-    private static final int MAX_SENT = 256;
     private static final Backoff PAUSES = Backoff.doubling(Duration.ofMillis(20), Duration.ofMillis(500));
 
     private final Supplier<List<Address>> seeds;
     private final RpcNetwork network;
     private final Duration timeout;
     private final UserIdentity user;
-    private final Set<CompletableFuture<NamespaceReply>> sent = ConcurrentHashMap.newKeySet();
     private final KnownLeader leader = new KnownLeader();
     private final ClientSessions sessions = new ClientSessions();
     private final ChunkTokenCache tokens = new ChunkTokenCache();
@@ -149,32 +147,39 @@ public final class NamespaceClient {
         news.getAndSet(new CompletableFuture<>()).complete(null);
     }
 
-    /**
-     * Sends a change once, without waiting for the reply. Failures are ignored. {@link #awaitSent} waits for all such
-     * requests.
-     */
-    void send(NamespaceRequest request) {
-        Optional<Address> now = leader.address();
-        if (now.isEmpty()) {
-            return;
-        }
-        if (sent.size() >= MAX_SENT) {
-            awaitSent();
-        }
-        RpcClient node = network.client(now.get());
+    /** Sends a change once if a leader is known, and waits for the reply. For the cleanup after a failure, so it throws none. */
+    void tryOnce(NamespaceRequest request) {
         NamespaceRequest own = new NamespaceRequest.AsUser(user, request);
-        ClientSessions.Change change = sessions.begin();
-        CompletableFuture<NamespaceReply> pending = change.send(
-                        stamp -> node.call(NamespaceProtocol.CALL, own, CALL_TIMEOUT, stamp))
-                .whenComplete((reply, failure) -> change.close());
-        sent.add(pending);
-        pending.whenComplete((reply, failure) -> sent.remove(pending));
+        leader.address().ifPresent(address -> {
+            RpcClient node = network.client(address);
+            try (ClientSessions.Change change = sessions.begin()) {
+                change.send(stamp -> node.call(NamespaceProtocol.CALL, own, CALL_TIMEOUT, stamp))
+                        .exceptionally(failure -> null)
+                        .join();
+            }
+        });
     }
 
-    /** Waits until each request of {@link #send} is answered or has failed. */
-    void awaitSent() {
-        for (CompletableFuture<NamespaceReply> pending : List.copyOf(sent)) {
-            pending.exceptionally(failure -> null).join();
+    /** Whether a master or a storage node of this cluster has the address. The address itself is not called. */
+    boolean isOfCluster(Address address) {
+        List<Address> known = seeds.get();
+        return known.stream().anyMatch(address::isSameAs)
+                || describe(known).stream()
+                        .flatMap(view -> Stream.concat(view.masters().stream(), view.storage().stream()))
+                        .map(Address::parse)
+                        .anyMatch(address::isSameAs);
+    }
+
+    /** Empty if no seed answers. */
+    private Optional<ClusterProtocol.ClusterView> describe(List<Address> known) {
+        try {
+            return Optional.of(FirstAnswer.of(
+                            known,
+                            seed -> network.client(seed)
+                                    .call(ClusterProtocol.DESCRIBE, new ClusterProtocol.Describe(), CALL_TIMEOUT))
+                    .join());
+        } catch (CompletionException e) {
+            return Optional.empty();
         }
     }
 
@@ -186,20 +191,13 @@ public final class NamespaceClient {
         }
         Set<Address> candidates = new LinkedHashSet<>();
         List<Address> known = seeds.get();
-        try {
-            ClusterProtocol.ClusterView view = FirstAnswer.of(
-                            known,
-                            seed -> network.client(seed)
-                                    .call(ClusterProtocol.DESCRIBE, new ClusterProtocol.Describe(), CALL_TIMEOUT))
-                    .join();
+        describe(known).ifPresent(view -> {
             if (!view.namespaceLeader().isEmpty()) {
                 candidates.add(Address.parse(view.namespaceLeader()));
             }
             view.storage().forEach(address -> candidates.add(Address.parse(address)));
-        } catch (CompletionException e) {
-            return known; // calling them tells why they fail
-        }
-        candidates.addAll(known);
+        });
+        candidates.addAll(known); // if none has answered, calling them tells why
         return new ArrayList<>(candidates);
     }
 }

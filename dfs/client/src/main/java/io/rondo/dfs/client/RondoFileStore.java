@@ -1,8 +1,9 @@
 package io.rondo.dfs.client;
 
 import io.rondo.api.Internal;
-import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.Principal;
 import io.rondo.base.rpc.RpcNetwork;
@@ -13,7 +14,7 @@ import io.rondo.dfs.chunk.SlotTableCache;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.PathStatus;
-import io.rondo.dfs.model.SealedFile;
+import io.rondo.dfs.model.SealedInodes;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.placement.SlotTable;
 import io.rondo.dfs.protocol.NamespaceReply;
@@ -40,7 +41,11 @@ public final class RondoFileStore implements FileStore {
     private final OutputTransactions transactions;
     private final DirectoryAdmin directories;
     private final OpenFiles openFiles;
+    private final ClientStreams streams;
     private final String user;
+
+    /** False for a store of {@link #forClient}. */
+    private final boolean ownsConnection;
 
     private RondoFileStore(NamespaceClient namespace, ChunkClient chunks, StoreSettings settings, UserIdentity user) {
         this.user = user.user();
@@ -51,6 +56,31 @@ public final class RondoFileStore implements FileStore {
         this.openFiles = new OpenFiles(namespace::call, OpenFiles.PERIOD);
         this.directories = new RemoteDirectoryAdmin(namespace, manifests);
         this.transactions = new RemoteTransactions(namespace, chunks, settings.chunkSize());
+        this.streams = new ClientStreams();
+        this.ownsConnection = true;
+    }
+
+    private RondoFileStore(RondoFileStore connection, Object client) {
+        this.user = connection.user;
+        this.namespace = connection.namespace;
+        this.chunks = connection.chunks;
+        this.manifests = connection.manifests;
+        this.settings = connection.settings;
+        this.openFiles = connection.openFiles;
+        this.directories = connection.directories;
+        this.transactions = connection.transactions;
+        this.streams = connection.streams.of(client);
+        this.ownsConnection = false;
+    }
+
+    @Override
+    public FileStore forClient(Object client) {
+        return new RondoFileStore(this, client);
+    }
+
+    @Override
+    public boolean isAt(String address) {
+        return namespace.isOfCluster(Address.parse(address));
     }
 
     /** @param seeds any jobmasters or storage nodes of the cluster; nothing is called before it is needed */
@@ -129,8 +159,7 @@ public final class RondoFileStore implements FileStore {
     public Optional<PathStatus> status(String path) {
         NamespaceReply reply = namespace.call(new NamespaceRequest.Stat(path));
         if (reply instanceof NamespaceReply.Sealed sealed) {
-            return entry(sealed, manifests.read(sealed.manifest()), sealed.inside())
-                    .map(ListedEntry::status);
+            return entries(sealed).find(sealed.inside()).map(ListedEntry::status);
         }
         return ((NamespaceReply.Status) reply).status();
     }
@@ -165,7 +194,7 @@ public final class RondoFileStore implements FileStore {
         while (true) {
             NamespaceReply reply = namespace.call(new NamespaceRequest.ListDirectory(path, after, chunks));
             if (reply instanceof NamespaceReply.Sealed sealed) {
-                return Optional.of(sealedEntries(path, sealed));
+                return Optional.of(entries(sealed).list(path));
             }
             NamespaceReply.Listing listing = (NamespaceReply.Listing) reply;
             if (!found.isEmpty() && !listing.version().equals(version)) {
@@ -186,36 +215,8 @@ public final class RondoFileStore implements FileStore {
         }
     }
 
-    private List<ListedEntry> sealedEntries(String path, NamespaceReply.Sealed sealed) {
-        SealedTree tree = manifests.read(sealed.manifest());
-        List<String> listed =
-                tree.isDirectory(sealed.inside()) ? tree.children(sealed.inside()) : List.of(sealed.inside());
-        return listed.stream()
-                .map(inside -> entry(sealed, tree, inside).orElseThrow(() -> StorePath.missing(path)))
-                .toList();
-    }
-
-    private static Optional<ListedEntry> entry(NamespaceReply.Sealed sealed, SealedTree tree, String inside) {
-        return tree.isDirectory(inside)
-                ? Optional.of(new ListedEntry(sealed.directory().subdirectory(inside), List.of()))
-                : tree.file(inside).map(file -> new ListedEntry(status(sealed, file), file.chunks()));
-    }
-
-    private static PathStatus status(NamespaceReply.Sealed sealed, SealedFile file) {
-        PathStatus directory = sealed.directory();
-        return new PathStatus(
-                directory.path() + "/" + file.name(),
-                directory.inode(),
-                directory.generation(),
-                false,
-                file.length(),
-                directory.replication(),
-                directory.chunkSize(),
-                directory.modified(),
-                directory.accessed(),
-                directory.owner(),
-                directory.group(),
-                0644);
+    private SealedEntries entries(NamespaceReply.Sealed sealed) {
+        return new SealedEntries(sealed, manifests.read(sealed.manifest()));
     }
 
     @Override
@@ -226,16 +227,46 @@ public final class RondoFileStore implements FileStore {
     @Override
     public void rename(String from, String to) {
         namespace.call(new NamespaceRequest.Rename(newRequestId(), from, to));
+        streams.renamed(from, to);
     }
 
     @Override
     public void replace(String from, String to) {
-        namespace.call(new NamespaceRequest.Replace(newRequestId(), from, to));
+        callRemoving(to, new NamespaceRequest.Replace(newRequestId(), from, to));
+        streams.renamed(from, to);
+    }
+
+    /** Makes a request that removes what is at a path. The client's own streams there can still be closed afterwards. */
+    private NamespaceReply callRemoving(String path, NamespaceRequest request) {
+        List<ClientOutput> own =
+                streams.at(path).stream().filter(this::isInPlace).toList();
+        NamespaceReply reply = namespace.call(request);
+        own.forEach(output -> output.discarded = true);
+        return reply;
+    }
+
+    /** Another client may have moved or replaced the file. */
+    private boolean isInPlace(ClientOutput output) {
+        try {
+            return !output.discarded
+                    && status(output.path)
+                            .filter(file -> file.inode() == output.inode())
+                            .isPresent();
+        } catch (RondoException e) {
+            return rethrowUnlessRefusal(e, false);
+        }
+    }
+
+    private static <T> T rethrowUnlessRefusal(RondoException failure, T ifRefused) {
+        if (failure.kind() != ErrorKind.USER) {
+            throw failure;
+        }
+        return ifRefused;
     }
 
     @Override
     public boolean delete(String path, boolean recursive) {
-        NamespaceReply reply = namespace.call(new NamespaceRequest.Delete(newRequestId(), path, recursive));
+        NamespaceReply reply = callRemoving(path, new NamespaceRequest.Delete(newRequestId(), path, recursive));
         return ((NamespaceReply.Done) reply).changed();
     }
 
@@ -268,8 +299,17 @@ public final class RondoFileStore implements FileStore {
 
     @Override
     public void setAttributes(String path, AttributeChanges to) {
+        setAttributes(path, to, true);
+    }
+
+    @Override
+    public void setAttributesOfTop(String path, AttributeChanges to) {
+        setAttributes(path, to, false);
+    }
+
+    private void setAttributes(String path, AttributeChanges to, boolean sparesContents) {
         namespace.call(new NamespaceRequest.SetAttributes(
-                path, to.mode(), to.owner(), to.group(), to.modified(), to.accessed(), newRequestId()));
+                path, to.mode(), to.owner(), to.group(), to.modified(), to.accessed(), newRequestId(), sparesContents));
     }
 
     @Override
@@ -284,13 +324,38 @@ public final class RondoFileStore implements FileStore {
 
     @Override
     public StoreOutput create(String path, boolean overwrite, int mode) {
-        NamespaceReply.File file = (NamespaceReply.File) namespace.call(new NamespaceRequest.Create(
-                newRequestId(), path, overwrite, user, settings.replication(), settings.chunkSize(), mode));
-        return new ChunkedOutput(namespace, chunks, openFiles, file.status(), List.of());
+        NamespaceReply.File file = (NamespaceReply.File) callRemoving(
+                path,
+                new NamespaceRequest.Create(
+                        newRequestId(),
+                        path,
+                        overwrite,
+                        user,
+                        settings.replication(),
+                        settings.chunkSize(),
+                        mode,
+                        overwrite && streams.isAboutToRead(path)));
+        return new ClientOutput(
+                new ChunkedOutput(namespace, chunks, openFiles, file.status(), List.of()), streams, this::reopen);
     }
 
     @Override
     public StoreOutput append(String path) {
+        return new ClientOutput(openAtEnd(path), streams, this::reopen);
+    }
+
+    private ChunkedOutput reopen(PathStatus before) {
+        PathStatus now =
+                ((NamespaceReply.File) namespace.call(new NamespaceRequest.OpenInode(before.inode(), ""))).status();
+        if (now.generation() != before.generation()) {
+            throw RondoException.user(
+                    "writer-replaced",
+                    now.path() + " is no longer open for this writer, since another one has opened it.");
+        }
+        return openAtEnd(now.path());
+    }
+
+    private ChunkedOutput openAtEnd(String path) {
         NamespaceReply.File file =
                 (NamespaceReply.File) namespace.call(new NamespaceRequest.Append(newRequestId(), path));
         return new ChunkedOutput(
@@ -320,12 +385,7 @@ public final class RondoFileStore implements FileStore {
 
     private NamespaceReply.File whole(String path, NamespaceReply reply) {
         if (reply instanceof NamespaceReply.Sealed sealed) {
-            SealedTree tree = manifests.read(sealed.manifest());
-            SealedFile file = tree.file(sealed.inside())
-                    .orElseThrow(() -> tree.isDirectory(sealed.inside())
-                            ? RondoException.user(ErrorCode.IS_A_DIRECTORY, path + " is a directory.")
-                            : StorePath.missing(path));
-            return new NamespaceReply.File(status(sealed, file), file.chunks());
+            return entries(sealed).open(path);
         }
         return whole((NamespaceReply.File) reply);
     }
@@ -356,7 +416,7 @@ public final class RondoFileStore implements FileStore {
     }
 
     /** @param reply the reply that named the file */
-    private StoreInput input(NamespaceReply.File file, NamespaceReply reply) {
+    private ChunkedInput input(NamespaceReply.File file, NamespaceReply reply) {
         long inode = file.status().inode();
         String inside = reply instanceof NamespaceReply.Sealed sealed ? sealed.inside() : "";
         return new ChunkedInput(new ChunkedFileReader(chunks.reader(), file.chunks(), () -> {
@@ -366,14 +426,34 @@ public final class RondoFileStore implements FileStore {
     }
 
     private List<ChunkRef> chunksNow(long inode, String inside) {
-        return whole("number " + inode, namespace.call(new NamespaceRequest.OpenInode(inode, inside)))
-                .chunks();
+        return whole("number " + inode, openInode(inode, inside)).chunks();
+    }
+
+    private NamespaceReply openInode(long inode, String inside) {
+        return SealedInodes.isOfEntry(inode)
+                ? openIfSealed(inode).orElseGet(() -> namespace.call(new NamespaceRequest.OpenInode(inode, "")))
+                : namespace.call(new NamespaceRequest.OpenInode(inode, inside));
+    }
+
+    /** The leader knows an entry's number only once its directory is unsealed. Until then it answers any name with the manifest. */
+    private Optional<NamespaceReply> openIfSealed(long inode) {
+        try {
+            NamespaceReply reply = namespace.call(new NamespaceRequest.OpenInode(SealedInodes.originOf(inode), "any"));
+            return reply instanceof NamespaceReply.Sealed sealed
+                    ? entries(sealed).replyFor(inode)
+                    : Optional.empty();
+        } catch (RondoException e) {
+            return rethrowUnlessRefusal(e, Optional.empty());
+        }
     }
 
     @Override
     public StoreInput open(String path) {
         NamespaceReply reply = namespace.call(new NamespaceRequest.Open(path));
-        return input(whole(path, reply), reply);
+        NamespaceReply.File file = whole(path, reply);
+        ChunkedInput input = input(file, reply);
+        streams.add(input, file.status().path());
+        return input;
     }
 
     @Override
@@ -389,21 +469,18 @@ public final class RondoFileStore implements FileStore {
 
     @Override
     public OpenedFile open(long inode, String inside) {
-        namespace.awaitSent();
-        NamespaceReply reply = namespace.call(new NamespaceRequest.OpenInode(inode, inside));
+        NamespaceReply reply = openInode(inode, inside);
         NamespaceReply.File file = whole("number " + inode, reply);
         return new OpenedFile(file.status(), input(file, reply));
     }
 
     @Override
     public boolean isBeingWritten(String path) {
-        namespace.awaitSent();
         return done(new NamespaceRequest.IsBeingWritten(path));
     }
 
     @Override
     public void endWriting(String path) {
-        namespace.awaitSent();
         namespace.call(new NamespaceRequest.FenceWriter(path, newRequestId()));
     }
 
@@ -470,10 +547,26 @@ public final class RondoFileStore implements FileStore {
         return chunks.readAll(chunk);
     }
 
+    /** The paths of the files that any client of this connection has open for writing. */
+    public List<String> openPaths() {
+        return streams.ofConnection().stream()
+                .filter(output -> !output.discarded)
+                .map(output -> output.path)
+                .sorted()
+                .toList();
+    }
+
     @Override
     public void close() {
-        openFiles.close();
-        namespace.awaitSent();
-        chunks.close();
+        if (!ownsConnection) {
+            ClientStreams.release(streams.at("/"));
+            return;
+        }
+        try (chunks;
+                openFiles) {
+            ClientStreams.release(streams.ofConnection());
+        } catch (RondoException e) {
+            Warnings.give(e.getMessage());
+        }
     }
 }

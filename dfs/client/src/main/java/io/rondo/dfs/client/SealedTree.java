@@ -3,9 +3,12 @@ package io.rondo.dfs.client;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.model.SealedFile;
+import io.rondo.dfs.model.SealedInodes;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,8 +26,31 @@ final class SealedTree {
 
     private final NavigableMap<String, SealedFile> files = new TreeMap<>();
 
+    /** The places of all files and directories, in the order of {@link SealedInodes}. */
+    private final Map<String, Integer> places = new HashMap<>();
+
     SealedTree(List<SealedFile> manifest) {
-        manifest.forEach(file -> files.putIfAbsent(file.name(), file));
+        for (SealedFile file : manifest) {
+            String path = file.name();
+            for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
+                places.putIfAbsent(path.substring(0, slash), places.size());
+            }
+            if (!path.isEmpty()) {
+                places.putIfAbsent(path, places.size());
+            }
+            files.putIfAbsent(path, file);
+        }
+    }
+
+    int placeOf(String path) {
+        return places.getOrDefault(path, 0);
+    }
+
+    Optional<SealedFile> fileAt(long place) {
+        return places.entrySet().stream()
+                .filter(entry -> entry.getValue() == place)
+                .findAny()
+                .flatMap(entry -> file(entry.getKey()));
     }
 
     Optional<SealedFile> file(String path) {

@@ -43,8 +43,20 @@ public sealed interface NamespaceReply
     /**
      * The path is a sealed directory or in one; {@code manifest} lists its files. {@code inside} is the rest of the
      * path.
+     *
+     * @param contents the owner, group and times of all entries, the mode of the directories among them, and the
+     *     {@linkplain io.rondo.dfs.model.SealedInodes first inode}. Leaders up to 0.6.0 send none, and mean those of the directory
      */
-    record Sealed(PathStatus directory, List<ChunkRef> manifest, String inside) implements NamespaceReply {}
+    record Sealed(PathStatus directory, List<ChunkRef> manifest, String inside, PathStatus contents)
+            implements NamespaceReply {
+        public Sealed {
+            contents = contents == null ? directory : contents;
+        }
+
+        public Sealed(PathStatus directory, List<ChunkRef> manifest, String inside) {
+            this(directory, manifest, inside, null);
+        }
+    }
 
     /** @param cluster the id of the cluster; null up to 0.5.0 */
     record Table(Optional<SlotTable> table, String cluster) implements NamespaceReply {

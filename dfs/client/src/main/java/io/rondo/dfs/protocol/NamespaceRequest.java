@@ -87,10 +87,32 @@ public sealed interface NamespaceRequest
         }
     }
 
-    /** Creates a file. Missing ancestors are created with the mode of their parent. */
+    /**
+     * Creates a file. Missing ancestors are created with the mode of their parent.
+     *
+     * @param beingRead whether the client is about to read the file that this one overwrites, whose chunks are then kept for a day
+     */
     record Create(
-            String request, String path, boolean overwrite, String owner, int replication, long chunkSize, int mode)
+            String request,
+            String path,
+            boolean overwrite,
+            String owner,
+            int replication,
+            long chunkSize,
+            int mode,
+            boolean beingRead)
             implements NamespaceRequest {
+        public Create(
+                String request,
+                String path,
+                boolean overwrite,
+                String owner,
+                int replication,
+                long chunkSize,
+                int mode) {
+            this(request, path, overwrite, owner, replication, chunkSize, mode, false);
+        }
+
         public Create(String request, String path, boolean overwrite, String owner, int replication, long chunkSize) {
             this(request, path, overwrite, owner, replication, chunkSize, 0644);
         }
@@ -290,10 +312,27 @@ public sealed interface NamespaceRequest
      */
     record SetWeight(String node, double weight) implements NamespaceRequest {}
 
-    /** Changes the attributes of a path. A negative mode or time and an empty name keep the present value. */
+    /**
+     * Changes the attributes of a path. A negative mode or time and an empty name keep the present value.
+     *
+     * @param sparesContents whether the entries of a sealed directory keep their attributes. Clients up to 0.6.0 show those of the
+     *     directory for them, and so would skip them in a recursive change
+     */
     record SetAttributes(
-            String path, int mode, String owner, String group, long modified, long accessed, String request)
-            implements NamespaceRequest {}
+            String path,
+            int mode,
+            String owner,
+            String group,
+            long modified,
+            long accessed,
+            String request,
+            boolean sparesContents)
+            implements NamespaceRequest {
+        public SetAttributes(
+                String path, int mode, String owner, String group, long modified, long accessed, String request) {
+            this(path, mode, owner, group, modified, accessed, request, false);
+        }
+    }
 
     /** Appends files to another and removes them, atomically. */
     record Concat(String request, String target, List<String> sources) implements NamespaceRequest {}

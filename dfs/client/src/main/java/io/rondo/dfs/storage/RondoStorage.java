@@ -9,6 +9,7 @@ import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.FileStore.ListedEntry;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.dfs.model.PathStatus;
+import io.rondo.dfs.model.SealedInodes;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.model.StoreUri;
 import io.rondo.engine.data.storage.WritableStorage;
@@ -36,7 +37,7 @@ public final class RondoStorage implements WritableStorage {
     }
 
     /**
-     * Directories have no identity: those within a sealed one share its inode, and would be taken for a loop of links.
+     * Directories have no identity: those within a sealed one may share its inode, and would be taken for a loop of links.
      */
     private static Entry entry(PathStatus status, FileIdentity identity) {
         return new Entry(
@@ -66,7 +67,39 @@ public final class RondoStorage implements WritableStorage {
                 .toList();
     }
 
-    /** The checksums of its chunks. Its inode would not do: that changes when a job adds to its directory. */
+    /** Clients up to 0.6.0 know a file in a sealed directory by that directory's inode. */
+    @Override
+    public boolean isUnchanged(String listed, String found) {
+        if (listed.equals(found) || found.isEmpty()) {
+            return listed.equals(found);
+        }
+        FileIdentity now = FileIdentity.parse(found);
+        return listed.equals(
+                new FileIdentity(SealedInodes.originOf(now.inode()), now.generation(), now.chunks()).toString());
+    }
+
+    /** A writer may have closed the file since the listing, so its length is compared afterwards. */
+    @Override
+    public boolean isBeingWritten(Entry file) {
+        FileIdentity listed = FileIdentity.parse(file.identity());
+        if (SealedInodes.isOfEntry(listed.inode()) && listed.generation() == 1) {
+            return false; // as its job has published it
+        }
+        String path = StoreUri.path(file.uri());
+        try {
+            return store.isBeingWritten(path)
+                    || store.status(path)
+                            .filter(now -> now.length() == file.length())
+                            .isEmpty();
+        } catch (RondoException e) {
+            if (e.is(ErrorCode.NO_SUCH_PATH)) { // its writer has given it its final name
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    /** The checksums of its chunks. Its inode would not do: below feature level 8, that changes when a job adds to its directory. */
     @Override
     public String stamp(Entry file) {
         List<ChunkRef> chunks = FileIdentity.parse(file.identity())
@@ -100,7 +133,7 @@ public final class RondoStorage implements WritableStorage {
         return new Content(input, path, identity);
     }
 
-    /** A file that was listed in a sealed directory gets an inode of its own when a job adds to that directory. */
+    /** A file of a sealed directory may have been listed with that directory's inode: see {@link SealedInodes#LEVEL}. */
     private FileStore.StoreInput openUnchanged(String path, FileIdentity listed, long length) {
         try {
             return store.open(path, listed.inode(), listed.generation());

@@ -75,7 +75,6 @@ class OpenFilesTest {
             assertEquals(keep(7), asked.take());
             assertEquals(keep(7), asked.take());
             silent.close();
-            namespace.awaitSent();
         }
         open.add(file(8));
         while (!asked.take().equals(keep(8))) {} // those of the first file end

@@ -1,5 +1,7 @@
 package io.rondo.dfs.hadoop;
 
+import io.rondo.base.config.SettingKey;
+import io.rondo.base.config.Settings;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.List;
@@ -45,6 +47,14 @@ final class ClusterAddresses {
                 .filter(known -> addresses(known).containsAll(addresses(authority)))
                 .max(Comparator.comparingInt(known -> addresses(known).size()))
                 .orElse(authority);
+    }
+
+    /** The cluster that a URI without an authority means; may be empty. */
+    static String byDefault(Settings settings, Configuration conf) {
+        URI defaults = FileSystem.getDefaultUri(conf);
+        return RondoFileSystem.SCHEME.equals(defaults.getScheme()) && defaults.getAuthority() != null
+                ? defaults.getAuthority()
+                : conf.getTrimmed(SettingKey.CLUSTER.key(), settings.text(SettingKey.CLUSTER));
     }
 
     static List<String> addresses(String list) {

@@ -53,6 +53,10 @@ final class CopyVerifier {
         return at >= arguments.length ? List.of() : Arrays.asList(arguments).subList(at, arguments.length);
     }
 
+    boolean copiesOntoItself() {
+        return copies.stream().anyMatch(copy -> copy.from().equals(copy.to()));
+    }
+
     /** Returns whether all copies equal their sources. Prints those that do not. */
     boolean passes(PrintStream err) throws IOException {
         boolean equal = true;

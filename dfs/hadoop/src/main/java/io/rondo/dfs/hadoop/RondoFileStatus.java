@@ -29,11 +29,11 @@ final class RondoFileStatus extends FileStatus implements EtagSource {
                 status.group(),
                 path);
         this.inode = status.inode();
-        this.etag = etag(status);
+        this.etag = etag(inode, status);
     }
 
-    static String etag(PathStatus status) {
-        return status.inode() + "." + status.generation() + "." + status.length();
+    static String etag(long inode, PathStatus status) {
+        return inode + "." + status.generation() + "." + status.length();
     }
 
     long inode() {

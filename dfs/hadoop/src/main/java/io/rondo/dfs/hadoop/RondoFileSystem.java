@@ -4,6 +4,7 @@ import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.model.PathStatus;
 import io.rondo.dfs.model.StorePath;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.BlockLocation;
 import org.apache.hadoop.fs.CommonPathCapabilities;
@@ -59,6 +62,18 @@ public class RondoFileSystem extends ManagedFileSystem {
         DefaultResources.nameClasses();
     }
 
+    /** Set while the shell changes the attributes of whole trees on this thread, which it does path by path. */
+    static final ThreadLocal<Boolean> CHANGES_TREES = ThreadLocal.withInitial(() -> false);
+
+    /** Stands for this object at its connection, which must not keep the object from being garbage collected. */
+    private final Object client = new Object();
+
+    /** The other authorities that are known to name this store. */
+    private final Set<String> spellings = ConcurrentHashMap.newKeySet();
+
+    /** The store to which it has last written; null if none. */
+    private volatile FileStore written;
+
     private URI uri;
     private Path home;
     private Path workingDirectory;
@@ -88,7 +103,7 @@ public class RondoFileSystem extends ManagedFileSystem {
         } else {
             connect(name, conf);
         }
-        home = new Path("/user/" + store().user());
+        home = new Path("/user/" + connection().user());
         workingDirectory = getHomeDirectory();
     }
 
@@ -106,6 +121,16 @@ public class RondoFileSystem extends ManagedFileSystem {
 
     @Override
     FileStore store() throws IOException {
+        return connection().forClient(client);
+    }
+
+    private FileStore storeToWrite() throws IOException {
+        FileStore store = store();
+        written = store;
+        return store;
+    }
+
+    private FileStore connection() throws IOException {
         if (closed) {
             throw new IOException("Filesystem closed"); // HDFS's words, which programs look for
         }
@@ -138,7 +163,9 @@ public class RondoFileSystem extends ManagedFileSystem {
             super.checkPath(HdfsPaths.inStore(path, this));
         } catch (IllegalArgumentException e) {
             URI given = path.toUri();
-            if (given.getScheme() == null
+            if (isSameStore(given)) {
+                return;
+            } else if (given.getScheme() == null
                     || given.getScheme().equalsIgnoreCase(SCHEME)
                     || !getConf().getTrimmed(FS_DEFAULT_NAME_KEY, "").startsWith(SCHEME + ":")) {
                 throw e;
@@ -147,6 +174,25 @@ public class RondoFileSystem extends ManagedFileSystem {
                     + " Give it paths in the store, or set -D " + FS_DEFAULT_NAME_KEY + "=" + given.getScheme() + "://"
                     + Objects.requireNonNullElse(given.getAuthority(), "/"));
         }
+    }
+
+    /** Whether a URI names this store: by the address of any of its daemons, or by none if this is the default cluster. */
+    boolean isSameStore(URI other) {
+        String authority = Objects.requireNonNullElse(other.getAuthority(), "");
+        if (!SCHEME.equalsIgnoreCase(other.getScheme())) {
+            return false;
+        } else if (spellings.contains(authority)) {
+            return true;
+        }
+        String cluster = authority.isEmpty() ? ClusterAddresses.byDefault(settings, getConf()) : authority;
+        try {
+            if (ClusterAddresses.addresses(cluster).stream().anyMatch(connection()::isAt)) {
+                spellings.add(authority);
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.debug("{} is not known to name {}", other, uri, e);
+        }
+        return spellings.contains(authority);
     }
 
     @Override
@@ -158,8 +204,14 @@ public class RondoFileSystem extends ManagedFileSystem {
     public void close() throws IOException {
         super.close();
         closed = true;
-        if (share != null) {
-            share.close();
+        SharedConnection.Share own = share;
+        try (own) {
+            if (written != null) {
+                written.close();
+            }
+        } catch (RondoException e) {
+            Warnings.give(e.getMessage()); // Hadoop hides the failure at the JVM's exit
+            throw new IOException(e.getMessage(), e);
         }
     }
 
@@ -235,7 +287,8 @@ public class RondoFileSystem extends ManagedFileSystem {
             long blockSize,
             Progressable progress)
             throws IOException {
-        if (flags.contains(CreateFlag.APPEND)) {
+        if (flags.contains(CreateFlag.APPEND)
+                && (!flags.contains(CreateFlag.CREATE) || find(path).isPresent())) {
             return append(path, bufferSize, progress);
         }
         if (!getFileStatus(fixRelativePart(path).getParent()).isDirectory()) {
@@ -250,7 +303,8 @@ public class RondoFileSystem extends ManagedFileSystem {
             return new FSDataOutputStream(
                     new StoreOutputStream(
                             path,
-                            HadoopExceptions.translate(path, () -> store().create(target, overwrite, mode)),
+                            HadoopExceptions.translate(
+                                    path, () -> storeToWrite().create(target, overwrite, mode)),
                             this),
                     statistics);
         } catch (FileNotFoundException e) {
@@ -273,7 +327,9 @@ public class RondoFileSystem extends ManagedFileSystem {
         }
         return new FSDataOutputStream(
                 new StoreOutputStream(
-                        path, HadoopExceptions.translate(path, () -> store().append(inStore(path))), this),
+                        path,
+                        HadoopExceptions.translate(path, () -> storeToWrite().append(inStore(path))),
+                        this),
                 statistics,
                 status.getLen());
     }
@@ -474,7 +530,11 @@ public class RondoFileSystem extends ManagedFileSystem {
     private void set(Path path, FileStore.AttributeChanges attributes) throws IOException {
         String target = inStore(path);
         HadoopExceptions.translate(path, () -> {
-            store().setAttributes(target, attributes);
+            if (CHANGES_TREES.get()) {
+                store().setAttributesOfTop(target, attributes);
+            } else {
+                store().setAttributes(target, attributes);
+            }
             return null;
         });
     }

@@ -2,6 +2,7 @@ package io.rondo.dfs.hadoop;
 
 import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.DaemonThreads;
+import io.rondo.base.log.Warnings;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.RemoteStore;
@@ -11,6 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.util.ShutdownHookManager;
 
 /**
  * The connection that all file systems with the same cluster, settings and user share. It is closed when the last of
@@ -18,6 +21,15 @@ import java.util.concurrent.CompletionException;
  */
 final class SharedConnection {
     private static final Map<Key, SharedConnection> OPEN = new HashMap<>();
+
+    static {
+        try {
+            ShutdownHookManager.get()
+                    .addShutdownHook(SharedConnection::warnOfOpenFiles, FileSystem.SHUTDOWN_HOOK_PRIORITY - 1);
+        } catch (IllegalStateException exitsAlready) {
+            // The first connection is made by a shutdown hook, which closes its own files.
+        }
+    }
 
     private final Key key;
     private final CompletableFuture<RemoteStore> remote = new CompletableFuture<>();
@@ -92,6 +104,20 @@ final class SharedConnection {
         cleaner = null;
         if (!remote.isCompletedExceptionally()) {
             remote.join().close();
+        }
+    }
+
+    /**
+     * At the JVM's exit Hadoop closes only the file systems in its cache. Programs keep theirs out of that cache to finish their files in
+     * a shutdown hook of their own, so these files are only named.
+     */
+    private static void warnOfOpenFiles() {
+        synchronized (OPEN) {
+            OPEN.values().stream()
+                    .filter(connection -> connection.remote.isDone() && !connection.remote.isCompletedExceptionally())
+                    .flatMap(connection -> connection.remote.join().store().openPaths().stream())
+                    .forEach(path -> Warnings.give("The program ends while the stream of " + path
+                            + " is open. Unless a shutdown hook closes it, its bytes since the last hflush are lost."));
         }
     }
 }

@@ -4,6 +4,7 @@ import io.rondo.dfs.client.FileStore.StoreOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Locale;
+import java.util.Objects;
 import org.apache.hadoop.fs.FSExceptionMessages;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
@@ -32,6 +33,9 @@ final class StoreOutputStream extends OutputStream implements Syncable, StreamCa
     private final byte[] one = new byte[1];
     private boolean closed;
 
+    /** The first failure of a write, or null. A {@code PrintStream} hides it, so {@link #close} throws it again. */
+    private IOException failure;
+
     StoreOutputStream(Path path, StoreOutput output, FileSystem owner) {
         this.path = path;
         this.output = output;
@@ -47,16 +51,17 @@ final class StoreOutputStream extends OutputStream implements Syncable, StreamCa
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
         checkOpen();
-        HadoopExceptions.translate(path, () -> {
-            output.write(bytes, offset, length);
-            return null;
-        });
+        Objects.checkFromIndexSize(offset, length, bytes.length);
+        try {
+            HadoopExceptions.translate(path, () -> {
+                output.write(bytes, offset, length);
+                return null;
+            });
+        } catch (IOException e) {
+            failure = failure == null ? e : failure;
+            throw e;
+        }
         counters.incrementCounter(StreamStatisticNames.STREAM_WRITE_BYTES, length);
-    }
-
-    @Override
-    public void flush() throws IOException {
-        checkOpen();
     }
 
     @Override
@@ -100,6 +105,10 @@ final class StoreOutputStream extends OutputStream implements Syncable, StreamCa
                 output.close();
                 return null;
             });
+            if (failure != null) {
+                throw new IOException(
+                        path + " is incomplete, since a write has failed: " + failure.getMessage(), failure);
+            }
         }
     }
 }

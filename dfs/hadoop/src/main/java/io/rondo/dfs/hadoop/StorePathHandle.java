@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.FileStore.OpenedFile;
+import io.rondo.dfs.model.SealedInodes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -17,15 +18,15 @@ import org.apache.hadoop.fs.PathHandle;
 /**
  * Identifies a file by its inode, so that it is found after a rename.
  *
- * @param inode the file's inode; for a file in a sealed directory the directory's
- * @param name the file's path within a sealed directory; else its name
+ * @param inode the file's inode; for a file in a sealed directory, the directory's below {@link SealedInodes#LEVEL}
+ * @param name the file's path below such a directory; else its name
  * @param path the path that the file must still have; empty if it may have been moved
  * @param etag the etag that the file must still have; empty if its content may have changed
  */
 record StorePathHandle(long inode, String name, String path, String etag) implements PathHandle {
     private static final String FORMAT = "rondo-handle-1";
 
-    /** The directories within a sealed one have its inode too. */
+    /** The directories within a sealed one may have its inode too. */
     private static String pathBelowInode(FileStore store, long inode, String path) {
         int start = path.lastIndexOf('/');
         for (int slash = start; slash > 0; slash = path.lastIndexOf('/', slash - 1)) {
@@ -95,7 +96,9 @@ record StorePathHandle(long inode, String name, String path, String etag) implem
             throw e;
         }
         String currentPath = opened.status().path();
-        String currentEtag = RondoFileStatus.etag(opened.status());
+        long found = opened.status().inode();
+        String currentEtag =
+                RondoFileStatus.etag(SealedInodes.originOf(found) == inode ? inode : found, opened.status());
         boolean moved = !path.isEmpty() && !path.equals(currentPath);
         if (moved || !etag.isEmpty() && !etag.equals(currentEtag)) {
             opened.input().close();

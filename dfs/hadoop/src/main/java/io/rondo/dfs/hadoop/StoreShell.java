@@ -150,15 +150,21 @@ final class StoreShell extends FsShell {
         } catch (IOException e) {
             System.err.println("Your home directory in the store was not made: " + e.getMessage());
         }
-        if (!named[0].equals("-cp")) {
-            return run(command, named);
-        }
         try {
+            if (Set.of("-cp", "-mv").contains(named[0])) {
+                named = ShellSpellings.unified(getConf(), named, paths(named));
+            }
+            if (!named[0].equals("-cp")) {
+                return run(command, named);
+            }
             CopyVerifier check = CopyVerifier.before(getConf(), named);
+            if (check.copiesOntoItself()) { // without -d, the file stays whole until its copy is complete
+                named = Arrays.stream(named).filter(word -> !word.equals("-d")).toArray(String[]::new);
+            }
             int code = run(command, named);
             return code == 0 && !check.passes(System.err) ? FAILED : code;
         } catch (IOException e) {
-            System.err.println("cp: " + e.getMessage());
+            System.err.println(named[0].substring(1) + ": " + e.getMessage());
             return exitCode(e);
         }
     }
@@ -190,7 +196,15 @@ final class StoreShell extends FsShell {
 
     private int run(Command command, String[] arguments) {
         commandFactory.addObject(command, arguments[0]);
-        int code = super.run(arguments);
+        RondoFileSystem.CHANGES_TREES.set(Set.of("-chmod", "-chown", "-chgrp").contains(arguments[0])
+                && arguments.length > 1
+                && arguments[1].equals("-R"));
+        int code;
+        try {
+            code = super.run(arguments);
+        } finally {
+            RondoFileSystem.CHANGES_TREES.remove();
+        }
         if (code <= 0) {
             return code == 0 ? 0 : BAD_USE;
         }

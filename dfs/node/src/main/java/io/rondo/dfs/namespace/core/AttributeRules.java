@@ -33,19 +33,43 @@ final class AttributeRules {
         }
         Inode inode = inode(set.path());
         return done(new AttributesSet(
-                inode.number(), set.mode(), set.owner(), set.group(), set.modified(), set.accessed()));
+                inode.number(),
+                set.mode(),
+                set.owner(),
+                set.group(),
+                set.modified(),
+                set.accessed(),
+                set.sparesContents()));
     }
 
-    static Inode changed(AttributesSet set, Inode inode) {
-        InodeAttributes before = inode.attributes();
+    private static InodeAttributes changed(InodeAttributes before, AttributesSet set, int mode) {
         InodeAttributes attributes = new InodeAttributes(
                 set.owner().isEmpty() ? before.owner() : set.owner(),
                 set.group().isEmpty() ? before.group() : set.group(),
-                set.mode() < 0 ? before.mode() : set.mode(),
+                mode < 0 ? before.mode() : mode,
                 before.replication(),
                 before.chunkSize());
+        return attributes.equals(before) ? before : attributes;
+    }
+
+    /** A new mode reaches only entries that have the old one and its owner, since it may come from a change such as {@code g+w}. */
+    private static SealedDirectory withChangedContents(AttributesSet set, SealedDirectory sealed) {
+        SealedDirectory.Contents before = sealed.ofEntries();
+        if (set.sparesContents()) {
+            return sealed.withContents(before);
+        } else if (sealed.contents() == null) {
+            return sealed; // they follow the directory
+        }
+        boolean alike = before.attributes().mode() == sealed.attributes().mode()
+                && before.attributes().owner().equals(sealed.attributes().owner());
+        return sealed.withContents(new SealedDirectory.Contents(
+                changed(before.attributes(), set, alike ? set.mode() : -1), before.modified(), before.accessed()));
+    }
+
+    static Inode changed(AttributesSet set, Inode before) {
+        Inode inode = before instanceof SealedDirectory sealed ? withChangedContents(set, sealed) : before;
         return inode.withAttributes(
-                attributes.equals(before) ? before : attributes,
+                changed(inode.attributes(), set, set.mode()),
                 set.modified() < 0 ? inode.modified() : set.modified(),
                 set.accessed() < 0 ? inode.accessed() : set.accessed());
     }
@@ -55,7 +79,7 @@ final class AttributeRules {
         if (before.isPresent()) {
             return CommandResult.reply(before.get());
         }
-        FileInode target = file(concat.target());
+        FileInode target = closedFile(concat.target());
         if (concat.sources().isEmpty()) {
             throw RondoException.user(
                     ErrorCode.BAD_PATH, "No file is named to be appended to " + concat.target() + ".");
@@ -64,7 +88,7 @@ final class AttributeRules {
         List<Long> sources = new ArrayList<>();
         long chunks = target.chunkCount();
         for (String path : concat.sources()) {
-            FileInode source = file(path);
+            FileInode source = closedFile(path);
             if (!seen.add(source.number())) {
                 throw RondoException.user(ErrorCode.BAD_PATH, path + " is named twice, and can be appended only once.");
             }
@@ -98,11 +122,17 @@ final class AttributeRules {
         return state.tree.inode(StorePath.of(path)).orElseThrow(() -> StorePath.missing(path));
     }
 
-    private FileInode file(String path) {
-        if (inode(path) instanceof FileInode file) {
+    /** Only its writer may change the chunks of an open file. */
+    private FileInode closedFile(String path) {
+        if (!(inode(path) instanceof FileInode file)) {
+            throw RondoException.user(ErrorCode.IS_A_DIRECTORY, path + " is a directory.");
+        } else if (file.writing()) {
+            throw RondoException.user(
+                    "being-written",
+                    path + " is being written and cannot be concatenated. Close it or end its writing first.");
+        } else {
             return file;
         }
-        throw RondoException.user(ErrorCode.IS_A_DIRECTORY, path + " is a directory.");
     }
 
     /** Refuses a file in a snapshot: its chunks would belong to another file and be deleted with that. */

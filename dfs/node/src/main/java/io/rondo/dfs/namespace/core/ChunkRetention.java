@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  */
 final class ChunkRetention {
     /** Limits the size of an entry, so that it fits into a message. */
-    private static final int MAX_CHUNKS = 1_000;
+    static final int MAX_CHUNKS = 1_000;
 
     private static final long HOUR = 3_600_000;
     private static final int READER_RETENTION_HOURS = 24;
@@ -133,7 +133,7 @@ final class ChunkRetention {
     }
 
     /**
-     * Keeps the chunks from an index on, which a joined chunk is about to replace, for another day: clients that have
+     * Keeps the chunks from an index on, which a joined chunk or a new file is about to replace, for another day: clients that have
      * the file open or have listed it still read them.
      */
     void joined(List<DirectoryInode> above, FileInode file, int from, long time) {

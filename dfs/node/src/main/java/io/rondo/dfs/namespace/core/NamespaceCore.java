@@ -142,7 +142,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
         this.trashMillis = settings.trashMillis();
         this.awaitNodes = settings.awaitNodes();
         this.nodes = new NodeRules(state, epoch, settings.deadAfterMillis());
-        this.paths = new PathRules(state);
+        this.paths = new PathRules(state, level);
         this.writers = new WriterRules(state);
         this.attributes = new AttributeRules(state);
         this.transactions = new TransactionRules(state, settings.superuser());
@@ -178,7 +178,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
             return CommandResult.reply(new NamespaceReply.Done(true));
         }
         if (command instanceof NamespaceCommand.ManifestRead read) {
-            return sealedDirectories.unseal(read, now);
+            return sealedDirectories.unseal(read, level, now);
         }
         if (command instanceof NamespaceCommand.SnapshotsReferenced referenced) {
             referenced.journals().forEach(snapshots::learn);
@@ -238,7 +238,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
                 .on(Stat.class, (stat, now) -> CommandResult.reply(stat(stat.path())))
                 .on(ListDirectory.class, (list, now) -> CommandResult.reply(list(list)))
                 .on(Open.class, (open, now) -> CommandResult.reply(open(open.path())))
-                .on(OpenInode.class, (open, now) -> CommandResult.reply(writers.open(open)))
+                .on(OpenInode.class, (open, now) -> CommandResult.reply(writers.open(open, level)))
                 .on(IsBeingWritten.class, (ask, now) -> CommandResult.reply(writers.isBeingWritten(ask)))
                 .on(Summarize.class, (ask, now) -> CommandResult.reply(summarize(ask.path())))
                 .on(FindLiveChunks.class, (ask, now) -> CommandResult.reply(orphans.findLiveChunks(ask)))
@@ -371,9 +371,8 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
         return new NamespaceReply.Status(place.map(found -> found.inode().status(found.path())));
     }
 
-    private static NamespaceReply.Sealed sealed(NamespaceTree.Location place) {
-        SealedDirectory directory = (SealedDirectory) place.inode();
-        return new NamespaceReply.Sealed(directory.status(place.path()), directory.manifest(), place.inside());
+    private NamespaceReply.Sealed sealed(NamespaceTree.Location place) {
+        return ((SealedDirectory) place.inode()).reply(place.path(), place.inside(), level);
     }
 
     private NamespaceTree.Location found(String path) {

@@ -3,6 +3,7 @@ package io.rondo.dfs.namespace.core;
 import io.rondo.base.wire.Since;
 import io.rondo.dfs.model.ChunkId;
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.dfs.model.SealedInodes;
 import io.rondo.dfs.placement.NodeInfo;
 import io.rondo.dfs.protocol.NamespaceRequest.Target;
 import java.util.List;
@@ -54,7 +55,8 @@ public sealed interface NamespaceRecord
                 NamespaceRecord.RemovalContinued,
                 NamespaceRecord.OutputListed,
                 NamespaceRecord.TermBegun,
-                NamespaceRecord.ReplicationSet {
+                NamespaceRecord.ReplicationSet,
+                NamespaceRecord.KeptForReaders {
     record DirectoriesMade(String path, String owner, long time, int mode, long first) implements NamespaceRecord {}
 
     record FileCreated(
@@ -139,8 +141,14 @@ public sealed interface NamespaceRecord
 
     record FormerOwnerAdded(String node, List<Integer> slots) implements NamespaceRecord {}
 
-    record AttributesSet(long inode, int mode, String owner, String group, long modified, long accessed)
-            implements NamespaceRecord {}
+    /** @param sparesContents as in the request; false in records of earlier versions */
+    record AttributesSet(
+            long inode, int mode, String owner, String group, long modified, long accessed, boolean sparesContents)
+            implements NamespaceRecord {
+        AttributesSet(long inode, int mode, String owner, String group, long modified, long accessed) {
+            this(inode, mode, owner, group, modified, accessed, false);
+        }
+    }
 
     record Concatenated(String request, long target, List<Long> sources, long time) implements NamespaceRecord {}
 
@@ -157,8 +165,12 @@ public sealed interface NamespaceRecord
     /** A part of a sealed directory's manifest. The first part replaces all earlier parts. */
     record SealedPart(long directory, int index, byte[] bytes) implements NamespaceRecord {}
 
-    /** Makes an inode for each file of a sealed directory, from the parts before this record. */
-    record Unsealed(long directory, long first) implements NamespaceRecord {}
+    /**
+     * Makes an inode for each file of a sealed directory, from the parts before this record.
+     *
+     * @param keepsNumbers whether these have the numbers of {@link SealedInodes}; never below that class's feature level
+     */
+    record Unsealed(long directory, long first, boolean keepsNumbers) implements NamespaceRecord {}
 
     record SnapshotTaken(String request, long directory, String name, long time) implements NamespaceRecord {}
 
@@ -210,4 +222,10 @@ public sealed interface NamespaceRecord
 
     @Since(6)
     record ReplicationSet(int replication) implements NamespaceRecord {}
+
+    /** Empties a file that the next record overwrites, and keeps its chunks for a day. */
+    @Since(KeptForReaders.LEVEL)
+    record KeptForReaders(long inode, long time) implements NamespaceRecord {
+        static final int LEVEL = 8;
+    }
 }

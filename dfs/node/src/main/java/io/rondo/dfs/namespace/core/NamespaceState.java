@@ -115,6 +115,7 @@ final class NamespaceState {
                 .on(ChunksAdded.class, NamespaceState::addChunks)
                 .on(TailReplaced.class, NamespaceState::replaceTail)
                 .on(ChunksJoined.class, NamespaceState::joinChunks)
+                .on(NamespaceRecord.KeptForReaders.class, NamespaceState::keepForReaders)
                 .on(JoinedReleased.class, (state, released) -> state.chunkRetention.release(released.time()))
                 .on(
                         WritingEnded.class,
@@ -315,6 +316,16 @@ final class NamespaceState {
         retryCache.done(done.request());
     }
 
+    private void keepForReaders(NamespaceRecord.KeptForReaders kept) {
+        FileInode file = tree.file(kept.inode());
+        while (file.chunkCount() > 0) {
+            int from = Math.max(0, file.chunkCount() - ChunkRetention.MAX_CHUNKS);
+            chunkRetention.joined(tree.ancestors(file.number()), file, from, kept.time());
+            file = file.withTail(from, List.of(), kept.time());
+        }
+        tree.replace(file);
+    }
+
     private void concatenate(Concatenated done) {
         FileInode target = tree.file(done.target());
         if (done.sources().contains(done.target())
@@ -364,7 +375,8 @@ final class NamespaceState {
     private void unseal(Unsealed done) {
         SealedDirectory sealed = (SealedDirectory) tree.byNumber(done.directory());
         chunkRetention.unsealed(tree.ancestors(sealed.number()), sealed);
-        tree.withNumbersFrom(done.first(), () -> tree.replaceSealed(unsealing.open(sealed, tree::takeNumber)));
+        tree.withNumbersFrom(
+                done.first(), () -> tree.replaceSealed(unsealing.open(sealed, done.keepsNumbers(), tree::takeNumber)));
     }
 
     void dropSnapshot(long directory, String name) {

@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.undo.UndoLog;
 import io.rondo.base.undo.UndoValue;
+import io.rondo.dfs.model.SealedInodes;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.namespace.core.DirectorySnapshots.DirectorySnapshot;
 import java.util.ArrayDeque;
@@ -181,7 +182,7 @@ final class NamespaceTree {
      */
     boolean hasAssigned(String number) {
         try {
-            return Long.parseLong(number) < nextNumber.get();
+            return SealedInodes.originOf(Long.parseLong(number)) < nextNumber.get();
         } catch (NumberFormatException e) {
             return false;
         }

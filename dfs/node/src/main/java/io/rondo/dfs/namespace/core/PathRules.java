@@ -7,6 +7,7 @@ import io.rondo.base.text.Excerpt;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.namespace.core.NamespaceRecord.DirectoriesMade;
 import io.rondo.dfs.namespace.core.NamespaceRecord.FileCreated;
+import io.rondo.dfs.namespace.core.NamespaceRecord.KeptForReaders;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Moved;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Removed;
 import io.rondo.dfs.protocol.NamespaceReply;
@@ -22,7 +23,11 @@ final class PathRules {
 
     private final NamespaceState state;
 
-    PathRules(NamespaceState state) {
+    private final int level;
+
+    /** @param level the cluster's feature level */
+    PathRules(NamespaceState state, int level) {
+        this.level = level;
         this.state = state;
     }
 
@@ -83,7 +88,10 @@ final class PathRules {
                 now,
                 create.mode() & AttributeRules.MODES,
                 state.tree.nextNumber());
-        return decided(made, RetryCache.created(state.replyToCreate(made), path));
+        List<NamespaceRecord> records = present.isPresent() && create.beingRead() && level >= KeptForReaders.LEVEL
+                ? List.of(new KeptForReaders(present.get().number(), now), made)
+                : List.of(made);
+        return CommandResult.of(records, List.of(), RetryCache.created(state.replyToCreate(made), path));
     }
 
     /** Checks the quotas for a new name and the missing directories above it, less what it replaces. */

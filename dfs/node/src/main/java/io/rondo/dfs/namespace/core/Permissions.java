@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Checks permissions by HDFS's rules. Every directory on the path must be executable. The request determines which
@@ -84,7 +85,8 @@ final class Permissions {
                 read(user, resolve(user, path + "/" + open.inside()));
             }
         } else if (request instanceof NamespaceRequest.CheckAccess check) {
-            ResolvedPath resolved = resolve(user, check.path());
+            ResolvedPath resolved =
+                    check.permissions() == READ ? resolve(user, check.path()) : resolveToChange(user, check.path());
             if (check.permissions() == NamespaceRequest.CheckAccess.REMOVE) {
                 check(user, new NamespaceRequest.Delete("", check.path(), true));
             } else if (resolved.isThere()) {
@@ -139,13 +141,13 @@ final class Permissions {
         EngineDirectoryRules.check(user, request);
         if (request instanceof NamespaceRequest.MakeDirectories make) {
             requireOwnName(user, make.owner(), make.path());
-            ResolvedPath resolved = resolve(user, make.path());
+            ResolvedPath resolved = resolveToChange(user, make.path());
             if (!resolved.isThere()) {
                 requireCanAdd(user, resolved, make.path());
             }
         } else if (request instanceof NamespaceRequest.Create create) {
             requireOwnName(user, create.owner(), create.path());
-            ResolvedPath resolved = resolve(user, create.path());
+            ResolvedPath resolved = resolveToChange(user, create.path());
             if (resolved.isThere()) {
                 require(user, resolved.last(), WRITE);
             }
@@ -155,25 +157,25 @@ final class Permissions {
         } else if (request instanceof NamespaceRequest.FenceWriter end) {
             write(user, end.path());
         } else if (request instanceof NamespaceRequest.Rename rename) {
-            requireCanRemove(user, resolve(user, rename.from()));
-            requireCanAdd(user, resolve(user, rename.to()), rename.to());
+            requireCanRemove(user, resolveToChange(user, rename.from()));
+            requireCanAdd(user, resolveToChange(user, rename.to()), rename.to());
         } else if (request instanceof NamespaceRequest.Replace replace) {
-            requireCanRemove(user, resolve(user, replace.from()));
-            ResolvedPath to = resolve(user, replace.to());
+            requireCanRemove(user, resolveToChange(user, replace.from()));
+            ResolvedPath to = resolveToChange(user, replace.to());
             requireCanAdd(user, to, replace.to());
             requireCanRemove(user, to);
         } else if (request instanceof NamespaceRequest.Delete delete) {
-            ResolvedPath resolved = resolve(user, delete.path());
+            ResolvedPath resolved = resolveToChange(user, delete.path());
             requireCanRemove(user, resolved);
             if (delete.recursive() && resolved.isThere()) {
                 requireCanEmpty(user, resolved.last());
             }
         } else if (request instanceof NamespaceRequest.TakeSnapshot take) {
-            requireOwner(user, resolve(user, take.path()));
+            requireOwner(user, resolveToChange(user, take.path()));
         } else if (request instanceof NamespaceRequest.RenameSnapshot rename) {
-            requireOwner(user, resolve(user, rename.path()));
+            requireOwner(user, resolveToChange(user, rename.path()));
         } else if (request instanceof NamespaceRequest.DropSnapshot drop) {
-            requireOwner(user, resolve(user, drop.path()));
+            requireOwner(user, resolveToChange(user, drop.path()));
         } else if (request instanceof NamespaceRequest.SetAttributes set) {
             setAttributes(user, set);
         } else if (request instanceof NamespaceRequest.Concat concat) {
@@ -182,7 +184,7 @@ final class Permissions {
                 if (StorePath.of(source).names().contains(NamespaceTree.SNAPSHOTS)) {
                     continue; // refused when it is decided; resolving it may take long
                 }
-                ResolvedPath resolved = resolve(user, source);
+                ResolvedPath resolved = resolveToChange(user, source);
                 read(user, resolved);
                 requireCanRemove(user, resolved);
             }
@@ -227,7 +229,7 @@ final class Permissions {
     }
 
     private void setAttributes(UserIdentity user, NamespaceRequest.SetAttributes set) {
-        ResolvedPath resolved = resolve(user, set.path());
+        ResolvedPath resolved = resolveToChange(user, set.path());
         if (!resolved.isThere()) {
             return; // reported when the request is decided
         }
@@ -360,6 +362,23 @@ final class Permissions {
         return new ResolvedPath(steps, 0, "");
     }
 
+    /**
+     * A path in a sealed directory is checked against that directory's attributes. If its entries have others, and the user has rights
+     * on either, only inodes can tell. The change would unseal the directory anyway.
+     */
+    private ResolvedPath resolveToChange(UserIdentity user, String path) {
+        ResolvedPath resolved = resolve(user, path);
+        if (!resolved.inside().isEmpty()
+                && resolved.last().inode() instanceof SealedDirectory sealed
+                && !sealed.ofEntries().attributes().equals(sealed.attributes())
+                && !resolved.last().place().names().contains(NamespaceTree.SNAPSHOTS)
+                && Stream.of(sealed.attributes(), sealed.ofEntries().attributes())
+                        .anyMatch(of -> of.owner().equals(user.user()) || grants(of, user, WRITE))) {
+            throw new NeedsUnsealing(sealed);
+        }
+        return resolved;
+    }
+
     private void read(UserIdentity user, ResolvedPath resolved) {
         access(user, resolved, READ);
     }
@@ -376,7 +395,7 @@ final class Permissions {
     }
 
     private void write(UserIdentity user, String path) {
-        access(user, resolve(user, path), WRITE);
+        access(user, resolveToChange(user, path), WRITE);
     }
 
     /**
@@ -433,8 +452,12 @@ final class Permissions {
         Deque<Step> open = new ArrayDeque<>(List.of(top));
         while (!open.isEmpty()) {
             Step step = open.pop();
-            if (step.inode() instanceof SealedDirectory) {
+            if (step.inode() instanceof SealedDirectory sealed) {
                 require(user, step, READ | WRITE | EXECUTE);
+                if (sealed.contents() != null && sealed.directories() > 0) {
+                    Inode subdirectory = sealed.withAttributes(sealed.contents().attributes(), 0, 0);
+                    require(user, new Step(step, subdirectory, "*"), READ | WRITE | EXECUTE);
+                }
             }
             if (step.inode() instanceof DirectoryInode directory && !directory.isEmpty()) {
                 require(user, step, READ | WRITE | EXECUTE);
@@ -462,12 +485,17 @@ final class Permissions {
      * directory is unsealed, which is impossible in a snapshot.
      */
     void checkManifest(UserIdentity user, NamespaceReply.Sealed sealed) {
-        if (!mayRead(user, sealed.directory())) {
-            Step directory = resolve(user, sealed.directory().path()).last();
+        if (isSuperuser(user)) {
+            return;
+        }
+        Step directory = resolve(user, sealed.directory().path()).last();
+        SealedDirectory inode = (SealedDirectory) directory.inode();
+        if (!user.mayRead(sealed.directory())
+                || (inode.directories() > 0 && !grants(inode.ofEntries().attributes(), user, READ | EXECUTE))) {
             if (directory.place().names().contains(NamespaceTree.SNAPSHOTS)) {
                 throw denied(user, directory, READ);
             }
-            throw new NeedsUnsealing((SealedDirectory) directory.inode());
+            throw new NeedsUnsealing(inode);
         }
     }
 
@@ -475,9 +503,12 @@ final class Permissions {
         return isSuperuser(user) || user.mayRead(file);
     }
 
+    private static boolean grants(InodeAttributes of, UserIdentity user, int needed) {
+        return (user.granted(of.owner(), of.group(), of.mode()) & needed) == needed;
+    }
+
     private static void require(UserIdentity user, Step step, int needed) {
-        InodeAttributes of = step.attributes();
-        if ((user.granted(of.owner(), of.group(), of.mode()) & needed) != needed) {
+        if (!grants(step.attributes(), user, needed)) {
             throw denied(user, step, needed);
         }
     }

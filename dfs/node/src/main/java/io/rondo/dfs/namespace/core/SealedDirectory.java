@@ -1,6 +1,9 @@
 package io.rondo.dfs.namespace.core;
 
 import io.rondo.dfs.model.ChunkRef;
+import io.rondo.dfs.model.PathStatus;
+import io.rondo.dfs.model.SealedInodes;
+import io.rondo.dfs.protocol.NamespaceReply;
 import java.util.List;
 
 /**
@@ -9,6 +12,7 @@ import java.util.List;
  *
  * @param directories those that the paths of its files go through
  * @param quota that of the directory which it has replaced; null if an earlier version stored it
+ * @param contents null while the entries have the attributes and times of the directory itself
  */
 record SealedDirectory(
         long number,
@@ -22,8 +26,12 @@ record SealedDirectory(
         int files,
         long bytes,
         int directories,
-        Quota quota)
+        Quota quota,
+        Contents contents)
         implements Inode {
+    /** What all entries have in common. The mode is that of the directories among them. */
+    record Contents(InodeAttributes attributes, long modified, long accessed) {}
+
     SealedDirectory {
         manifest = List.copyOf(manifest);
         quota = quota == null || quota.equals(Quota.NONE) ? Quota.NONE : quota; // one object for all
@@ -48,7 +56,8 @@ record SealedDirectory(
                 files,
                 bytes,
                 directories,
-                quota);
+                quota,
+                contents);
     }
 
     @Override
@@ -65,6 +74,52 @@ record SealedDirectory(
                 files,
                 bytes,
                 directories,
-                quota);
+                quota,
+                contents);
+    }
+
+    Contents ofEntries() {
+        return contents == null ? new Contents(attributes, modified, accessed) : contents;
+    }
+
+    SealedDirectory withContents(Contents newContents) {
+        return new SealedDirectory(
+                number,
+                name,
+                attributes,
+                modified,
+                accessed,
+                history,
+                transaction,
+                manifest,
+                files,
+                bytes,
+                directories,
+                quota,
+                newContents);
+    }
+
+    /** Whether its entries have the numbers of {@link SealedInodes} in a cluster of this feature level. */
+    boolean numbersEntries(int level) {
+        return level >= SealedInodes.LEVEL && SealedInodes.fit(number, (long) files + directories);
+    }
+
+    NamespaceReply.Sealed reply(String path, String inside, int level) {
+        Contents entries = ofEntries();
+        InodeAttributes common = entries.attributes();
+        PathStatus first = new PathStatus(
+                "",
+                numbersEntries(level) ? SealedInodes.firstIn(number) : number,
+                generation(),
+                true,
+                0,
+                common.replication(),
+                common.chunkSize(),
+                entries.modified(),
+                entries.accessed(),
+                common.owner(),
+                common.group(),
+                common.mode());
+        return new NamespaceReply.Sealed(status(path), manifest, inside, first);
     }
 }

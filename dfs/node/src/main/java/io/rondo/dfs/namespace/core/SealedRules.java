@@ -89,7 +89,7 @@ final class SealedRules {
     }
 
     /** Replies {@link NamespaceReply.Done} with false if this part is not the next one that is needed. */
-    CommandResult<NamespaceRecord, NamespaceEffect> unseal(ManifestRead read, long now) {
+    CommandResult<NamespaceRecord, NamespaceEffect> unseal(ManifestRead read, int level, long now) {
         Optional<Transaction> adding = state.adding(read.directory());
         boolean isNeeded = adding.isPresent()
                 ? adding.get()
@@ -111,7 +111,10 @@ final class SealedRules {
             records.add(
                     adding.isPresent()
                             ? new OutputListed(adding.get().id(), read.directory())
-                            : new Unsealed(read.directory(), state.tree.nextNumber()));
+                            : new Unsealed(
+                                    read.directory(),
+                                    state.tree.nextNumber(),
+                                    ((SealedDirectory) state.tree.byNumber(read.directory())).numbersEntries(level)));
         }
         return CommandResult.of(records, List.of(), new NamespaceReply.Done(true));
     }

@@ -151,7 +151,8 @@ final class TransactionChanges {
                 vote.files(),
                 vote.bytes(),
                 vote.directories(),
-                quota);
+                quota,
+                null);
     }
 
     /**

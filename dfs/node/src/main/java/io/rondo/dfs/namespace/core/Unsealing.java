@@ -2,6 +2,7 @@ package io.rondo.dfs.namespace.core;
 
 import io.rondo.base.undo.UndoLog;
 import io.rondo.dfs.model.SealedFile;
+import io.rondo.dfs.model.SealedInodes;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.namespace.core.NamespaceRecord.SealedPart;
 import io.rondo.dfs.protocol.Manifest;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
@@ -67,18 +69,34 @@ final class Unsealing {
 
     /**
      * Returns the directory with an inode for each file. All snapshots that contain the directory contain these files.
+     *
+     * @param keepsNumbers whether the entries get the numbers of {@link SealedInodes}, instead of new ones
      */
-    DirectoryInode open(SealedDirectory sealed, LongSupplier numbers) {
-        return directory(sealed, parts.remove(sealed.number()), LocationHistory.ALWAYS, numbers);
+    DirectoryInode open(SealedDirectory sealed, boolean keepsNumbers, LongSupplier numbers) {
+        long first = SealedInodes.firstIn(sealed.number());
+        return directory(
+                sealed,
+                parts.remove(sealed.number()),
+                LocationHistory.ALWAYS,
+                place -> keepsNumbers ? first + place : numbers.getAsLong());
     }
 
     /** Returns a job's output with an inode for each file, which no snapshot contains. The parts stay. */
     DirectoryInode written(SealedDirectory output, LongSupplier numbers) {
-        return directory(output, parts.get(output.number()), output.history(), numbers);
+        return directory(output, parts.get(output.number()), output.history(), place -> numbers.getAsLong());
     }
 
+    /** What the inodes of a directory's entries are made of. {@code numbers} takes an entry's place in the manifest. */
+    private record Template(
+            InodeAttributes ofFiles,
+            InodeAttributes ofDirectories,
+            long modified,
+            long accessed,
+            LocationHistory history,
+            IntToLongFunction numbers) {}
+
     private static DirectoryInode directory(
-            SealedDirectory sealed, Parts manifest, LocationHistory history, LongSupplier numbers) {
+            SealedDirectory sealed, Parts manifest, LocationHistory history, IntToLongFunction numbers) {
         Contents contents = contents(manifest.bytes());
         InodeAttributes before = sealed.attributes();
         DirectoryInode empty = new DirectoryInode(
@@ -93,13 +111,26 @@ final class Unsealing {
                 sealed.quota(),
                 0,
                 LongestPath.NONE);
-        InodeAttributes ofFiles = new InodeAttributes(
-                before.owner(), before.group(), InodeAttributes.FILE_MODE, before.replication(), before.chunkSize());
-        return contents.fill(empty, ofFiles, history, numbers);
+        SealedDirectory.Contents entries = sealed.ofEntries();
+        InodeAttributes common = entries.attributes();
+        return contents.fill(
+                empty,
+                new Template(
+                        new InodeAttributes(
+                                common.owner(),
+                                common.group(),
+                                InodeAttributes.FILE_MODE,
+                                common.replication(),
+                                common.chunkSize()),
+                        new InodeAttributes(common.owner(), common.group(), common.mode(), 0, 0),
+                        entries.modified(),
+                        entries.accessed(),
+                        history,
+                        numbers));
     }
 
     private static Contents contents(List<byte[]> parts) {
-        Contents contents = new Contents();
+        Contents contents = new Contents(-1);
         Manifest.WIRE.decodeInPieces(
                 ManifestParts.joined(parts),
                 PIECE,
@@ -110,12 +141,20 @@ final class Unsealing {
     }
 
     /** A file without its name. It takes a third of the memory of a {@link SealedFile}. */
-    private record PackedFile(long length, byte[] chunks) {}
+    private record PackedFile(int place, long length, byte[] chunks) {}
 
     /** The files of a manifest as a tree, since their names may contain slashes. */
     private static final class Contents {
         private final TreeMap<String, PackedFile> files = new TreeMap<>();
         private final TreeMap<String, Contents> directories = new TreeMap<>();
+        private final int place;
+
+        /** The place of the next entry. Only the top counts. */
+        private int entries;
+
+        Contents(int place) {
+            this.place = place;
+        }
 
         /** Skips a file without a name: it cannot be read, and is deleted with the job's leftovers. */
         void add(List<String> names, SealedFile file) {
@@ -124,24 +163,24 @@ final class Unsealing {
             }
             Contents at = this;
             for (String name : names.subList(0, names.size() - 1)) {
-                at = at.directories.computeIfAbsent(name, directory -> new Contents());
+                at = at.directories.computeIfAbsent(name, directory -> new Contents(entries++));
             }
-            at.files.putIfAbsent(
-                    names.get(names.size() - 1), new PackedFile(file.length(), PackedChunks.pack(file.chunks(), "")));
+            at.files.computeIfAbsent(
+                    names.get(names.size() - 1),
+                    name -> new PackedFile(entries++, file.length(), PackedChunks.pack(file.chunks(), "")));
         }
 
-        DirectoryInode fill(
-                DirectoryInode directory, InodeAttributes ofFiles, LocationHistory history, LongSupplier numbers) {
+        DirectoryInode fill(DirectoryInode directory, Template template) {
             TreeMap<String, Inode> children = new TreeMap<>();
             while (!files.isEmpty()) { // each is released when its inode is made
                 Map.Entry<String, PackedFile> next = files.pollFirstEntry();
                 FileInode file = new FileInode(
-                        numbers.getAsLong(),
+                        template.numbers.applyAsLong(next.getValue().place()),
                         next.getKey(),
-                        ofFiles,
-                        directory.modified(),
-                        directory.accessed(),
-                        history,
+                        template.ofFiles,
+                        template.modified,
+                        template.accessed,
+                        template.history,
                         2, // opened once, and closed
                         next.getValue().length(),
                         next.getValue().chunks(),
@@ -151,8 +190,12 @@ final class Unsealing {
             }
             directories.forEach((name, contents) -> {
                 DirectoryInode empty = DirectoryInode.empty(
-                        numbers.getAsLong(), name, directory.attributes(), directory.modified(), history);
-                children.put(name, contents.fill(empty, ofFiles, history, numbers));
+                        template.numbers.applyAsLong(contents.place),
+                        name,
+                        template.ofDirectories,
+                        template.modified,
+                        template.history);
+                children.put(name, contents.fill(empty, template));
             });
             return directory.withChildren(List.copyOf(children.values()));
         }

@@ -209,11 +209,11 @@ final class WriterRules {
                 !settled && file(place.inode(), ask.path()).writing());
     }
 
-    NamespaceReply open(NamespaceRequest.OpenInode open) {
+    NamespaceReply open(NamespaceRequest.OpenInode open, int level) {
         Inode inode = state.tree.byNumber(open.inode());
         String path = state.tree.path(open.inode());
         if (inode instanceof SealedDirectory sealed && !open.inside().isEmpty()) {
-            return new NamespaceReply.Sealed(sealed.status(path), sealed.manifest(), open.inside());
+            return sealed.reply(path, open.inside(), level);
         }
         if (inode instanceof DirectoryInode directory && !open.inside().isEmpty()) {
             return openInside(directory, path, open.inside()); // it was sealed when the client got its number

@@ -2,6 +2,7 @@ package io.rondo.base.rpc;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,6 +30,18 @@ public record Address(String host, int port) {
             return new Address(host, Integer.parseInt(text.substring(colon + 1)));
         } catch (RuntimeException e) {
             throw new IllegalArgumentException("not an address of the form host:port: " + text, e);
+        }
+    }
+
+    /** Whether both have the same port, and names of the same host. Names are looked up. */
+    public boolean isSameAs(Address other) {
+        try {
+            return equals(other)
+                    || (port == other.port
+                            && Arrays.asList(InetAddress.getAllByName(host))
+                                    .contains(InetAddress.getByName(other.host)));
+        } catch (UnknownHostException e) {
+            return false;
         }
     }
 

@@ -83,7 +83,8 @@ public class LocalStorage implements OutputStorage {
     }
 
     /** Whether two identities, perhaps from different hosts, are those of one file with one length and time. */
-    public static boolean isUnchanged(String listed, String found) {
+    @Override
+    public boolean isUnchanged(String listed, String found) {
         Optional<LocalIdentity> before = LocalIdentity.parse(listed);
         Optional<LocalIdentity> now = LocalIdentity.parse(found);
         return before.isPresent()

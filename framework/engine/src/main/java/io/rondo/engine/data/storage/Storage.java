@@ -41,7 +41,12 @@ public interface Storage {
         return file.identity().substring(file.identity().lastIndexOf('/') + 1);
     }
 
-    /** Whether a writer is known to have had the file open when it was listed. */
+    /** Whether two identities of a path are those of the same, unchanged file. Another host or release may have found the first. */
+    default boolean isUnchanged(String listed, String found) {
+        return listed.equals(found);
+    }
+
+    /** Whether a writer is known to have had the file open when it was listed, or since then. */
     default boolean isBeingWritten(Entry file) {
         return false;
     }

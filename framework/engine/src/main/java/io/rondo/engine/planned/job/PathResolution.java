@@ -4,8 +4,6 @@ import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.rpc.Address;
 import io.rondo.base.text.ShellWords;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -122,24 +120,9 @@ public record PathResolution(boolean local, List<Address> masters, boolean sameM
     }
 
     private boolean isMaster(String address) {
-        for (Address master : masters) {
-            if (address.equals(master.toString())) {
-                return true;
-            }
-            int colon = address.lastIndexOf(':');
-            if (colon > 0
-                    && address.substring(colon + 1).equals(Integer.toString(master.port()))
-                    && isSameHost(address.substring(0, colon), master.host())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean isSameHost(String one, String other) {
         try {
-            return Arrays.asList(InetAddress.getAllByName(one)).contains(InetAddress.getByName(other));
-        } catch (UnknownHostException e) {
+            return masters.stream().anyMatch(Address.parse(address)::isSameAs);
+        } catch (IllegalArgumentException notAnAddress) {
             return false;
         }
     }

@@ -1,7 +1,6 @@
 package io.rondo.engine.planned.job;
 
 import io.rondo.base.error.RondoException;
-import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.BucketLayout;
 import io.rondo.engine.data.storage.Storage;
 import java.io.IOException;
@@ -29,7 +28,7 @@ public record ReplacedInput(String uri, String commit) {
     /** Throws USER {@code input-changed} if a job has committed to it since. For the job that has reserved it. */
     public void requireUnchanged(Storage storage) throws IOException {
         String now = asItIs(storage, uri).commit();
-        if (!commit.equals(now) && !(storage instanceof LocalStorage && LocalStorage.isUnchanged(commit, now))) {
+        if (!commit.equals(now) && !storage.isUnchanged(commit, now)) {
             throw RondoException.user(
                     "input-changed",
                     "Another job has written to " + PositionDirectory.readable(uri) + " since this one listed it, and"

@@ -1,0 +1,136 @@
+package io.rondo.dfs.client;
+
+import io.rondo.base.error.ErrorCode;
+import io.rondo.base.error.RondoException;
+import io.rondo.base.lifecycle.TaskStreams;
+import io.rondo.base.log.Warnings;
+import io.rondo.dfs.client.FileStore.StoreOutput;
+import io.rondo.dfs.model.PathStatus;
+import java.util.function.Function;
+
+/**
+ * A stream as a program holds it. The end of its task or client may come before its own, and then <em>releases</em> it.
+ *
+ * <pre>
+ * from      to        when
+ * open      released  its task or client ends. The bytes are stored, and the file is closed
+ * released  open      the program writes again, which appends to the same file
+ * either    closed    the program closes it
+ * </pre>
+ *
+ * <p>This object's monitor guards the state, since another thread may end the client.
+ */
+final class ClientOutput implements StoreOutput, TaskStreams.Stream {
+    private final ClientStreams streams;
+    private final Function<PathStatus, ChunkedOutput> reopening;
+
+    /** The writer of the file's last generation that this stream has opened. It is closed unless the stream is open. */
+    private volatile ChunkedOutput writer;
+
+    private State state;
+    private TaskStreams task;
+
+    /** Why a release has lost bytes, or null. */
+    private RondoException loss;
+
+    /** Follows the client's own renames. */
+    volatile String path;
+
+    /** Whether the stream's own client has removed or replaced the file, and so does not want its bytes. */
+    volatile boolean discarded;
+
+    private enum State {
+        OPEN,
+        RELEASED,
+        CLOSED
+    }
+
+    /** @param reopening appends to a file, unless another writer has opened it since this status */
+    ClientOutput(ChunkedOutput writer, ClientStreams streams, Function<PathStatus, ChunkedOutput> reopening) {
+        this.streams = streams;
+        this.reopening = reopening;
+        open(writer);
+    }
+
+    private synchronized void open(ChunkedOutput opened) {
+        writer = opened;
+        path = opened.file().path();
+        state = State.OPEN;
+        task = TaskStreams.current();
+        task.add(this);
+        streams.add(this);
+    }
+
+    long inode() {
+        return writer.file().inode();
+    }
+
+    @Override
+    public synchronized void write(byte[] bytes, int offset, int length) {
+        requireNoLoss();
+        if (state == State.CLOSED) {
+            throw RondoException.user(
+                    "write-failed", "The stream of " + path + " is closed, so it takes no more bytes.");
+        } else if (state == State.RELEASED) {
+            open(reopening.apply(writer.file()));
+        }
+        writer.write(bytes, offset, length);
+    }
+
+    @Override
+    public synchronized void sync() {
+        requireNoLoss();
+        if (state == State.OPEN) {
+            writer.sync();
+        }
+    }
+
+    private void requireNoLoss() {
+        if (loss != null) {
+            throw new RondoException(loss.kind(), loss.code(), loss.getMessage(), loss);
+        }
+    }
+
+    /** It only warns if another client has taken the file away, or if the program has seen a write fail and has gone on. */
+    @Override
+    public synchronized void release() {
+        if (state != State.OPEN) {
+            return;
+        }
+        try {
+            end(State.RELEASED);
+            writer.requireUnbroken();
+        } catch (RondoException e) {
+            loss = new RondoException(
+                    e.kind(),
+                    e.code(),
+                    "The stream of " + path + " was left open, and its last bytes are lost: " + e.getMessage(),
+                    e);
+            if (!e.is(ErrorCode.NO_SUCH_PATH) && !ChunkedOutput.isFenced(e) && !writer.isBroken()) {
+                throw loss;
+            }
+            Warnings.give(loss.getMessage());
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (state == State.OPEN) {
+            end(State.CLOSED);
+        } else if (state == State.RELEASED) {
+            state = State.CLOSED;
+            requireNoLoss();
+        }
+    }
+
+    private void end(State next) {
+        state = next;
+        task.remove(this);
+        streams.remove(this);
+        if (discarded) {
+            writer.abandon();
+        } else {
+            writer.close();
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.rondo.dfs.hadoop;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.base.lifecycle.TaskStreams;
+import io.rondo.base.log.Warnings;
+import io.rondo.dfs.storage.RondoStorage;
+import io.rondo.engine.data.storage.Storage;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.util.UUID;
+import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FSDataOutputStream;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.hdfs.protocol.DSQuotaExceededException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** However a stream ends, its bytes are in the file and the file is free, or somebody is told. */
+@Tag("slow")
+class FileLifeTest {
+    private final Path directory = new Path("/life-" + UUID.randomUUID());
+    private final Path file = new Path(directory, "file");
+    private RondoFileSystem writer;
+    private RondoFileSystem other;
+
+    @BeforeEach
+    void connect() throws IOException {
+        FileSystem shared = new RondoContract(new Configuration()).getTestFileSystem();
+        writer = (RondoFileSystem) FileSystem.newInstance(shared.getUri(), shared.getConf());
+        other = (RondoFileSystem) FileSystem.newInstance(shared.getUri(), shared.getConf());
+    }
+
+    @AfterEach
+    void disconnect() throws IOException {
+        writer.close();
+        other.close();
+    }
+
+    private FSDataOutputStream begin(String text) throws IOException {
+        FSDataOutputStream out = writer.create(file);
+        out.writeBytes(text);
+        return out;
+    }
+
+    private void assertClosedWith(String text) throws IOException {
+        assertTrue(other.isFileClosed(file));
+        assertEquals(text, new String(other.store().readAll(file.toString()), UTF_8));
+    }
+
+    @Test
+    void aFileSystemClosesItsOwnStreamsOnly() throws IOException {
+        Path foreign = new Path(directory, "foreign");
+        other.create(foreign).writeBytes("x");
+        FSDataOutputStream out = begin("total 42");
+        writer.close();
+        assertClosedWith("total 42");
+        assertFalse(other.isFileClosed(foreign));
+        out.close();
+        out.flush();
+    }
+
+    @Test
+    void aStreamThatTasksShareIsCompleteAfterEachOfThem() throws IOException {
+        FSDataOutputStream out;
+        try (TaskStreams first = TaskStreams.begin()) {
+            out = begin("first ");
+            first.releaseAll();
+        }
+        assertClosedWith("first ");
+        try (TaskStreams second = TaskStreams.begin()) {
+            out.writeBytes("second");
+            second.releaseAll();
+        }
+        assertClosedWith("first second");
+
+        other.append(file).close();
+        assertThrows(IOException.class, () -> out.writeBytes("third"));
+    }
+
+    @Test
+    void closeFailsIfAnotherClientHasReplacedTheFile() throws IOException {
+        FSDataOutputStream out = begin("lost");
+        out.hsync();
+        other.create(file).close();
+        writer.delete(file, false); // which removes the other client's file, and not its own
+        assertTrue(assertThrows(FileNotFoundException.class, out::close)
+                .getMessage()
+                .contains(file.toString()));
+    }
+
+    @Test
+    void aLostStreamThatIsLeftOpenIsNamed() throws IOException {
+        begin("lost");
+        other.delete(file, false);
+        try (Warnings.Watch warnings = Warnings.watch(false)) {
+            writer.close();
+            assertTrue(warnings.given().toString().contains(file + " was left open"), warnings.given()::toString);
+        }
+    }
+
+    @Test
+    void aClientMayMoveAndRemoveItsOwnOpenFile() throws IOException {
+        FSDataOutputStream out = begin("unwanted");
+        Path moved = directory.suffix("-moved");
+        assertTrue(writer.rename(directory, moved));
+        assertTrue(writer.delete(moved, true));
+        out.close();
+        assertFalse(other.exists(moved));
+    }
+
+    @Test
+    void aFencedWriterFailsOnlyIfItLosesBytes() throws IOException {
+        FSDataOutputStream synced = begin("kept");
+        synced.hflush();
+        FSDataOutputStream unsynced = other.append(file);
+        synced.close();
+        assertFalse(other.isFileClosed(file));
+        unsynced.writeBytes(" and lost");
+        writer.recoverLease(file);
+        assertThrows(IOException.class, unsynced::close);
+        assertClosedWith("kept");
+    }
+
+    @Test
+    void aRefusedWriterFreesItsFile() throws IOException {
+        begin("kept").close();
+        writer.setQuota(directory, -1, 100);
+        FSDataOutputStream out = writer.append(file);
+        out.write(new byte[1_000]);
+        assertThrows(DSQuotaExceededException.class, out::close);
+        assertClosedWith("kept");
+    }
+
+    @Test
+    void anOpenFileIsNeitherTargetNorSourceOfAConcatenation() throws IOException {
+        Path closed = new Path(directory, "closed");
+        other.create(closed).close();
+        try (FSDataOutputStream out = begin("a")) {
+            assertThrows(IOException.class, () -> other.concat(file, new Path[] {closed}));
+            assertThrows(IOException.class, () -> other.concat(closed, new Path[] {file}));
+            out.writeBytes("b");
+        }
+        assertClosedWith("ab");
+    }
+
+    @Test
+    void aListingOfAHalfWrittenFileIsNoInputEvenIfItsWriterHasEndedSince() throws IOException {
+        Storage storage = new RondoStorage(other.store());
+        FSDataOutputStream out = begin("bra");
+        out.hflush();
+        Storage.Entry half = storage.list("rondo:" + directory).get(0);
+        assertTrue(storage.isBeingWritten(half));
+        out.writeBytes("vo");
+        out.close();
+        assertTrue(storage.isBeingWritten(half));
+        assertFalse(storage.isBeingWritten(storage.list("rondo:" + directory).get(0)));
+    }
+}
