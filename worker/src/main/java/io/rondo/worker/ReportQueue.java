@@ -63,11 +63,13 @@ final class ReportQueue {
     }
 
     /**
-     * Drops progress and failed fetches while many reports of their job wait: attempts repeat them, and a job can send
+     * Drops progress, failed fetches and warnings while many reports of their job wait: attempts repeat them, and a job can send
      * any number.
      */
     void add(Report report) {
-        boolean repeated = report instanceof Report.Progress || report instanceof Report.FetchFailed;
+        boolean repeated = report instanceof Report.Progress
+                || report instanceof Report.FetchFailed
+                || report instanceof Report.LateRecord;
         if (!repeated || backlogOf(report.attempt().job()) < MAX_BACKLOG_OF_JOB) {
             queue.add(report);
         }
@@ -90,8 +92,7 @@ final class ReportQueue {
                 queue.drainTo(waiting);
                 backlog = List.copyOf(waiting);
                 // The master ignores reports of cancelled attempts.
-                waiting.removeIf(
-                        report -> !(report instanceof Report.MapOutputAccepted) && !running.contains(report.attempt()));
+                waiting.removeIf(report -> !report.outlivesAttempt() && !running.contains(report.attempt()));
                 refusals.keySet()
                         .removeIf(id -> waiting.stream()
                                 .noneMatch(report -> report.attempt().equals(id)));

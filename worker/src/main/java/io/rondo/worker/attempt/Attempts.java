@@ -55,6 +55,7 @@ public final class Attempts implements AutoCloseable {
                     ? SinkStep.run(step, source.get(), ofWorker)
                     : runTask(attempt, source.get(), inHeap);
         } catch (Exception | Error e) {
+            attempt.cancelIfHostHas();
             Throwable cause = inHeap.causeOf(e);
             boolean crowdedOut = FullHeap.hasCaused(cause) && inHeap.makeRoom();
             while (true) {

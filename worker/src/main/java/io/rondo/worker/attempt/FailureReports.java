@@ -18,14 +18,15 @@ import io.rondo.plan.compress.UnreadableInput;
 import io.rondo.plan.format.RecordLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
 final class FailureReports {
     private static final int FRAMES = 4;
     private static final int CAUSES = 3;
+    private static final int MAX_SEARCHED_CAUSES = 20;
     private static final int MAX_MESSAGE_CHARS = 2_000;
 
     /** The engine's packages below {@code io.rondo}. Frames of other packages are the user's. */
@@ -66,7 +68,7 @@ final class FailureReports {
             kind = ErrorKind.RESOURCE;
             code = ErrorCode.OUT_OF_MEMORY.text();
             message = outOfMemory();
-        } else if (cause instanceof CancellationException || cause instanceof InterruptedException) {
+        } else if (attempt.cancelled()) { // its code may have made any exception of the interrupt
             kind = ErrorKind.RETRYABLE;
             code = "cancelled";
             message = "The attempt was cancelled.";
@@ -104,6 +106,11 @@ final class FailureReports {
                                     && attempt.position().isInOuterJoin()
                             ? "\nAn outer join gives its function null for a side without a partner. Test for that."
                             : "");
+        } else if (cause instanceof InterruptedException || cause instanceof ClosedByInterruptException) {
+            kind = ErrorKind.USER;
+            code = "user-code-failed";
+            message = "Another thread has interrupted the task while Rondo was reading, writing or waiting: " + cause
+                    + ". If a timer of the job's code does that, cancel the timer before the call returns.";
         } else if (cause instanceof UnreadableInput) {
             kind = ErrorKind.USER;
             code = "file-corrupt";
@@ -122,7 +129,26 @@ final class FailureReports {
             message = withAdvice(cause);
         }
         return new Report.Failed(
-                attempt.id(), kind, code, message, attempt.position().toString(), log);
+                attempt.id(),
+                kind,
+                code,
+                message + unnamedCause(cause, code, message),
+                attempt.position().toString(),
+                log);
+    }
+
+    /** A wrapper that quotes its cause's message says nothing of a cause that has none. */
+    private static String unnamedCause(Throwable failure, String code, String message) {
+        if (code.equals("cancelled") || code.equals(ErrorCode.OUT_OF_MEMORY.text())) {
+            return "";
+        }
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_SEARCHED_CAUSES)
+                .map(FailureReports::text)
+                .filter(text -> !text.contains(" ") && !message.contains(text))
+                .reduce((outer, inner) -> inner)
+                .map(name -> "\n  caused by " + name)
+                .orElse("");
     }
 
     private static String withAdvice(Throwable cause) {
@@ -162,9 +188,9 @@ final class FailureReports {
                                 || frame.getClassName().startsWith("io.rondo.engine.executed.table."));
     }
 
-    /** Whether user code threw the exception outside of {@link UserCode#call}: in a format, codec or partitioner. */
+    /** Whether user code threw the exception outside of {@link UserCode#call}: in a format, a codec, a partitioner or a {@code close}. */
     private static boolean thrownByUserCode(Throwable e) {
-        return e instanceof RuntimeException
+        return (e instanceof RuntimeException || (e instanceof Error && !(e instanceof LinkageError)))
                 && !(e instanceof RondoException)
                 && !(e instanceof UncheckedIOException)
                 && !thrownByEngine(e);

@@ -39,6 +39,7 @@ import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -63,6 +64,9 @@ public final class JobCode implements AutoCloseable {
 
     private final Map<Integer, StageLimit> stageLimits = new ConcurrentHashMap<>();
     private volatile int mostThreads = Integer.MAX_VALUE;
+
+    /** See {@link #warnWithNextTask}. */
+    private volatile Optional<String> pendingWarning = Optional.empty();
 
     private JobCode(
             JobSubmission submission,
@@ -205,6 +209,15 @@ public final class JobCode implements AutoCloseable {
     /** Limits the threads that run beside any of the job's attempts. To be called before the first one. */
     public void limitThreads(int most) {
         mostThreads = most;
+    }
+
+    /** For an engine that hears only from tasks that end, as Spark's driver does. */
+    public void warnWithNextTask(String warning) {
+        pendingWarning = Optional.of(warning);
+    }
+
+    Optional<String> pendingWarning() {
+        return pendingWarning;
     }
 
     StageLimit limitOf(int stage) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -20,6 +21,7 @@ public final class RunningAttempt extends AttemptState {
 
     private final AttemptId id;
     private final Consumer<Report> reports;
+    private final BooleanSupplier killedByHost;
     private volatile Optional<AttemptProbe> probe = Optional.empty();
 
     /** Null unless the attempt runs, since its thread may then work for another user. */
@@ -33,6 +35,12 @@ public final class RunningAttempt extends AttemptState {
      *     attempt; only the end of an attempt that hangs is reported here.
      */
     public RunningAttempt(AttemptId id, Consumer<Report> reports) {
+        this(id, reports, () -> false);
+    }
+
+    /** @param killedByHost whether a system that runs the attempt, and that stops it by an interrupt, has done so */
+    public RunningAttempt(AttemptId id, Consumer<Report> reports, BooleanSupplier killedByHost) {
+        this.killedByHost = killedByHost;
         this.id = id;
         this.reports = reports;
     }
@@ -94,6 +102,19 @@ public final class RunningAttempt extends AttemptState {
         if (stop != null) {
             stop.run();
         }
+    }
+
+    @Override
+    protected void cancelIfHostHas() {
+        if (killedByHost.getAsBoolean()) {
+            cancel();
+        }
+    }
+
+    @Override
+    protected void warnAfterEnd(String warning) {
+        super.warnAfterEnd(warning);
+        reports.accept(new Report.LateRecord(id, warning));
     }
 
     /** Reports that the attempt hangs, and cancels it. Does not wait until its thread stops. */

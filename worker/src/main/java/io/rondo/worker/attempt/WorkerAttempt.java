@@ -3,6 +3,7 @@ package io.rondo.worker.attempt;
 import io.rondo.api.Emitter;
 import io.rondo.base.error.ErrorKind;
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.executed.attempt.AttemptHost;
@@ -281,6 +282,7 @@ final class WorkerAttempt implements AttemptHost {
 
     /** @param output null if the task sends nothing */
     private Report report(TaskAttempt task, MapOutput output) throws IOException {
+        attempt.dropForeignInterrupt(); // the last folds have run since the steps ended
         Map<String, Long> counters = task.counters();
         if (output != null) {
             counters.put("rondo.map-output-records", task.sentRecords());
@@ -293,6 +295,7 @@ final class WorkerAttempt implements AttemptHost {
             manifest = services.keep(outputs.prepare(counters));
             counters.putAll(task.times()); // finishing the files may take most of the time
         }
+        code.pendingWarning().ifPresent(Warnings::give);
         task.conclude(counters);
         if (output == null) {
             return new Report.Prepared(id, manifest, counters);

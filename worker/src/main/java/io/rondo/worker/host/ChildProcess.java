@@ -109,6 +109,9 @@ final class ChildProcess {
     /** The log of the attempt that was begun last. */
     private volatile LogSink lastLog;
 
+    /** Passes on the reports of attempts that have ended. Null before the first attempt. */
+    private volatile RunningAttempt lastAttempt;
+
     private record Pending(RunningAttempt attempt, LogSink log, CompletableFuture<Report> end) {}
 
     private ChildProcess(
@@ -299,6 +302,7 @@ final class ChildProcess {
 
     Report run(Assignment assignment, RunningAttempt attempt, LogSink printed) {
         lastLog = printed;
+        lastAttempt = attempt;
         AttemptId id = attempt.id();
         CompletableFuture<Report> end = new CompletableFuture<>();
         pending.put(id, new Pending(attempt, printed, end));
@@ -409,11 +413,20 @@ final class ChildProcess {
         settle();
     }
 
+    /** The attempt that passes an interim report on; null if none does. */
+    private RunningAttempt reporterOf(Report report) {
+        Pending known = pending.get(report.attempt());
+        if (known != null) {
+            return known.attempt();
+        }
+        return report instanceof Report.LateRecord && report.attempt().job().equals(job()) ? lastAttempt : null;
+    }
+
     private void receive(FromChild message) throws IOException {
         if (message instanceof FromChild.InterimReport sent) {
-            Pending known = pending.get(sent.report().attempt());
-            if (known != null && !sent.report().isEnd() && isPlausible(sent.report())) {
-                known.attempt().report(sent.report());
+            RunningAttempt reporter = reporterOf(sent.report());
+            if (reporter != null && !sent.report().isEnd() && isPlausible(sent.report())) {
+                reporter.report(sent.report());
             }
         } else if (message instanceof FromChild.Ended ended) {
             if (!ended.report().isEnd() || !isPlausible(ended.report())) {

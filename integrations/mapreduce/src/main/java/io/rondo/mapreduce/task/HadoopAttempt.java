@@ -1,6 +1,7 @@
 package io.rondo.mapreduce.task;
 
 import io.rondo.api.TaskContext;
+import io.rondo.base.lifecycle.TaskStreams;
 import io.rondo.engine.executed.task.WorkerContext;
 import io.rondo.mapreduce.classes.LibraryOrder;
 import io.rondo.mapreduce.commit.AttemptCommit;
@@ -147,6 +148,7 @@ final class HadoopAttempt {
                 loop.run(this);
                 context.positionBy(() -> "");
                 context.progress();
+                TaskStreams.current().releaseAll(); // the committer may move these files
                 commit.beforeCommitTask();
                 if (committer.needsTaskCommit(hadoop)) {
                     committer.commitTask(hadoop);

@@ -40,6 +40,7 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
     private MapOutput mapOutput;
     private TaskManifest manifest;
     private volatile Report.Failed hung;
+    private volatile JobCode running;
 
     SparkAttempt(
             AttemptId id,
@@ -48,7 +49,7 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
             TaskContext context,
             Path scratch,
             WorkerMemory memory) {
-        this.attempt = new RunningAttempt(id, this::reported);
+        this.attempt = new RunningAttempt(id, this::reported, context::isInterrupted);
         attempt.lend(context.cpus() - 1);
         this.work = work;
         this.inputs = inputs;
@@ -60,6 +61,7 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
 
     /** The result's report says whether the attempt has failed. */
     TaskResult run(JobCode code) {
+        running = code;
         Assignment assignment = attempt.id().kind() == StageKind.MAP
                 ? new Assignment.RunMap(attempt.id())
                 : new Assignment.RunReduce(attempt.id());
@@ -84,6 +86,8 @@ final class SparkAttempt implements AttemptServices, MapOutputRegistry {
     private void reported(Report report) {
         if (report instanceof Report.Failed failed) {
             hung = failed;
+        } else if (report instanceof Report.LateRecord late) {
+            running.warnWithNextTask(late.warning());
         } else if (context.isInterrupted()) {
             attempt.cancel();
         }

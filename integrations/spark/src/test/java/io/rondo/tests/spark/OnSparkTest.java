@@ -114,7 +114,7 @@ class OnSparkTest {
                 "out",
                 events.toString(),
                 "fail")) {
-            spark.ends(1, "the model has no answer");
+            spark.ends(1, "CancellationException: the model has no answer");
         }
         assertEquals(List.of("made", "closed"), Files.readAllLines(events));
     }

@@ -11,8 +11,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.CancellationException;
 
-/** Four map tasks share an object, which notes in a file when it is made and closed. With a third argument, one task runs and fails. */
+/** Four map tasks share an object, which notes in a file when it is made and closed. With a third argument, one task runs, and fails as a call with a time limit does. */
 final class Sharing implements Program {
     @Override
     public void define(Plan plan, Args args) {
@@ -23,7 +24,7 @@ final class Sharing implements Program {
                     TaskContext.current().counter("test", "rows").add(1);
                     Model model = TaskContext.current().shared("model", task -> new Model(events));
                     if (fails) {
-                        throw new IllegalStateException("the model has no answer");
+                        throw new CancellationException("the model has no answer");
                     }
                     return model.events().length();
                 })

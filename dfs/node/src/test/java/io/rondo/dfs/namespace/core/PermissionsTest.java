@@ -287,6 +287,8 @@ class PermissionsTest {
         refused(ANN, new NamespaceRequest.Rename(next(), "/home/ann/f", "/f"));
         refused(ANN, new NamespaceRequest.Replace(next(), "/home/ann/f", "/home"));
         as(ANN, create("/home/ann/g", ANN, 0600));
+        as(ANN, new NamespaceRequest.FenceWriter("/home/ann/f", next()));
+        as(ANN, new NamespaceRequest.FenceWriter("/home/ann/g", next()));
         refused(BOB, new NamespaceRequest.Concat(next(), "/home/ann/f", List.of("/home/ann/g")));
         as(ANN, new NamespaceRequest.Concat(next(), "/home/ann/f", List.of("/home/ann/g")));
     }

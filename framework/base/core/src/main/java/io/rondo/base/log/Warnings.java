@@ -79,6 +79,13 @@ public final class Warnings {
         return kept == null ? List.of() : List.copyOf(kept);
     }
 
+    /** What {@code rondo.fail-on-warning} makes of warnings. */
+    public static RondoException failure(String warnings) {
+        return RondoException.user(
+                ErrorCode.WARNING.text(),
+                "--fail-on-warning has stopped the job, and no output or position has changed." + ADVICE + warnings);
+    }
+
     /** The warnings for which a task has failed, from the message of its failure; empty for any other failure. */
     public static Optional<String> inFailure(String code, String message) {
         int advice = ErrorCode.WARNING.text().equals(code) ? message.indexOf(ADVICE) : -1;
@@ -138,10 +145,7 @@ public final class Warnings {
             Set<String> all = new LinkedHashSet<>(given());
             all.addAll(others);
             if (fails && !all.isEmpty()) {
-                throw RondoException.user(
-                        ErrorCode.WARNING.text(),
-                        "--fail-on-warning has stopped the job, and no output or position has changed." + ADVICE
-                                + String.join(" ", all));
+                throw failure(String.join(" ", all));
             }
         }
 

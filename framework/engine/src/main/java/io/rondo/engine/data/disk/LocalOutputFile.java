@@ -78,7 +78,9 @@ final class LocalOutputFile implements OutputFile {
     }
 
     private IOException withPath(IOException e) {
-        return (IOException) new FileSystemException(path.toString(), null, e.getMessage()).initCause(e);
+        return (IOException)
+                new FileSystemException(path.toString(), null, e.getMessage() == null ? e.toString() : e.getMessage())
+                        .initCause(e);
     }
 
     @Override

@@ -151,10 +151,17 @@ public final class AttemptContext implements WorkerContext {
     @Override
     @SuppressWarnings("unchecked")
     public <K, V> Emitter<K, V> output(String name) {
+        if (attempt.isCleanedUp()) {
+            return (key, value) -> attempt.refuseLateRecord();
+        }
         requireOwnThread(); // the emitter serves the thread that makes it
         // User code may call this for every record.
-        return (Emitter<K, V>) named.computeIfAbsent(
-                name, asked -> new CheckedEmitter<>(attempt, host.named(asked), AttemptTimer.Work.WRITING));
+        return (Emitter<K, V>) named.computeIfAbsent(name, this::openOutput);
+    }
+
+    private CheckedEmitter<?, ?> openOutput(String name) {
+        attempt.dropForeignInterrupt();
+        return new CheckedEmitter<>(attempt, host.named(name), AttemptTimer.Work.WRITING);
     }
 
     @Override
@@ -206,6 +213,10 @@ public final class AttemptContext implements WorkerContext {
     void check() {
         attempt.checkThreads();
         named.values().forEach(CheckedEmitter::check);
+    }
+
+    void endNamedOutputs() {
+        named.values().forEach(CheckedEmitter::end);
     }
 
     long namedRecords() {

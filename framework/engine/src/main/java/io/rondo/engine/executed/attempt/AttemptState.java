@@ -1,6 +1,9 @@
 package io.rondo.engine.executed.attempt;
 
 import io.rondo.base.error.RondoException;
+import io.rondo.base.log.Warnings;
+import io.rondo.base.text.Excerpt;
+import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.executed.io.InputPosition;
 import io.rondo.engine.executed.resources.AttemptTimer;
 import java.util.Map;
@@ -16,14 +19,46 @@ public class AttemptState {
     /** The highest progress of an attempt that still fetches its partition. */
     public static final double FETCHING = 0.4;
 
+    static final String EMITTED_ELSEWHERE = "emitted-elsewhere";
+
+    private static final int MAX_THREAD_NAME = 100;
+
     /** A core counts as idle after this time. A shorter gap lies between two tasks of its slot. */
     private static final long SETTLING_NANOS = 50_000_000;
 
     private final InputPosition position = new InputPosition();
     private final AttemptTimer timer = new AttemptTimer();
     private volatile boolean cancelled;
-    /** The first refusal of a call by another thread than the attempt's. */
+    /**
+     * The phases of a task's attempt, in their only order. An attempt that fails stays in its phase.
+     *
+     * <pre>
+     * phase       begins when                         a record of the attempt's thread   a record of another thread
+     * NEW         it is assigned
+     * RUNNING     its thread takes it                 is written                         fails the attempt
+     * CLEANED_UP  each step's cleanup has returned    fails the attempt                  fails the attempt
+     * SUCCEEDED   the user's objects are closed       gives the job a warning            gives the job a warning
+     * </pre>
+     */
+    enum Phase {
+        NEW,
+        RUNNING,
+        CLEANED_UP,
+        SUCCEEDED
+    }
+
+    /** Guards changes of the next three fields, so that each refusal either fails the attempt or comes after its success. */
+    private final Object phases = new Object();
+
+    private volatile Phase phase = Phase.NEW;
+
+    /** The first refusal of a call that came from another thread, or too late. */
     private volatile RondoException misuse;
+
+    private boolean warned;
+
+    /** Null until it runs. Another thread may see an old value, which is not that thread either. */
+    private Thread thread;
 
     private volatile LongSupplier read = () -> 0;
     private volatile Loan loan = new Loan(0, 0, System.nanoTime(), 0);
@@ -92,10 +127,43 @@ public class AttemptState {
      */
     public final void checkCancelled() {
         steps++;
+        dropForeignInterrupt();
         if (cancelled) {
             throw new CancellationException("the attempt was cancelled");
         }
         checkThreads();
+    }
+
+    /**
+     * Clears an interrupt that the job's code has left on the attempt's thread, since it would close the engine's files and end its
+     * waits. Rondo cancels an attempt before it interrupts it, so its own interrupts stay.
+     */
+    public final void dropForeignInterrupt() {
+        if (Thread.currentThread() == thread && Thread.interrupted()) {
+            cancelIfHostHas();
+            Interrupts.restore(cancelled);
+        }
+    }
+
+    /** Called after an interrupt. An engine whose host stops attempts by interrupts alone, as Spark does, may cancel the attempt now. */
+    protected void cancelIfHostHas() {}
+
+    /** Begins the next phase. Throws instead if a call has been refused. */
+    @SuppressWarnings("EnumOrdinal") // the phases are declared in their order
+    final void enter(Phase next) {
+        synchronized (phases) {
+            checkThreads();
+            if (next.ordinal() != phase.ordinal() + 1) {
+                throw new IllegalStateException("An attempt that is " + phase + " cannot become " + next);
+            }
+            thread = next == Phase.SUCCEEDED ? null : Thread.currentThread();
+            phase = next;
+        }
+    }
+
+    /** For any thread. */
+    final boolean isCleanedUp() {
+        return phase == Phase.CLEANED_UP || phase == Phase.SUCCEEDED;
     }
 
     /** Throws the refusal of a call by another thread, if there was one, even if that thread caught it. */
@@ -111,14 +179,42 @@ public class AttemptState {
      * @param did what the thread did, as a clause
      */
     final void refuseThread(String code, String did) {
-        RondoException refused = RondoException.user(
+        refuse(RondoException.user(
                 code,
                 "The thread " + Thread.currentThread().getName() + " " + did
-                        + ", and only the task's own may do that. Let other threads hand their results to it.");
-        if (misuse == null) {
-            misuse = refused;
+                        + ", and only the task's own may do that. Let other threads hand their results to it."));
+    }
+
+    /** Refuses a record that comes after its step's {@code cleanup}. For any thread. */
+    final void refuseLateRecord() {
+        if (Thread.currentThread() != thread) {
+            refuseThread(EMITTED_ELSEWHERE, "emitted a record");
         }
-        throw refused;
+        refuse(RondoException.user(
+                "emitted-after-cleanup",
+                "A record was emitted after cleanup, when its task takes no more records. Emit the last ones from cleanup,"
+                        + " and only release resources in close."));
+    }
+
+    private void refuse(RondoException refusal) {
+        boolean warns;
+        synchronized (phases) {
+            misuse = misuse == null ? refusal : misuse;
+            warns = phase == Phase.SUCCEEDED && !warned && refusal.code().equals(EMITTED_ELSEWHERE);
+            warned |= warns;
+        }
+        if (warns) {
+            warnAfterEnd(
+                    "The thread " + Excerpt.shortened(Thread.currentThread().getName(), MAX_THREAD_NAME)
+                            + " emitted a record after its task had ended, so that record is not written. Wait for your threads in cleanup,"
+                            + " and emit their results there.");
+        }
+        throw refusal;
+    }
+
+    /** Tells the job's user of a record that is lost although the attempt has succeeded. Called at most once, on any thread. */
+    protected void warnAfterEnd(String warning) {
+        Warnings.give(warning);
     }
 
     /** A number that grows as long as the attempt does something. For any thread. */

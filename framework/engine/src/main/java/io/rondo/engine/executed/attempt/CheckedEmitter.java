@@ -7,6 +7,7 @@ import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.data.codec.Pair;
+import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.io.RefusedDirectory;
 import io.rondo.engine.executed.resources.AttemptTimer;
@@ -29,7 +30,7 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
     private final AttemptTimer.Work work;
     private final Thread thread = Thread.currentThread();
     private final boolean anyThread;
-    /** True while a record is being written, and after a failure. */
+    /** True while a record is being written, after a failure, and after the {@link #end}. */
     private boolean writing;
     /** A RuntimeException or an Error. */
     private Throwable failure;
@@ -53,11 +54,17 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
         this.out = out;
     }
 
+    /** Refuses all further records. The attempt must be cleaned up. */
+    void end() {
+        writing = true;
+    }
+
     @Override
     public void emit(K key, V value) {
         if (writing || isOnForbiddenThread()) {
             refuse();
         }
+        boolean interrupted = Thread.currentThread().isInterrupted();
         attempt.checkCancelled();
         writing = true;
         try {
@@ -73,6 +80,7 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
         }
         writing = false;
         records++;
+        Interrupts.restore(interrupted);
     }
 
     private static Object decoded(Object emitted) {
@@ -131,7 +139,9 @@ public final class CheckedEmitter<K, V> implements Emitter<K, V> {
 
     private void refuse() {
         if (isOnForbiddenThread()) {
-            attempt.refuseThread("emitted-elsewhere", "emitted a record");
+            attempt.refuseThread(AttemptState.EMITTED_ELSEWHERE, "emitted a record");
+        } else if (attempt.isCleanedUp()) {
+            attempt.refuseLateRecord();
         }
         check();
         fail(RondoException.user(

@@ -60,6 +60,7 @@ final class PartitionInput implements TaskInput {
     /** Returns false at the end. A method that is called often is compiled much sooner than one long loop. */
     private boolean feedSome(SourceOperator first) throws Exception {
         for (int i = 0; i < STRIDE; i++) {
+            attempt.dropForeignInterrupt();
             if (!input.next()) {
                 return false;
             }

@@ -106,6 +106,7 @@ final class SplitInput implements TaskInput {
             } catch (Exception | Error e) {
                 throw task.failure(e);
             }
+            attempt.dropForeignInterrupt();
             records++;
         }
         return true;
@@ -134,6 +135,7 @@ final class SplitInput implements TaskInput {
                     }
                     throw task.failure(e);
                 }
+                attempt.dropForeignInterrupt();
                 records += count;
                 if (first.hasEnough()) {
                     return;

@@ -4,6 +4,7 @@ import io.rondo.api.Emitter;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.lifecycle.HeapReserve;
+import io.rondo.base.lifecycle.TaskStreams;
 import io.rondo.base.log.Warnings;
 import io.rondo.engine.data.batch.BatchWriter;
 import io.rondo.engine.data.shuffle.LookupTable;
@@ -69,7 +70,9 @@ public final class TaskAttempt implements TaskHost, Closeable {
     private final List<CheckedEmitter<Object, Object>> written = new ArrayList<>();
     private final Map<Integer, CheckedEmitter<Object, Object>> emitterOfOutput = new HashMap<>();
     private final Map<String, Long> countedBySteps = new HashMap<>();
+    private final TaskStreams streams;
     private TaskInput input;
+    private Driver driver;
     private IdleTime idle;
     private byte[] chosen;
     private MapOutputBuilder mapOutput;
@@ -96,6 +99,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
         this.limit = RecordLimits.use(job.settings());
         this.warnings = Warnings.watchTask(fails);
         this.connectors = ConnectorMemory.use(host.memory(), attempt::checkCancelled);
+        this.streams = TaskStreams.begin();
     }
 
     /**
@@ -104,17 +108,20 @@ public final class TaskAttempt implements TaskHost, Closeable {
      * @throws UserCode.Failed with what a function of the program has thrown
      */
     public <R> R run(Ending<R> ending) throws Exception {
+        attempt.enter(AttemptState.Phase.RUNNING);
+        attempt.dropForeignInterrupt();
         input = openInput();
         host.awaitTurn();
         boolean sorts = stage.sends().stream().anyMatch(Shuffle::presorted);
         mapOutput = new MapOutputBuilder(plan(), stage.sends(), settings(sorts), host.outputMemory());
         try (MapOutputBuilder output = mapOutput;
-                Driver driver = new Driver(graph, stage, task.index(), this)) {
+                Driver operators = new Driver(graph, stage, task.index(), this)) {
+            driver = operators;
             host.running(driver);
             idle = new IdleTime(attempt, graph, task.repeated(), driver::rowsOf);
             try {
                 UserCode.call(this::check, driver::open);
-                runRecords(driver);
+                runRecords();
             } catch (OutOfMemoryError e) {
                 HeapReserve.FOR_CLEANUP.release();
                 throw e;
@@ -123,16 +130,22 @@ public final class TaskAttempt implements TaskHost, Closeable {
                 LOG.debug("{}/{}: rows of its operators: {}", job.id(), task.name(), driver.rows());
             }
             context.check();
+            attempt.enter(AttemptState.Phase.CLEANED_UP);
+            context.endNamedOutputs();
             return ending.after(output);
+        } finally {
+            driver = null; // after a failure its objects may fill the heap
+            attempt.dropForeignInterrupt();
         }
     }
 
-    private void runRecords(Driver driver) throws Exception {
+    private void runRecords() throws Exception {
         try {
             input.feed(driver.source());
             attempt.position().clear();
             UserCode.call(this::checkAfterSteps, driver::finish);
         } catch (Exception later) {
+            attempt.dropForeignInterrupt();
             Optional<Throwable> earlier = attempt.cancelled() ? Optional.empty() : driver.earlierFailure();
             if (earlier.isEmpty()) {
                 throw later;
@@ -146,8 +159,15 @@ public final class TaskAttempt implements TaskHost, Closeable {
         }
     }
 
-    /** Adds the task's warnings and notices to its otherwise complete counters. Throws if the attempt must not succeed after all. */
+    /**
+     * Closes the user's objects and streams, and adds the task's warnings and notices to its otherwise complete counters. Throws if the
+     * attempt must not succeed after all.
+     */
     public void conclude(Map<String, Long> counters) {
+        driver.close();
+        attempt.dropForeignInterrupt();
+        attempt.checkThreads();
+        streams.releaseAll();
         warnings.check(CountedWarnings.of(counters));
         if (context.wasAskedEarly() && CounterLimits.roomOfEngine(counters.keySet()) > 0) {
             counters.put(CountedNotices.EARLY_INPUT, 1L);
@@ -155,7 +175,17 @@ public final class TaskAttempt implements TaskHost, Closeable {
         CountedNotices.of(counters).forEach(Warnings::notice);
         idle.count(counters);
         CountedWarnings.count(warnings.given(), counters);
-        attempt.checkThreads(); // a thread that a mapper has left behind may have emitted late
+        attempt.enter(AttemptState.Phase.SUCCEEDED);
+    }
+
+    @Override
+    public void refuseLateRecord() {
+        attempt.refuseLateRecord();
+    }
+
+    @Override
+    public void dropForeignInterrupt() {
+        attempt.dropForeignInterrupt();
     }
 
     /** Tells the attempt's position what is worth finding out only after a function has failed. */
@@ -421,7 +451,8 @@ public final class TaskAttempt implements TaskHost, Closeable {
 
     @Override
     public void close() throws IOException {
-        try (connectors;
+        try (streams;
+                connectors;
                 limit;
                 warnings) {
             shuffles.close();

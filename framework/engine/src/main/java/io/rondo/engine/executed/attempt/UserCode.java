@@ -1,7 +1,5 @@
 package io.rondo.engine.executed.attempt;
 
-import java.util.concurrent.CancellationException;
-
 /** Marks the exceptions that the user's code throws. */
 public final class UserCode {
     private UserCode() {}
@@ -35,18 +33,12 @@ public final class UserCode {
         check.run();
     }
 
-    /**
-     * Decides which exception to throw when user code has thrown {@code e}:  a cancellation
-     * as it is, or else the user's failure.
-     */
+    /** The exception to throw when user code has thrown {@code e}. Only the attempt's state tells whether that was cancelled. */
     static Exception failure(Throwable e) {
         if (isJvmFailure(e)) {
             throw (Error) e;
         }
-        if (e instanceof InterruptedException stopped) {
-            return stopped;
-        }
-        return e instanceof CancellationException stopped ? stopped : new Failed(e);
+        return new Failed(e);
     }
 
     /**

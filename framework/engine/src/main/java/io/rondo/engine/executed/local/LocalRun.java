@@ -56,7 +56,8 @@ import java.util.function.IntConsumer;
  */
 final class LocalRun implements AutoCloseable {
     /** The task's refusals of calls that only its own thread may make, and not within another. */
-    private static final Set<String> MISUSES = Set.of("emitted-elsewhere", "counted-elsewhere", "emitted-within");
+    private static final Set<String> MISUSES =
+            Set.of("emitted-elsewhere", "counted-elsewhere", "emitted-within", "emitted-after-cleanup");
 
     private final LocalEngine.Job job;
     private final JobPlanner.PlannedJob planned;

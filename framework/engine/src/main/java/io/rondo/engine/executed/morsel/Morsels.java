@@ -259,6 +259,9 @@ public final class Morsels {
     }
 
     private void await(Morsel oldest) throws InterruptedException {
+        if (Thread.currentThread().isInterrupted()) {
+            pipeline.progress(); // which throws, or clears an interrupt of the steps
+        }
         oldest.fork.await(LOOK_NANOS);
         long activity = 0;
         for (Lane lane : lanes.values()) {

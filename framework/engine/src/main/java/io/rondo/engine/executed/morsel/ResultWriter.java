@@ -41,6 +41,7 @@ public final class ResultWriter {
                 backlog.checkCancelled();
                 next.row = row;
                 steps.run(next.keys[row], next.values[row]);
+                Thread.interrupted(); // the steps' own. The task cancels the backlog before it interrupts
             }
         } finally {
             publish(false);

@@ -3,6 +3,7 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.Emitter;
 import io.rondo.base.error.RondoException;
 import io.rondo.engine.data.batch.Column;
+import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.data.loop.ColumnEmitter;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.operator.NarrowSteps.Results;
@@ -84,6 +85,11 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
     }
 
     @Override
+    void endInput(TaskHost task) {
+        thread.end(task);
+    }
+
+    @Override
     public int next() {
         thread.require();
         if (busy) {
@@ -129,6 +135,7 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
         check();
         Cursor.Origins origins = cursor.origins;
         int row = cursor.row;
+        boolean interrupted = Thread.currentThread().isInterrupted();
         busy = true;
         try {
             host.progress();
@@ -154,6 +161,7 @@ final class Collector extends ObjectOperator implements ColumnEmitter.Rows, Curs
         bytes = 0;
         cursor.origins = origins;
         cursor.row = row;
+        Interrupts.restore(interrupted);
     }
 
     /** Throws the first failure unchanged, if there is one. */

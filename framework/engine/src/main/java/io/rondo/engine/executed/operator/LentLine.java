@@ -210,6 +210,7 @@ final class LentLine implements Morsels.Pipeline {
                 if (hasOwnInstance(link.operator)) {
                     StatelessCleanup.run(link.operator.step(), link.mapper::cleanup, host);
                 }
+                link.next.end(host);
             }
             for (Link link : links.subList(1, links.size())) { // the first operator has counted its rows
                 ((ObjectOperator) link.operator.operator()).rows += link.rows;

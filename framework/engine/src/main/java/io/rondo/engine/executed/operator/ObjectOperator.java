@@ -24,4 +24,7 @@ abstract class ObjectOperator implements Operator, Emitter<Object, Object> {
     boolean isStrict() {
         return false;
     }
+
+    /** After {@link #finish}, a {@linkplain #isStrict strict} operator has the host refuse all further records. */
+    void endInput(TaskHost host) {}
 }

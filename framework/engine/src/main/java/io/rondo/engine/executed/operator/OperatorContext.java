@@ -2,6 +2,7 @@ package io.rondo.engine.executed.operator;
 
 import io.rondo.api.Emitter;
 import io.rondo.api.TaskContext;
+import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.planned.physical.Buffers;
 import io.rondo.engine.planned.physical.JoinStrategy;
@@ -28,6 +29,9 @@ public final class OperatorContext {
     private final List<OperatorContext> consumers;
     private Operator operator;
     private long rowsInBatches;
+
+    /** Null unless the node's mapper or reducer needs one. */
+    private StrictEmitter<Object, Object> guard;
 
     /**
      * What the operators of one attempt share.
@@ -58,6 +62,18 @@ public final class OperatorContext {
 
     public Operator operator() {
         return operator;
+    }
+
+    /** Lets the operator pass on its last rows. From then on, records that user code gives it or emits for it are refused. */
+    public void finish() throws Exception {
+        operator.finish();
+        host().dropForeignInterrupt();
+        if (operator instanceof ObjectOperator objects) {
+            objects.endInput(host());
+        }
+        if (guard != null) {
+            guard.end(host());
+        }
     }
 
     /** The rows that the operator has taken. On its way from a shuffle, a chunk or a batch counts as one row. */
@@ -194,6 +210,7 @@ public final class OperatorContext {
     BatchOperator counting(BatchOperator next) {
         return batch -> {
             rowsInBatches += batch.count();
+            host().dropForeignInterrupt();
             next.accept(batch);
         };
     }
@@ -223,9 +240,11 @@ public final class OperatorContext {
             return out;
         }
         TaskContext progress = host().context();
-        StrictEmitter<Object, Object> guard = new StrictEmitter<>((key, value) -> {
+        guard = new StrictEmitter<>((key, value) -> {
+            boolean interrupted = Thread.currentThread().isInterrupted();
             progress.progress();
             out.emit(key, value);
+            Interrupts.restore(interrupted);
         });
         task.checks().add(guard::check);
         return guard;

@@ -10,7 +10,7 @@ import java.util.Arrays;
 
 /** Ends a branch of a task: gives its records to the host, for a shuffle or an output. */
 final class SinkOperator extends ObjectOperator {
-    private final Emitter<Object, Object> out;
+    private Emitter<Object, Object> out;
 
     private final Runnable flush;
 
@@ -28,6 +28,11 @@ final class SinkOperator extends ObjectOperator {
     public void emit(Object key, Object value) {
         rows++;
         out.emit(key, value);
+    }
+
+    @Override
+    void endInput(TaskHost host) {
+        out = (key, value) -> host.refuseLateRecord();
     }
 
     @Override

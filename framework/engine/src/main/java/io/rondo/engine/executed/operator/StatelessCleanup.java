@@ -27,7 +27,9 @@ final class StatelessCleanup {
     static void run(Step step, Cleanup cleanup, TaskHost host) throws Exception {
         long named = host.namedRecords();
         AtomicBoolean emitted = new AtomicBoolean();
-        cleanup.run((key, value) -> emitted.set(true));
+        StrictEmitter<Object, Object> out = new StrictEmitter<>((key, value) -> emitted.set(true));
+        cleanup.run(out);
+        out.end(host);
         if (emitted.get() || host.namedRecords() > named) {
             Object given = step.functions().get(0);
             throw new EmittedInCleanup(given instanceof Class<?> type ? type : given.getClass(), step.verb());

@@ -42,4 +42,10 @@ public final class StrictEmitter<K, V> implements Emitter<K, V> {
             throw Unchecked.rethrow(failure);
         }
     }
+
+    /** From now on the host refuses all records. Throws an earlier failure. */
+    void end(TaskHost host) {
+        thread.end(host);
+        check();
+    }
 }

@@ -83,6 +83,14 @@ public interface TaskHost {
         return 0;
     }
 
+    /** Throws for a record that comes after its step's {@code cleanup}, and sees to it that the job says so. For any thread. */
+    default void refuseLateRecord() {
+        throw new IllegalStateException("A record was emitted after cleanup.");
+    }
+
+    /** Called after user code, which may have left its thread interrupted. */
+    default void dropForeignInterrupt() {}
+
     /** Takes memory until the attempt ends. */
     default void reserve(long bytes) {}
 

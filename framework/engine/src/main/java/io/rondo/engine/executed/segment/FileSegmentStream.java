@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.segment;
 
+import io.rondo.engine.data.disk.Interrupts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -38,7 +39,7 @@ public final class FileSegmentStream extends InputStream {
             return 0;
         }
         int count = (int) Math.min(left, Math.min(MAX_READ, length));
-        int read = count == 0 ? -1 : channel.read(ByteBuffer.wrap(target, offset, count), position);
+        int read = count == 0 ? -1 : Interrupts.read(channel, ByteBuffer.wrap(target, offset, count), position);
         if (read > 0) {
             position += read;
             left -= read;

@@ -1,5 +1,6 @@
 package io.rondo.engine.executed.segment;
 
+import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.executed.resources.Revocable;
 import io.rondo.engine.executed.resources.WorkerMemory;
 import java.io.Closeable;
@@ -208,7 +209,8 @@ public final class PagedBytes implements Revocable, Closeable {
             } else {
                 open(position < paged ? pageFile : file);
                 buffer = buffer.length < count ? new byte[count + count / 4] : buffer;
-                count = channel.read(ByteBuffer.wrap(buffer, 0, count), position < paged ? position : position - paged);
+                count = Interrupts.read(
+                        channel, ByteBuffer.wrap(buffer, 0, count), position < paged ? position : position - paged);
                 if (count < 0) {
                     return false;
                 }

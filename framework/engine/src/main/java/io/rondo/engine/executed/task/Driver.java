@@ -42,6 +42,7 @@ public final class Driver implements Closeable {
 
     private final CurrentTask current;
     private boolean finished;
+    private boolean closed;
 
     /** Makes a task's operators, which get their tables, partitions and outputs from the host. */
     public Driver(StageGraph graph, Stage stage, int index, TaskHost host) throws Exception {
@@ -75,6 +76,7 @@ public final class Driver implements Closeable {
             }
         }
         operators.put(node.id(), OperatorContext.create(task, node, consumers));
+        task.host().dropForeignInterrupt();
     }
 
     private void bindLookups(List<PlanNode> nodes) throws Exception {
@@ -114,6 +116,7 @@ public final class Driver implements Closeable {
     public void open() throws Exception {
         for (OperatorContext each : operators.values()) {
             each.operator().open();
+            task.host().dropForeignInterrupt();
         }
     }
 
@@ -125,7 +128,7 @@ public final class Driver implements Closeable {
     public void finish() throws Exception {
         check();
         for (OperatorContext each : operators.values()) {
-            each.operator().finish();
+            each.finish();
         }
         finished = true;
         check();
@@ -166,8 +169,13 @@ public final class Driver implements Closeable {
         return operators.containsKey(node) ? operators.get(node).rows() : 0;
     }
 
+    /** Closes the operators, and then the user's objects. Repeatable. */
     @Override
     public void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
         try (Closer closer = new Closer()) { // which begins with the last that it was given
             closer.add(spilledValues);
             for (OperatorContext each : operators.descendingMap().values()) {

@@ -4,6 +4,7 @@ import io.rondo.base.error.ErrorKind;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.rpc.RpcMethod;
 import io.rondo.base.wire.Release;
+import io.rondo.base.wire.Since;
 import io.rondo.dfs.model.ChunkRef;
 import io.rondo.engine.executed.attempt.AttemptState;
 import java.util.List;
@@ -170,7 +171,8 @@ public final class WorkerProtocol {
                     Report.FetchFailed,
                     Report.Progress,
                     Report.MapOutputAccepted,
-                    Report.Planned {
+                    Report.Planned,
+                    Report.LateRecord {
         AttemptId attempt();
 
         /**
@@ -229,9 +231,18 @@ public final class WorkerProtocol {
          */
         record MapOutputAccepted(AttemptId attempt, String from, long sequence) implements Report {}
 
-        /** Whether the attempt has ended. */
+        /** A thread of the job has emitted a record after the attempt had succeeded. It may arrive before the attempt's end. */
+        @Since(8)
+        record LateRecord(AttemptId attempt, String warning) implements Report {}
+
+        /** Whether the report is the attempt's end. */
         default boolean isEnd() {
-            return !(this instanceof FetchFailed || this instanceof Progress || this instanceof MapOutputAccepted);
+            return !(this instanceof FetchFailed || this instanceof Progress || outlivesAttempt());
+        }
+
+        /** Whether the report counts although its attempt does not run on its worker. */
+        default boolean outlivesAttempt() {
+            return this instanceof MapOutputAccepted || this instanceof LateRecord;
         }
     }
 

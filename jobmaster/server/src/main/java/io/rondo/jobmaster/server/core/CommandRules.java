@@ -115,6 +115,8 @@ final class CommandRules {
                     report.attempt(),
                     "reports a progress of " + progress.fraction());
             check(progress.counters());
+        } else if (report instanceof Report.LateRecord late) {
+            require(late.warning() != null, late.attempt(), "warns without a text");
         } else if (report instanceof Report.MapOutputAccepted accepted) {
             checkName(accepted.from(), "the worker that had an output");
         }

@@ -106,8 +106,8 @@ final class JobQueries {
                 progress.maps(),
                 progress.reduces(),
                 job.state() == JobState.SUCCEEDED ? null : job.failure(),
-                job.current().note(),
-                ShuffleCounters.without(live.counters(job)),
+                LateRecords.shownNote(job),
+                LateRecords.shownCounters(job, ShuffleCounters.without(live.counters(job))),
                 progress.stages(),
                 job.submission().queue(),
                 waiting);

@@ -20,9 +20,11 @@ import io.rondo.jobmaster.server.core.JobRecord.Draining;
 import io.rondo.jobmaster.server.core.JobRecord.MapLost;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -113,10 +115,23 @@ final class PollHandler {
                 records.add(new Assigned(id, worker.id(), poll.sequence(), now));
                 start.add(assignment(id, heaps.width(state.job(id.job()))));
             }
+            records.addAll(abortIfLostTooOften(choices.start(), now));
             take = migrations.orders(worker, now);
         }
         boolean left = poll.leaving() && records.isEmpty() && migrations.drained(worker.id());
         return Results.changed(records, new Work(epoch, more, start, cancel, over(poll), take, left), advances);
+    }
+
+    /** Every retry passes here, however its earlier attempt was lost. The steps of a decided commit go on, since it cannot be aborted. */
+    private List<JobRecord> abortIfLostTooOften(Collection<AttemptId> started, long now) {
+        for (AttemptId id : started) {
+            Job job = state.job(id.job());
+            Optional<Failure> failure = RetryPolicy.ofLostAttempts(job.task(id));
+            if (failure.isPresent() && job.undecided()) {
+                return JobLifecycle.abort(job, failure.get(), now);
+            }
+        }
+        return List.of();
     }
 
     /**

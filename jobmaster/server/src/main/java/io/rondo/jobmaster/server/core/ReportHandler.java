@@ -74,6 +74,8 @@ final class ReportHandler {
                 fetchFailed(job, fetch);
             } else if (report instanceof Report.MapOutputAccepted copy && attempt != null) {
                 accepted(job, task, copy);
+            } else if (report instanceof Report.LateRecord late && task != null) {
+                lateRecord(job, late);
             } else if (attempt != null && attempt.running() && report.isEnd() && settled.add(attempt.id())) {
                 decide(job, task, report);
             }
@@ -117,6 +119,11 @@ final class ReportHandler {
         } else if (report instanceof Report.Failed failed) {
             failed(job, task, failed);
         }
+    }
+
+    private void lateRecord(Job job, Report.LateRecord late) {
+        LateRecords.note(job, late).ifPresent(records::add);
+        LateRecords.failure(job, late).ifPresent(failure -> abort(job, failure));
     }
 
     private void planned(Job job, Task task, Report.Planned planned) {

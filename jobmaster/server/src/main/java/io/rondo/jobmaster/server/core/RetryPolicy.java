@@ -2,10 +2,13 @@ package io.rondo.jobmaster.server.core;
 
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
 import io.rondo.base.time.Backoff;
+import io.rondo.jobmaster.client.protocol.ClientProtocol.Failure;
 import io.rondo.jobmaster.client.protocol.WorkerProtocol.OutputAction;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -17,6 +20,9 @@ import java.util.Set;
 record RetryPolicy(int maxAttempts, boolean retriesAll) {
     /** The master keeps every attempt of a running job. */
     private static final int MAX_OF_JOB = 100;
+
+    /** Attempts of a task that are lost without counting as failures. A rolling restart takes at most one for each worker that it meets. */
+    static final int MAX_LOST = 250;
 
     /** If user code fails so often with the same message, the failure counts as deterministic. */
     private static final int DETERMINISTIC_FAILURES = 2;
@@ -110,6 +116,32 @@ record RetryPolicy(int maxAttempts, boolean retriesAll) {
     private boolean isPermanent(ErrorKind kind, int failuresBefore, int sameBefore) {
         boolean deterministic = !retriesAll && kind == ErrorKind.USER && sameBefore + 1 >= DETERMINISTIC_FAILURES;
         return deterministic || failuresBefore + 1 >= maxAttempts;
+    }
+
+    /**
+     * The failure of a job whose task is lost again and again, as when it brings down each of its workers. Attempts that the master
+     * has cancelled to free their slots are no sign of that.
+     */
+    static Optional<Failure> ofLostAttempts(Task task) {
+        if (task.tried() - task.failures() < MAX_LOST
+                || !task.idle()
+                || task.attempts().stream().anyMatch(attempt -> attempt.state() == Attempt.State.CANCELLED)) {
+            return Optional.empty();
+        }
+        Attempt last = task.attempts().get(task.attempts().size() - 1);
+        RondoException lost = RondoException.retryable(
+                "too-many-attempts",
+                "The task was started " + task.tried()
+                        + " times, and has no result. Look in the workers' logs for what ends them"
+                        + " or their task processes. The last attempt ended thus: " + last.message());
+        return Optional.of(new Failure(
+                lost.kind().name(),
+                lost.code(),
+                lost.getMessage(),
+                "",
+                last.id().toString(),
+                last.worker(),
+                ""));
     }
 
     /** The pause after this many failures: none after the first, then pauses that double up to half a minute. */

@@ -96,6 +96,34 @@ class JobCoreTest {
     }
 
     @Test
+    void retriesThatDoNotCountHaveABound() {
+        String job = driver.submit(1, 0, "rondo:/out");
+        List<AttemptId> started = driver.join("w");
+        for (int lost = 0; lost < RetryPolicy.MAX_LOST; lost++) {
+            assertEquals(List.of(map(job, 0, lost)), started);
+            assertEquals(RUNNING, driver.status(job).state());
+            driver.report(
+                    "w", new Report.Failed(started.get(0), ErrorKind.RETRYABLE, "cancelled", "It stopped.", "", ""));
+            started = driver.poll("w");
+        }
+        assertEquals("too-many-attempts", driver.status(job).failure().code());
+        assertTrue(driver.status(job).failure().message().endsWith("It stopped."));
+    }
+
+    @Test
+    void aLateRecordWarnsDuringTheCommitAndOutlastsItsLeader() {
+        String job = driver.submit(1, 0, "rondo:/out");
+        driver.join("w");
+        driver.report("w", prepared(map(job, 0, 0)));
+        driver.report("w", new Report.LateRecord(map(job, 0, 0), "A record is lost."));
+        driver.changeLeader();
+        assertEquals(
+                List.of("A record is lost."),
+                CountedWarnings.of(driver.status(job).counters()));
+        assertEquals("", driver.status(job).note());
+    }
+
+    @Test
     void aJobWithoutInputStillCommitsAnEmptyResult() {
         String job = driver.submit(0, 0, "rondo:/out");
         assertTrue(driver.effects.contains(new JobEffect.PrepareInStore(job)));

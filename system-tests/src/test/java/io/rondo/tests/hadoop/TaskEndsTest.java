@@ -1,0 +1,85 @@
+package io.rondo.tests.hadoop;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rondo.cli.SubmitCommand;
+import io.rondo.client.engine.ReproducibleJar;
+import io.rondo.tests.processes.ChildJvm;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How the tasks of Hadoop's jobs end. */
+@Tag("full")
+class TaskEndsTest {
+    /** Its mapper leaves a stream open and its thread interrupted, and emits only in {@code close}. With "late", it throws instead. */
+    private static final String DRIVER = """
+            import java.io.*;
+            import org.apache.hadoop.fs.*;
+            import org.apache.hadoop.mapred.*;
+            public class Ends extends MapReduceBase implements Mapper<Object, Object, Object, String> {
+                static final Path SIDE = new Path("rondo:/side");
+                JobConf conf;
+                OutputCollector<Object, String> out;
+                public void configure(JobConf given) { conf = given; }
+                public void map(Object key, Object line, OutputCollector<Object, String> to, Reporter reporter) throws IOException {
+                    try (var calls = new FileWriter(conf.get("calls"), true)) { calls.write("call\\n"); }
+                    if (line.toString().equals("late")) throw new java.util.concurrent.CancellationException();
+                    SIDE.getFileSystem(conf).create(SIDE).writeUTF("left open");
+                    out = to;
+                    Thread.currentThread().interrupt();
+                }
+                public void close() throws IOException { if (out != null) out.collect(null, "from close"); }
+                public static void main(String[] args) throws Exception {
+                    JobConf job = new JobConf(Ends.class);
+                    job.set("calls", args[0] + "/calls");
+                    job.setMapperClass(Ends.class);
+                    job.setNumMapTasks(1);
+                    job.setNumReduceTasks(0);
+                    job.setMaxMapAttempts(1);
+                    FileInputFormat.addInputPath(job, new Path("file:" + args[0] + "/in"));
+                    FileOutputFormat.setOutputPath(job, new Path("file:" + args[0] + "/out"));
+                    JobClient.runJob(job);
+                    System.out.println("side: " + SIDE.getFileSystem(job).open(SIDE).readUTF());
+                }
+            }
+            """;
+
+    @TempDir
+    Path directory;
+
+    private String run(String line, int exitCode) throws Exception {
+        Files.writeString(directory.resolve("in"), line + "\n");
+        Path source = Files.writeString(directory.resolve("Ends.java"), DRIVER);
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()));
+        Path jar = directory.resolve("job.jar");
+        ReproducibleJar.write("Ends.class", Files.readAllBytes(directory.resolve("Ends.class")), jar);
+        Process process = new ProcessBuilder(
+                        ChildJvm.command(SubmitCommand.class.getName(), jar.toString(), "Ends", directory.toString()))
+                .redirectErrorStream(true)
+                .start();
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(exitCode, process.waitFor(), printed);
+        assertEquals(List.of("call"), Files.readAllLines(directory.resolve("calls")));
+        return printed;
+    }
+
+    @Test
+    void aCarelessMapperLosesNeitherRecordsNorBytes() throws Exception {
+        String printed = run("in time", 0);
+        assertEquals("from close\n", Files.readString(directory.resolve("out/part-00000")));
+        assertTrue(printed.contains("side: left open"), printed);
+    }
+
+    @Test
+    void aCancellationOfTheJobsOwnCountsAndIsNamed() throws Exception {
+        String printed = run("late", 1);
+        assertTrue(printed.contains("CancellationException"), printed);
+    }
+}
