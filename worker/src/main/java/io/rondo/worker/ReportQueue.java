@@ -63,22 +63,22 @@ final class ReportQueue {
     }
 
     /**
-     * Drops progress, failed fetches and warnings while many reports of their job wait: attempts repeat them, and a job can send
+     * Drops progress, failed fetches and further warnings while many reports of their job wait: attempts repeat them, and a job can send
      * any number.
      */
     void add(Report report) {
         boolean repeated = report instanceof Report.Progress
                 || report instanceof Report.FetchFailed
-                || report instanceof Report.LateRecord;
-        if (!repeated || backlogOf(report.attempt().job()) < MAX_BACKLOG_OF_JOB) {
+                || (report instanceof Report.LateRecord
+                        && waitingOf(report.attempt().job()).anyMatch(Report.LateRecord.class::isInstance));
+        if (!repeated || waitingOf(report.attempt().job()).count() < MAX_BACKLOG_OF_JOB) {
             queue.add(report);
         }
     }
 
-    private long backlogOf(String job) {
+    private Stream<Report> waitingOf(String job) {
         return Stream.concat(queue.stream(), backlog.stream())
-                .filter(report -> report.attempt().job().equals(job))
-                .count();
+                .filter(report -> report.attempt().job().equals(job));
     }
 
     /** Sends until the thread is interrupted. */

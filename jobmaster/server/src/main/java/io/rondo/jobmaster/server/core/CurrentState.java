@@ -31,6 +31,6 @@ record CurrentState(JobState state, long since, long finished, Failure failure, 
     }
 
     CurrentState noted(String text) {
-        return new CurrentState(state, since, finished, failure, text);
+        return new CurrentState(state, since, finished, failure, LateRecords.replacing(note, text));
     }
 }

@@ -14,10 +14,10 @@ import java.util.TreeMap;
 
 /**
  * The warning about a record that a thread has emitted after its attempt. Clients find warnings among a job's counters, but those must
- * not change during the commit. So the job keeps this warning as its note, and its status shows it as counters.
+ * not change during the commit. So the job keeps this warning at the end of its note, and its status shows it as counters.
  */
 final class LateRecords {
-    private static final String MARK = "Warning: ";
+    private static final String MARK = "\nLost records: ";
 
     private LateRecords() {}
 
@@ -25,7 +25,8 @@ final class LateRecords {
     static Optional<JobRecord> note(Job job, Report.LateRecord late) {
         return hasWarning(job)
                 ? Optional.empty()
-                : Optional.of(new JobRecord.Noted(job.id(), MARK + TextLimits.shortened(late.warning())));
+                : Optional.of(new JobRecord.Noted(
+                        job.id(), job.current().note() + MARK + TextLimits.shortened(late.warning())));
     }
 
     /** Empty unless the job is to fail on warnings. */
@@ -46,11 +47,19 @@ final class LateRecords {
     }
 
     private static boolean hasWarning(Job job) {
-        return job.current().note().startsWith(MARK);
+        return job.current().note() != null && job.current().note().contains(MARK);
+    }
+
+    /** The note that replaces another, with that one's warning. */
+    static String replacing(String before, String note) {
+        return before != null && before.contains(MARK) && note != null && !note.contains(MARK)
+                ? note + before.substring(before.indexOf(MARK))
+                : note;
     }
 
     static String shownNote(Job job) {
-        return hasWarning(job) ? "" : job.current().note();
+        String note = job.current().note();
+        return hasWarning(job) ? note.substring(0, note.indexOf(MARK)) : note;
     }
 
     static Map<String, Long> shownCounters(Job job, Map<String, Long> counters) {
@@ -58,7 +67,8 @@ final class LateRecords {
             return counters;
         }
         Map<String, Long> shown = new TreeMap<>();
-        CountedWarnings.count(List.of(job.current().note().substring(MARK.length())), shown);
+        CountedWarnings.count(
+                List.of(job.current().note().substring(shownNote(job).length() + MARK.length())), shown);
         counters.forEach((name, value) -> shown.merge(name, value, Long::sum));
         return shown;
     }

@@ -121,6 +121,12 @@ class JobCoreTest {
                 List.of("A record is lost."),
                 CountedWarnings.of(driver.status(job).counters()));
         assertEquals("", driver.status(job).note());
+
+        driver.core.apply(new JobRecord.Noted(job, "The commit is blocked."));
+        assertEquals("The commit is blocked.", driver.status(job).note());
+        assertEquals(
+                List.of("A record is lost."),
+                CountedWarnings.of(driver.status(job).counters()));
     }
 
     @Test
