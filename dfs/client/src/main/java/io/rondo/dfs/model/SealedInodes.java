@@ -8,7 +8,7 @@ package io.rondo.dfs.model;
  * the manifest first names them: the files {@code a/x} and {@code a/y} give 0 to {@code a}, 1 to {@code a/x} and 2 to {@code a/y}.
  */
 public final class SealedInodes {
-    /** Below this feature level, entries show their directory's number, and get new ones when it is unsealed. */
+    /** Below this feature level, entries show their directory's attributes and number, and get new numbers when it is unsealed. */
     public static final int LEVEL = 8;
 
     private static final long LOWEST = 1L << 50;

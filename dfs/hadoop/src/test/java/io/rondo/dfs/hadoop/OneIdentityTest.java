@@ -11,6 +11,7 @@ import io.rondo.base.config.Settings;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.Guard;
 import io.rondo.base.rpc.PeerRole;
+import io.rondo.dfs.client.FileStore;
 import io.rondo.dfs.client.NamespaceClient;
 import io.rondo.dfs.client.OutputTransactions;
 import io.rondo.dfs.client.RemoteStore;
@@ -152,6 +153,16 @@ class OneIdentityTest {
             assertTrue(ada.delete(new Path(out, "a/x"), false));
             assertThrows(AccessControlException.class, () -> ada.delete(new Path(out, "c"), false));
         }
+    }
+
+    @Test
+    void theOwnerOfASealedDirectoryCannotTakeTheEntriesOfAnotherUser() throws Exception {
+        List<String> published = entries();
+        fs.setOwner(out, "ada", null);
+        try (RondoFileSystem ada = (RondoFileSystem) FileSystem.newInstance(fs.getUri(), fs.getConf(), "ada")) {
+            ada.store().setAttributesOfTop(out.toString(), new FileStore.AttributeChanges(-1, "ada", "", -1, -1));
+        }
+        assertEquals(published, entries());
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.rondo.dfs.namespace.core;
 import io.rondo.base.error.ErrorCode;
 import io.rondo.base.error.RondoException;
 import io.rondo.base.leader.CommandResult;
+import io.rondo.dfs.model.SealedInodes;
 import io.rondo.dfs.model.StorePath;
 import io.rondo.dfs.namespace.core.NamespaceRecord.AttributesSet;
 import io.rondo.dfs.namespace.core.NamespaceRecord.Concatenated;
@@ -27,7 +28,7 @@ final class AttributeRules {
         this.state = state;
     }
 
-    CommandResult<NamespaceRecord, NamespaceEffect> set(NamespaceRequest.SetAttributes set) {
+    CommandResult<NamespaceRecord, NamespaceEffect> set(NamespaceRequest.SetAttributes set, int level) {
         if (set.mode() > MODES || set.owner().length() > MAX_NAME || set.group().length() > MAX_NAME) {
             throw RondoException.user(ErrorCode.BAD_ATTRIBUTES, "No path can have these attributes: " + set + ".");
         }
@@ -39,7 +40,7 @@ final class AttributeRules {
                 set.group(),
                 set.modified(),
                 set.accessed(),
-                set.sparesContents()));
+                set.sparesContents() && level >= SealedInodes.LEVEL));
     }
 
     private static InodeAttributes changed(InodeAttributes before, AttributesSet set, int mode) {

@@ -133,15 +133,20 @@ final class ChunkRetention {
     }
 
     /**
-     * Keeps the chunks from an index on, which a joined chunk or a new file is about to replace, for another day: clients that have
+     * Keeps the chunks from an index on, which a joined chunk is about to replace, for another day: clients that have
      * the file open or have listed it still read them.
      */
     void joined(List<DirectoryInode> above, FileInode file, int from, long time) {
-        int count = file.chunkCount() - from;
-        if (keptForReaders.get() + count > MAX_READER_CHUNKS) {
+        if (keptForReaders.get() + file.chunkCount() - from > MAX_READER_CHUNKS) {
             cut(above, file, from);
-            return;
+        } else {
+            keepForReaders(above, file, from, time);
         }
+    }
+
+    /** The same without a limit, for chunks whose bytes a reader could find nowhere else. */
+    void keepForReaders(List<DirectoryInode> above, FileInode file, int from, long time) {
+        int count = file.chunkCount() - from;
         // rounded up to the hour, so that one record releases many
         long until = (time / HOUR + READER_RETENTION_HOURS + 1) * HOUR;
         bySnapshots(

@@ -267,7 +267,7 @@ public final class NamespaceCore implements Core<NamespaceCommand, NamespaceReco
                 .on(Rename.class, (rename, now) -> paths.rename(rename, false, now))
                 .on(Replace.class, (replace, now) -> paths.rename(asRename(replace), true, now))
                 .on(Delete.class, paths::delete)
-                .on(SetAttributes.class, (set, now) -> once(set.request(), () -> attributes.set(set)))
+                .on(SetAttributes.class, (set, now) -> once(set.request(), () -> attributes.set(set, level)))
                 .on(Concat.class, attributes::concat)
                 .on(SetQuota.class, (set, now) -> once(set.request(), () -> new Quotas(state).set(set)))
                 .on(TakeSnapshot.class, directorySnapshots::take)

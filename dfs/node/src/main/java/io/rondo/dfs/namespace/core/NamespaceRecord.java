@@ -141,7 +141,7 @@ public sealed interface NamespaceRecord
 
     record FormerOwnerAdded(String node, List<Integer> slots) implements NamespaceRecord {}
 
-    /** @param sparesContents as in the request; false in records of earlier versions */
+    /** @param sparesContents as in the request; never below {@link SealedInodes#LEVEL} */
     record AttributesSet(
             long inode, int mode, String owner, String group, long modified, long accessed, boolean sparesContents)
             implements NamespaceRecord {

@@ -320,7 +320,7 @@ final class NamespaceState {
         FileInode file = tree.file(kept.inode());
         while (file.chunkCount() > 0) {
             int from = Math.max(0, file.chunkCount() - ChunkRetention.MAX_CHUNKS);
-            chunkRetention.joined(tree.ancestors(file.number()), file, from, kept.time());
+            chunkRetention.keepForReaders(tree.ancestors(file.number()), file, from, kept.time());
             file = file.withTail(from, List.of(), kept.time());
         }
         tree.replace(file);

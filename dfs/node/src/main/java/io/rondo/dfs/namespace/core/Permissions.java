@@ -252,6 +252,13 @@ final class Permissions {
         if (set.modified() >= 0 || set.accessed() >= 0) {
             require(user, inode, WRITE);
         }
+        if (!set.sparesContents()
+                && !(set.owner().isEmpty() && set.group().isEmpty())
+                && inode.inode() instanceof SealedDirectory sealed
+                && !sealed.ofEntries().attributes().owner().equals(user.user())
+                && !inode.place().names().contains(NamespaceTree.SNAPSHOTS)) {
+            throw new NeedsUnsealing(sealed); // so that the change does not reach another user's entries
+        }
     }
 
     private static void requireOwner(UserIdentity user, ResolvedPath resolved) {
