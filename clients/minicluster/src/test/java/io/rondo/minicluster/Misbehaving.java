@@ -132,9 +132,10 @@ public final class Misbehaving implements Program {
                 own.join();
             }
             boolean interrupted = Thread.currentThread().isInterrupted();
+            task.progress();
             out.emit(line, 1L);
             if (interrupted && !Thread.currentThread().isInterrupted()) {
-                throw new IllegalStateException("emit has swallowed the mapper's own interrupt");
+                throw new IllegalStateException("Rondo has swallowed the mapper's own interrupt");
             }
         }
 

@@ -3,22 +3,28 @@ package io.rondo.tests.hadoop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.config.Settings;
+import io.rondo.base.rpc.PeerRole;
 import io.rondo.cli.SubmitCommand;
 import io.rondo.client.engine.ReproducibleJar;
+import io.rondo.dfs.client.RemoteStore;
+import io.rondo.minicluster.MiniClusterSettings;
+import io.rondo.minicluster.ProcessCluster;
 import io.rondo.tests.processes.ChildJvm;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How the tasks of Hadoop's jobs end. */
+/** How Hadoop's tasks and programs end. */
 @Tag("full")
 class TaskEndsTest {
-    /** Its mapper leaves a stream open and its thread interrupted, and emits only in {@code close}. With "late", it throws instead. */
+    /** Its mapper leaves a stream open and its thread interrupted, and emits only in {@code close}. With "late", it throws instead. Given several paths, it only leaves those open. */
     private static final String DRIVER = """
             import java.io.*;
             import org.apache.hadoop.fs.*;
@@ -38,6 +44,10 @@ class TaskEndsTest {
                 public void close() throws IOException { if (out != null) out.collect(null, "from close"); }
                 public static void main(String[] args) throws Exception {
                     JobConf job = new JobConf(Ends.class);
+                    if (args.length > 1) {
+                        for (String path : args) new Path(path).getFileSystem(job).create(new Path(path)).writeBytes(path);
+                        return;
+                    }
                     job.set("calls", args[0] + "/calls");
                     job.setMapperClass(Ends.class);
                     job.setNumMapTasks(1);
@@ -56,17 +66,25 @@ class TaskEndsTest {
 
     private String run(String line, int exitCode) throws Exception {
         Files.writeString(directory.resolve("in"), line + "\n");
+        String printed = submit(exitCode, jar(), "Ends", directory.toString());
+        assertEquals(List.of("call"), Files.readAllLines(directory.resolve("calls")));
+        return printed;
+    }
+
+    private String jar() throws Exception {
         Path source = Files.writeString(directory.resolve("Ends.java"), DRIVER);
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()));
         Path jar = directory.resolve("job.jar");
         ReproducibleJar.write("Ends.class", Files.readAllBytes(directory.resolve("Ends.class")), jar);
-        Process process = new ProcessBuilder(
-                        ChildJvm.command(SubmitCommand.class.getName(), jar.toString(), "Ends", directory.toString()))
-                .redirectErrorStream(true)
-                .start();
+        return jar.toString();
+    }
+
+    private static String submit(int exitCode, String... arguments) throws Exception {
+        List<String> command = ChildJvm.command(SubmitCommand.class.getName());
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(exitCode, process.waitFor(), printed);
-        assertEquals(List.of("call"), Files.readAllLines(directory.resolve("calls")));
         return printed;
     }
 
@@ -81,5 +99,17 @@ class TaskEndsTest {
     void aCancellationOfTheJobsOwnCountsAndIsNamed() throws Exception {
         String printed = run("late", 1);
         assertTrue(printed.contains("CancellationException"), printed);
+    }
+
+    @Test
+    void theEndOfAProgramClosesItsStreams() throws Exception {
+        Settings settings = Settings.of(Map.of());
+        try (ProcessCluster cluster = ProcessCluster.start(
+                        new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings));
+                RemoteStore remote = RemoteStore.open(PeerRole.CLIENT, cluster.addresses(), settings)) {
+            submit(0, "--cluster=" + cluster.addresses(), jar(), "Ends", "/plain", "hdfs:///alias");
+            assertEquals("/plain", new String(remote.store().readAll("/plain"), StandardCharsets.UTF_8));
+            assertEquals("hdfs:///alias", new String(remote.store().readAll("/alias"), StandardCharsets.UTF_8));
+        }
     }
 }

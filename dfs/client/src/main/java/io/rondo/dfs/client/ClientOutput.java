@@ -28,7 +28,9 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
     private volatile ChunkedOutput writer;
 
     private State state;
-    private TaskStreams task;
+
+    /** The task that has written last. Earlier ones release the stream too, if it is still open when they end. */
+    private volatile TaskStreams task;
 
     /** Why a release has lost bytes, or null. */
     private RondoException loss;
@@ -36,8 +38,7 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
     /** Follows the client's own renames. */
     volatile String path;
 
-    /** Whether the stream's own client has removed or replaced the file, and so does not want its bytes. */
-    volatile boolean discarded;
+    private volatile boolean discarded;
 
     private enum State {
         OPEN,
@@ -56,9 +57,20 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
         writer = opened;
         path = opened.file().path();
         state = State.OPEN;
+        joinTask();
+        streams.add(this);
+    }
+
+    private void joinTask() {
         task = TaskStreams.current();
         task.add(this);
-        streams.add(this);
+    }
+
+    /** Says that the stream's own client has removed or replaced the file. Nobody needs to release the stream then. */
+    void discard() {
+        discarded = true;
+        task.remove(this);
+        streams.remove(this);
     }
 
     long inode() {
@@ -73,6 +85,8 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
                     "write-failed", "The stream of " + path + " is closed, so it takes no more bytes.");
         } else if (state == State.RELEASED) {
             open(reopening.apply(writer.file()));
+        } else if (task != TaskStreams.current()) {
+            joinTask();
         }
         writer.write(bytes, offset, length);
     }
@@ -94,22 +108,22 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
     /** It only warns if another client has taken the file away, or if the program has seen a write fail and has gone on. */
     @Override
     public synchronized void release() {
-        if (state != State.OPEN) {
-            return;
-        }
         try {
-            end(State.RELEASED);
-            writer.requireUnbroken();
+            if (state == State.OPEN) {
+                end(State.RELEASED);
+                writer.requireUnbroken();
+            }
         } catch (RondoException e) {
             loss = new RondoException(
                     e.kind(),
                     e.code(),
                     "The stream of " + path + " was left open, and its last bytes are lost: " + e.getMessage(),
                     e);
-            if (!e.is(ErrorCode.NO_SUCH_PATH) && !ChunkedOutput.isFenced(e) && !writer.isBroken()) {
-                throw loss;
-            }
+        }
+        if (loss != null && (loss.is(ErrorCode.NO_SUCH_PATH) || ChunkedOutput.isFenced(loss) || writer.isBroken())) {
             Warnings.give(loss.getMessage());
+        } else {
+            requireNoLoss();
         }
     }
 

@@ -241,17 +241,16 @@ public final class RondoFileStore implements FileStore {
         List<ClientOutput> own =
                 streams.at(path).stream().filter(this::isInPlace).toList();
         NamespaceReply reply = namespace.call(request);
-        own.forEach(output -> output.discarded = true);
+        own.forEach(ClientOutput::discard);
         return reply;
     }
 
     /** Another client may have moved or replaced the file. */
     private boolean isInPlace(ClientOutput output) {
         try {
-            return !output.discarded
-                    && status(output.path)
-                            .filter(file -> file.inode() == output.inode())
-                            .isPresent();
+            return status(output.path)
+                    .filter(file -> file.inode() == output.inode())
+                    .isPresent();
         } catch (RondoException e) {
             return rethrowUnlessRefusal(e, false);
         }
@@ -347,12 +346,15 @@ public final class RondoFileStore implements FileStore {
     private ChunkedOutput reopen(PathStatus before) {
         PathStatus now =
                 ((NamespaceReply.File) namespace.call(new NamespaceRequest.OpenInode(before.inode(), ""))).status();
-        if (now.generation() != before.generation()) {
-            throw RondoException.user(
-                    "writer-replaced",
-                    now.path() + " is no longer open for this writer, since another one has opened it.");
+        if (now.generation() == before.generation()) {
+            ChunkedOutput next = openAtEnd(now.path());
+            if (next.file().inode() == before.inode()) {
+                return next;
+            }
+            next.close(); // the file was replaced between the two requests
         }
-        return openAtEnd(now.path());
+        throw RondoException.user(
+                "writer-replaced", now.path() + " is no longer open for this writer, since another one has opened it.");
     }
 
     private ChunkedOutput openAtEnd(String path) {
@@ -550,7 +552,6 @@ public final class RondoFileStore implements FileStore {
     /** The paths of the files that any client of this connection has open for writing. */
     public List<String> openPaths() {
         return streams.ofConnection().stream()
-                .filter(output -> !output.discarded)
                 .map(output -> output.path)
                 .sorted()
                 .toList();

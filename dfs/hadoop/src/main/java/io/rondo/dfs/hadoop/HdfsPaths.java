@@ -7,11 +7,15 @@ import java.lang.reflect.Method;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.CommonConfigurationKeysPublic;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.io.IOUtils;
+import org.apache.hadoop.util.ShutdownHookManager;
 
 /**
  * Gives a meaning to {@code hdfs:///path}, which is how scripts say "this cluster's file system". Hadoop knows one only
@@ -28,7 +32,21 @@ public final class HdfsPaths {
     /** Shared by all who ask for it, and not replaced after a {@code close}, as Hadoop's own entries are. */
     private static final class Alias extends RondoFileSystem {
         @Override
-        public void close() {}
+        public void close() throws IOException {
+            releaseStreams();
+        }
+    }
+
+    /** Like {@link #leadToStore}, for a program whose file systems are to be closed when the JVM exits. */
+    public static void leadToStoreUntilExit(Configuration conf) throws IOException {
+        if (hasStoreAsDefault(conf)) {
+            FileSystem.newInstanceLocal(conf)
+                    .close(); // Hadoop registers its shutdown hook only while its cache is empty
+            addAlias(conf)
+                    .filter(alias -> conf.getBoolean(CommonConfigurationKeysPublic.FS_AUTOMATIC_CLOSE_KEY, true))
+                    .ifPresent(alias -> ShutdownHookManager.get()
+                            .addShutdownHook(() -> IOUtils.closeStream(alias), FileSystem.SHUTDOWN_HOOK_PRIORITY));
+        }
     }
 
     /**
@@ -36,9 +54,12 @@ public final class HdfsPaths {
      * class by the scheme alone, so this goes through its cache, which also knows the host.
      */
     public static void leadToStore(Configuration conf) {
-        if (!hasStoreAsDefault(conf)) {
-            return;
+        if (hasStoreAsDefault(conf)) {
+            addAlias(conf);
         }
+    }
+
+    private static Optional<Alias> addAlias(Configuration conf) {
         try {
             Alias store = new Alias();
             store.initialize(FileSystem.getDefaultUri(conf), conf);
@@ -54,8 +75,10 @@ public final class HdfsPaths {
                     add.invoke(null, URI.create(SCHEME + "://" + host + "/"), conf, store);
                 }
             }
+            return Optional.of(store);
         } catch (IOException | ReflectiveOperationException e) {
             FileSystem.LOG.debug("hdfs:/// has no meaning", e); // Hadoop says so if the job has such a path
+            return Optional.empty();
         }
     }
 

@@ -206,6 +206,12 @@ public class RondoFileSystem extends ManagedFileSystem {
         closed = true;
         SharedConnection.Share own = share;
         try (own) {
+            releaseStreams();
+        }
+    }
+
+    void releaseStreams() throws IOException {
+        try {
             if (written != null) {
                 written.close();
             }

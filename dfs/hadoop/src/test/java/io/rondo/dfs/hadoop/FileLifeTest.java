@@ -12,7 +12,10 @@ import io.rondo.dfs.storage.RondoStorage;
 import io.rondo.engine.data.storage.Storage;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.Test;
 class FileLifeTest {
     private final Path directory = new Path("/life-" + UUID.randomUUID());
     private final Path file = new Path(directory, "file");
+    private final TaskStreams job = TaskStreams.ofNewJob();
     private RondoFileSystem writer;
     private RondoFileSystem other;
 
@@ -70,12 +74,12 @@ class FileLifeTest {
     @Test
     void aStreamThatTasksShareIsCompleteAfterEachOfThem() throws IOException {
         FSDataOutputStream out;
-        try (TaskStreams first = TaskStreams.begin()) {
+        try (TaskStreams first = job.beginTask()) {
             out = begin("first ");
             first.releaseAll();
         }
         assertClosedWith("first ");
-        try (TaskStreams second = TaskStreams.begin()) {
+        try (TaskStreams second = job.beginTask()) {
             out.writeBytes("second");
             second.releaseAll();
         }
@@ -83,6 +87,32 @@ class FileLifeTest {
 
         other.append(file).close();
         assertThrows(IOException.class, () -> out.writeBytes("third"));
+    }
+
+    @Test
+    void aTaskCompletesWhatItWritesToAStreamThatItHasNotOpened() throws IOException {
+        FSDataOutputStream out = begin("driver ");
+        try (TaskStreams task = job.beginTask()) {
+            out.writeBytes("task");
+            task.releaseAll();
+        }
+        assertClosedWith("driver task");
+    }
+
+    @Test
+    void aTaskCompletesTheStreamsOfAPoolThatAnEarlierTaskHasStarted() throws Exception {
+        ExecutorService pool = Executors.newSingleThreadExecutor();
+        try {
+            for (String text : List.of("first", "second")) {
+                try (TaskStreams task = job.beginTask()) {
+                    pool.submit(() -> begin(text)).get();
+                    task.releaseAll();
+                }
+                assertClosedWith(text);
+            }
+        } finally {
+            pool.shutdown();
+        }
     }
 
     @Test

@@ -67,7 +67,7 @@ final class MainRun implements MainLauncher.Main {
         Sessions.launchedBy(new Sessions.Launcher(jar, libraries, launch.files(), System.err::println));
         connect(launch);
         Configuration site = new Configuration();
-        HdfsPaths.leadToStore(site);
+        HdfsPaths.leadToStoreUntilExit(site);
         Set<Thread> earlier = Thread.getAllStackTraces().keySet();
         Optional<Throwable> failure = call(arguments(launch.arguments(), site, launch.onCluster()));
         if (failure.isPresent()) {

@@ -64,6 +64,11 @@ final class AttemptReporter extends Task.TaskReporter {
         return status;
     }
 
+    /** Called before a reader or writer of the job runs, which an interrupt that a mapper or reducer has left would break. */
+    void dropForeignInterrupt() {
+        context.dropForeignInterrupt();
+    }
+
     /** Throws if the attempt was killed, so that code which ignores interrupts ends too. */
     @Override
     public void progress() {

@@ -147,6 +147,7 @@ final class HadoopAttempt {
                 JobSurroundings.addDefaults(conf, commit.showOutput());
                 loop.run(this);
                 context.positionBy(() -> "");
+                context.dropForeignInterrupt();
                 context.progress();
                 TaskStreams.current().releaseAll(); // the committer may move these files
                 commit.beforeCommitTask();

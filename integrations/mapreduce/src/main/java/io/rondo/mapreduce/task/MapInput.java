@@ -130,6 +130,7 @@ final class MapInput {
 
         @Override
         public boolean nextKeyValue() throws IOException, InterruptedException {
+            reporter.dropForeignInterrupt();
             atRecord = false;
             long start = bytes.now();
             boolean found = reader.nextKeyValue();
@@ -172,6 +173,7 @@ final class MapInput {
 
         @Override
         public synchronized boolean next(Object key, Object value) throws IOException {
+            reporter.dropForeignInterrupt();
             atRecord = false;
             long start = bytes.now();
             boolean found = reader.next(key, value);

@@ -27,6 +27,7 @@ final class OutputWriter extends RecordWriter<Object, Object> {
 
     @Override
     public void write(Object key, Object value) throws IOException, InterruptedException {
+        reporter.dropForeignInterrupt();
         reporter.progress();
         long start = bytes.now();
         writer.write(key, value);
@@ -36,6 +37,7 @@ final class OutputWriter extends RecordWriter<Object, Object> {
 
     @Override
     public void close(TaskAttemptContext context) throws IOException, InterruptedException {
+        reporter.dropForeignInterrupt();
         long start = bytes.now();
         writer.close(context);
         bytes.countSince(start);

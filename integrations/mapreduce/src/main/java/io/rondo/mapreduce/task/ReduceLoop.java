@@ -125,6 +125,7 @@ final class ReduceLoop {
             } else {
                 reporter.progress();
             }
+            reporter.dropForeignInterrupt();
             return in.next();
         }
 

@@ -3,20 +3,25 @@ package io.rondo.base.lifecycle;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.slf4j.LoggerFactory;
 
 /**
- * The streams that the code of one task has open, on its own thread or on threads that it has started. Hadoop's tasks may leave
- * their streams to the end of their JVM. Rondo's processes outlive their tasks, so a task that succeeds releases them itself.
+ * The streams that the code of one task writes, on its own thread or on threads that it has started. Hadoop's tasks may leave
+ * their streams to the end of their JVM. Rondo's processes outlive their tasks, so a task releases its streams itself.
  */
 public final class TaskStreams implements AutoCloseable {
     private static final ThreadLocal<TaskStreams> CURRENT = new InheritableThreadLocal<>();
-    private static final TaskStreams NONE = new TaskStreams(null, true);
+    private static final TaskStreams NONE = new TaskStreams(null, null);
 
     private final TaskStreams outer;
 
-    // This object's monitor guards both.
+    /** Null unless these are the streams of a task. */
+    private final TaskStreams ofJob;
+
+    /** Guarded by this object's monitor. */
     private final Set<Stream> open = new LinkedHashSet<>();
-    private boolean ended;
+
+    private volatile boolean ended;
 
     /** A stream that holds bytes, and its file. */
     public interface Stream {
@@ -24,26 +29,31 @@ public final class TaskStreams implements AutoCloseable {
         void release();
     }
 
-    private TaskStreams(TaskStreams outer, boolean ended) {
+    private TaskStreams(TaskStreams outer, TaskStreams ofJob) {
         this.outer = outer;
-        this.ended = ended;
+        this.ofJob = ofJob;
     }
 
-    /** Begins a task on the calling thread, which must also close the result. */
-    public static TaskStreams begin() {
-        TaskStreams streams = new TaskStreams(CURRENT.get(), false);
+    /** Takes the streams of threads that outlive their task, as those of a static pool do. Each task of the job releases them. */
+    public static TaskStreams ofNewJob() {
+        return new TaskStreams(null, null);
+    }
+
+    /** Begins a task of this job on the calling thread, which must also close the result. */
+    public TaskStreams beginTask() {
+        TaskStreams streams = new TaskStreams(CURRENT.get(), this);
         CURRENT.set(streams);
         return streams;
     }
 
-    /** Those of the calling thread's task. Outside a task, the result ignores what it is given. */
+    /** Those of the calling thread. Outside a job, the result ignores what it is given. */
     public static TaskStreams current() {
         TaskStreams streams = CURRENT.get();
-        return streams == null ? NONE : streams;
+        return streams == null ? NONE : streams.ended ? streams.ofJob : streams;
     }
 
     public synchronized void add(Stream stream) {
-        if (!ended) {
+        if (this != NONE) {
             open.add(stream);
         }
     }
@@ -52,20 +62,36 @@ public final class TaskStreams implements AutoCloseable {
         open.remove(stream);
     }
 
-    /** Throws if the bytes of a stream cannot be stored. */
-    public void releaseAll() {
-        List<Stream> streams;
-        synchronized (this) {
-            streams = List.copyOf(open);
-        }
-        streams.forEach(Stream::release);
+    private synchronized List<Stream> takeAll() {
+        List<Stream> streams = List.copyOf(open);
+        open.clear();
+        return streams;
     }
 
-    /** The streams of a task that has failed are left to their client. */
+    /** Throws if the bytes of a stream cannot be stored. */
+    public void releaseAll() {
+        takeAll().forEach(Stream::release);
+        if (ofJob != null) {
+            ofJob.releaseAll();
+        }
+    }
+
+    /** A task that has failed frees its files and buffers too, as far as it can. */
     @Override
-    public synchronized void close() {
+    public void close() {
         ended = true;
-        open.clear();
         CURRENT.set(outer);
+        boolean interrupted = Thread.interrupted(); // as a cancelled task is, which could send no request
+        try {
+            for (Stream stream : takeAll()) {
+                stream.release();
+            }
+        } catch (RuntimeException e) {
+            LoggerFactory.getLogger(TaskStreams.class).warn("A stream of the task was not closed: {}", e.toString());
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.rondo.api.Function1;
 import io.rondo.api.Input;
 import io.rondo.api.TaskContext;
 import io.rondo.api.io.RecordReader;
+import io.rondo.engine.data.disk.Interrupts;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.engine.executed.io.SideInputs;
 import io.rondo.engine.executed.resources.AttemptTimer;
@@ -160,13 +161,23 @@ public final class AttemptContext implements WorkerContext {
     }
 
     private CheckedEmitter<?, ?> openOutput(String name) {
+        boolean interrupted = Thread.currentThread().isInterrupted();
         attempt.dropForeignInterrupt();
-        return new CheckedEmitter<>(attempt, host.named(name), AttemptTimer.Work.WRITING);
+        Emitter<Object, Object> output = host.named(name);
+        Interrupts.restore(interrupted);
+        return new CheckedEmitter<>(attempt, output, AttemptTimer.Work.WRITING);
     }
 
     @Override
     public void progress() {
+        boolean interrupted = Thread.currentThread().isInterrupted();
         attempt.checkCancelled();
+        Interrupts.restore(interrupted);
+    }
+
+    @Override
+    public void dropForeignInterrupt() {
+        attempt.dropForeignInterrupt();
     }
 
     @Override

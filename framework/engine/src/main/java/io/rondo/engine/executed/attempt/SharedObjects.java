@@ -1,6 +1,7 @@
 package io.rondo.engine.executed.attempt;
 
 import io.rondo.base.lifecycle.Closer;
+import io.rondo.base.lifecycle.TaskStreams;
 import java.io.Closeable;
 import java.util.HashSet;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /** The tables and other objects that the attempts of a job share in one process. Closed when the job is over. Thread-safe. */
 public final class SharedObjects implements Closeable {
     private final BroadcastTables tables = new BroadcastTables();
+    private final TaskStreams streams = TaskStreams.ofNewJob();
 
     /** By the names that a program gives, and by the classes of an integration. */
     private final Map<Object, Object> objects = new ConcurrentHashMap<>();
@@ -35,6 +37,10 @@ public final class SharedObjects implements Closeable {
 
     BroadcastTables tables() {
         return tables;
+    }
+
+    TaskStreams streams() {
+        return streams;
     }
 
     /** The object of this key, or null if none has been made yet. */

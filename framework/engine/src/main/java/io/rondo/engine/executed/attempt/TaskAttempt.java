@@ -99,7 +99,7 @@ public final class TaskAttempt implements TaskHost, Closeable {
         this.limit = RecordLimits.use(job.settings());
         this.warnings = Warnings.watchTask(fails);
         this.connectors = ConnectorMemory.use(host.memory(), attempt::checkCancelled);
-        this.streams = TaskStreams.begin();
+        this.streams = job.shared().streams().beginTask();
     }
 
     /**

@@ -242,6 +242,9 @@ public final class OperatorContext {
         TaskContext progress = host().context();
         guard = new StrictEmitter<>((key, value) -> {
             boolean interrupted = Thread.currentThread().isInterrupted();
+            if (interrupted) {
+                host().dropForeignInterrupt();
+            }
             progress.progress();
             out.emit(key, value);
             Interrupts.restore(interrupted);

@@ -41,4 +41,7 @@ public interface WorkerContext extends TaskContext {
 
     /** Adds counters under their full names, which may be longer than those of {@link #counter}. */
     void addCounters(Map<String, Long> counters);
+
+    /** Clears an interrupt that the job's code has left on the task's thread. For a task that reads and writes by itself. */
+    default void dropForeignInterrupt() {}
 }
