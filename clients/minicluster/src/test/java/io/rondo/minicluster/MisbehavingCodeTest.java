@@ -77,6 +77,13 @@ class MisbehavingCodeTest {
                 }
             }
         }
+        cells.add(dynamicTest("lambdas set the flag around steps that wait", () -> {
+            Path out = directory.resolve("flags");
+            rondo.job(Flags.class, "file:" + directory.resolve("in"), "file:" + out)
+                    .submit()
+                    .await();
+            assertEquals(LINES, rowsIn(out));
+        }));
         cells.add(dynamicTest("a thread emits after its task", () -> checkLateThread(rondo)));
         return cells.stream();
     }
@@ -127,6 +134,24 @@ class MisbehavingCodeTest {
             }
         }
         return rows;
+    }
+
+    public static final class Flags implements Program {
+        private static boolean interrupt(String line) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
+
+        @Override
+        public void define(Plan plan, Args args) {
+            plan.read(Text.lines(args.get(0)))
+                    .filter(Flags::interrupt)
+                    .mapConcurrent(4, line -> line)
+                    .filter(Flags::interrupt)
+                    .pipe("cat")
+                    .filter(Flags::interrupt)
+                    .write(Text.values(args.get(1)));
+        }
     }
 
     /** A thread of the map emits once the reduce has its records. The reduce then waits for the file {@code go}. */

@@ -120,6 +120,7 @@ final class ConcurrentCalls extends ObjectOperator {
         int row = cursor.row;
         Call call = held.element();
         cursor.origins = call.origin;
+        context.host().dropForeignInterrupt();
         Object result;
         try {
             result = call.result.get();

@@ -32,7 +32,7 @@ class MapperOperator extends ObjectOperator {
     static MapperOperator pipe(OperatorContext context) {
         Action.Each each = context.action(Action.Each.class);
         PipeMapper pipe = (PipeMapper) each.mapper().get();
-        pipe.use(context.host().files());
+        pipe.use(context.host().files(), context.host()::dropForeignInterrupt);
         return new MapperOperator(context, pipe, each.code()) {
             @Override
             public void close() {

@@ -22,6 +22,7 @@ public final class PipeMapper implements Mapper<Object, Object, Object, Object>,
     private final ByteOutput line = new ByteOutput(1 << 10);
     private Map<String, Path> files = Map.of();
     private RunningCommand<ByteView> running;
+    private Runnable dropForeignInterrupt = () -> {};
     private Emitter<Object, Object> out;
 
     public PipeMapper(TaskCommand command) {
@@ -29,7 +30,8 @@ public final class PipeMapper implements Mapper<Object, Object, Object, Object>,
     }
 
     /** Gives it the job's files, by name, before its setup. */
-    public void use(Map<String, Path> jobFiles) {
+    public void use(Map<String, Path> jobFiles, Runnable dropsInterrupt) {
+        dropForeignInterrupt = dropsInterrupt;
         files = jobFiles;
     }
 
@@ -103,6 +105,11 @@ public final class PipeMapper implements Mapper<Object, Object, Object, Object>,
 
         Results(TaskContext context) {
             this.context = context;
+        }
+
+        @Override
+        public void dropForeignInterrupt() {
+            dropForeignInterrupt.run();
         }
 
         @Override

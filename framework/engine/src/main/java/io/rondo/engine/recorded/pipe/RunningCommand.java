@@ -65,6 +65,9 @@ public final class RunningCommand<T> extends OutputStream {
 
     /** The task that runs the command. It is called on its own thread. */
     public interface Task<T> {
+        /** Clears an interrupt that another step of the task has left on its thread. */
+        default void dropForeignInterrupt() {}
+
         Reader<T> reader(InputStream output) throws IOException;
 
         void output(T block) throws IOException;
@@ -381,6 +384,7 @@ public final class RunningCommand<T> extends OutputStream {
         waiter = Thread.currentThread();
         long start = System.nanoTime();
         while (true) {
+            task.dropForeignInterrupt();
             if (Thread.currentThread().isInterrupted()) {
                 throw new CancellationException("The task was interrupted while it ran the command " + command + ".");
             }
