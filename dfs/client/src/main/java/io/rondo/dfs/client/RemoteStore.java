@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A client's connection to a cluster: its networks and its store. */
 public final class RemoteStore implements AutoCloseable {
@@ -46,6 +47,9 @@ public final class RemoteStore implements AutoCloseable {
     private RemoteStore(PeerRole role, String cluster, Settings settings, UserIdentity user) {
         addresses = addresses(cluster);
         leftByMinicluster = addresses.stream()
+                .flatMap(address -> address.host().equalsIgnoreCase("localhost")
+                        ? Stream.of(address, new Address("127.0.0.1", address.port()))
+                        : Stream.of(address))
                 .map(RemoteStore::secretsDirectory)
                 .filter(directory -> !settings.has(SettingKey.SECRETS) && Files.isDirectory(directory))
                 .findFirst();

@@ -369,7 +369,8 @@ public final class RondoFileStore implements FileStore {
         if (isBeingWritten(path)) {
             throw RondoException.user(
                     "being-written",
-                    path + " is being written and cannot be truncated. Close it or end its writing first.");
+                    path
+                            + " is being written and cannot be truncated. Close it first. If its writer has died, call recoverLease, or append /dev/null to it with bin/fs -appendToFile.");
         }
         long before = status(path).orElseThrow(() -> StorePath.missing(path)).length();
         if (length < 0 || length > before) {

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
@@ -113,6 +115,17 @@ class FileLifeTest {
         } finally {
             pool.shutdown();
         }
+    }
+
+    @Test
+    void aTaskCompletesTheStreamsOfTheCommonPool() throws Exception {
+        FutureTask<FSDataOutputStream> opening = new FutureTask<>(() -> begin("common"));
+        try (TaskStreams task = job.beginTask()) {
+            ForkJoinPool.commonPool().execute(opening);
+            opening.get();
+            task.releaseAll();
+        }
+        assertClosedWith("common");
     }
 
     @Test

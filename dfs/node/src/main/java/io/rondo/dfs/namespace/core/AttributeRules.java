@@ -130,7 +130,8 @@ final class AttributeRules {
         } else if (file.writing()) {
             throw RondoException.user(
                     "being-written",
-                    path + " is being written and cannot be concatenated. Close it or end its writing first.");
+                    path
+                            + " is being written and cannot be concatenated. Close it first. If its writer has died, call recoverLease, or append /dev/null to it with bin/fs -appendToFile.");
         } else {
             return file;
         }

@@ -3,6 +3,8 @@ package io.rondo.base.lifecycle;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -12,6 +14,9 @@ import org.slf4j.LoggerFactory;
 public final class TaskStreams implements AutoCloseable {
     private static final ThreadLocal<TaskStreams> CURRENT = new InheritableThreadLocal<>();
     private static final TaskStreams NONE = new TaskStreams(null, null);
+
+    /** The job whose task has begun last. The JDK's common pool is older than any task, and its threads are taken to work for that job. */
+    private static volatile TaskStreams latestJob = NONE;
 
     private final TaskStreams outer;
 
@@ -43,11 +48,16 @@ public final class TaskStreams implements AutoCloseable {
     public TaskStreams beginTask() {
         TaskStreams streams = new TaskStreams(CURRENT.get(), this);
         CURRENT.set(streams);
+        latestJob = this;
         return streams;
     }
 
     /** Those of the calling thread. Outside a job, the result ignores what it is given. */
     public static TaskStreams current() {
+        if (Thread.currentThread() instanceof ForkJoinWorkerThread thread
+                && thread.getPool() == ForkJoinPool.commonPool()) {
+            return latestJob;
+        }
         TaskStreams streams = CURRENT.get();
         return streams == null ? NONE : streams.ended ? streams.ofJob : streams;
     }
