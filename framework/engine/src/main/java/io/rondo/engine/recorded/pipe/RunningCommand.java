@@ -65,7 +65,7 @@ public final class RunningCommand<T> extends OutputStream {
 
     /** The task that runs the command. It is called on its own thread. */
     public interface Task<T> {
-        /** Clears an interrupt that another step of the task has left on its thread. */
+        /** Clears an interrupt that another step of the task has left on its thread. One that comes during a wait ends the wait. */
         default void dropForeignInterrupt() {}
 
         Reader<T> reader(InputStream output) throws IOException;
@@ -383,8 +383,8 @@ public final class RunningCommand<T> extends OutputStream {
     private void await(BooleanSupplier condition, long nanos) throws IOException {
         waiter = Thread.currentThread();
         long start = System.nanoTime();
+        task.dropForeignInterrupt();
         while (true) {
-            task.dropForeignInterrupt();
             if (Thread.currentThread().isInterrupted()) {
                 throw new CancellationException("The task was interrupted while it ran the command " + command + ".");
             }
@@ -393,6 +393,7 @@ public final class RunningCommand<T> extends OutputStream {
             for (int queued = output.size(); queued > 0; queued--) {
                 task.progress();
                 task.output(output.remove());
+                task.dropForeignInterrupt();
             }
             errors.report(task);
             long left = nanos - (System.nanoTime() - start);
