@@ -61,18 +61,58 @@ class TaskEndsTest {
             }
             """;
 
+    /** A thread of its mapper collects a record, for a combiner, once the reducer runs. The reducer waits for that. */
+    private static final String LATE_THREAD = """
+            import java.io.*;
+            import java.nio.file.*;
+            import java.util.Iterator;
+            import org.apache.hadoop.io.*;
+            import org.apache.hadoop.mapred.*;
+            public class Ends extends MapReduceBase
+                    implements Mapper<LongWritable, Text, LongWritable, Text>, Reducer<LongWritable, Text, LongWritable, Text> {
+                Path gates;
+                public void configure(JobConf conf) { gates = Path.of(conf.get("gates")); }
+                void await(String gate) { while (!Files.exists(gates.resolve(gate))) Thread.yield(); }
+                public void map(LongWritable key, Text line, OutputCollector<LongWritable, Text> out, Reporter reporter) throws IOException {
+                    out.collect(key, line);
+                    new Thread(() -> {
+                        await("reducing");
+                        try {
+                            out.collect(key, line);
+                        } catch (IOException | RuntimeException swallowed) {
+                        }
+                        gates.resolve("emitted").toFile().mkdir();
+                    }, "batch-sender").start();
+                }
+                public void reduce(LongWritable key, Iterator<Text> lines, OutputCollector<LongWritable, Text> out, Reporter reporter) {
+                    gates.resolve("reducing").toFile().mkdir();
+                    await("emitted");
+                }
+                public static void main(String[] args) throws Exception {
+                    JobConf job = new JobConf(Ends.class);
+                    job.set("gates", args[0]);
+                    job.setMapperClass(Ends.class);
+                    job.setCombinerClass(org.apache.hadoop.mapred.lib.IdentityReducer.class);
+                    job.setReducerClass(Ends.class);
+                    FileInputFormat.addInputPath(job, new org.apache.hadoop.fs.Path("file:" + args[0] + "/in"));
+                    FileOutputFormat.setOutputPath(job, new org.apache.hadoop.fs.Path("file:" + args[0] + "/out"));
+                    JobClient.runJob(job);
+                }
+            }
+            """;
+
     @TempDir
     Path directory;
 
     private String run(String line, int exitCode) throws Exception {
         Files.writeString(directory.resolve("in"), line + "\n");
-        String printed = submit(exitCode, jar(), "Ends", directory.toString());
+        String printed = submit(exitCode, jar(DRIVER), "Ends", directory.toString());
         assertEquals(List.of("call"), Files.readAllLines(directory.resolve("calls")));
         return printed;
     }
 
-    private String jar() throws Exception {
-        Path source = Files.writeString(directory.resolve("Ends.java"), DRIVER);
+    private String jar(String text) throws Exception {
+        Path source = Files.writeString(directory.resolve("Ends.java"), text);
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()));
         Path jar = directory.resolve("job.jar");
         ReproducibleJar.write("Ends.class", Files.readAllBytes(directory.resolve("Ends.class")), jar);
@@ -102,12 +142,19 @@ class TaskEndsTest {
     }
 
     @Test
+    void aRecordAfterTheEndOfItsTaskIsNamed() throws Exception {
+        Files.writeString(directory.resolve("in"), "line\n");
+        String printed = submit(0, jar(LATE_THREAD), "Ends", directory.toString());
+        assertTrue(printed.contains("The thread batch-sender emitted a record after its task had ended"), printed);
+    }
+
+    @Test
     void theEndOfAProgramClosesItsStreams() throws Exception {
         Settings settings = Settings.of(Map.of());
         try (ProcessCluster cluster = ProcessCluster.start(
                         new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, settings));
                 RemoteStore remote = RemoteStore.open(PeerRole.CLIENT, cluster.addresses(), settings)) {
-            submit(0, "--cluster=" + cluster.addresses(), jar(), "Ends", "/plain", "hdfs:///alias");
+            submit(0, "--cluster=" + cluster.addresses(), jar(DRIVER), "Ends", "/plain", "hdfs:///alias");
             assertEquals("/plain", new String(remote.store().readAll("/plain"), StandardCharsets.UTF_8));
             assertEquals("hdfs:///alias", new String(remote.store().readAll("/alias"), StandardCharsets.UTF_8));
         }

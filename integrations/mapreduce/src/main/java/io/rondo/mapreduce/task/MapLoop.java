@@ -82,7 +82,7 @@ final class MapLoop {
     /** The JVM outlives the attempt, so a reader must not stay open. */
     private RecordWriter<Object, Object> openOutputOrClose(Steps.Step closeReader) throws Exception {
         try {
-            return openOutput();
+            return new CheckedWriter(attempt.context, openOutput());
         } catch (Exception | Error e) {
             Steps.closeAfter(e, closeReader);
             throw e;

@@ -66,7 +66,7 @@ final class ReduceLoop {
     private void runNew() throws Exception {
         Reducer<Object, Object, Object, Object> reducer =
                 (Reducer<Object, Object, Object, Object>) ReflectionUtils.newInstance(context.getReducerClass(), conf);
-        OutputWriter writer = new OutputWriter(attempt, context);
+        CheckedWriter writer = new CheckedWriter(attempt.context, new OutputWriter(attempt, context));
         Reducer<Object, Object, Object, Object>.Context own = new WrappedReducer<>()
                 .getReducerContext(
                         new ReduceContextImpl<Object, Object, Object, Object>(
@@ -94,7 +94,7 @@ final class ReduceLoop {
     private void runOld() throws Exception {
         org.apache.hadoop.mapred.Reducer<Object, Object, Object, Object> reducer =
                 ReflectionUtils.newInstance(conf.getReducerClass(), conf);
-        OutputWriter writer = new OutputWriter(attempt, context);
+        CheckedWriter writer = new CheckedWriter(attempt.context, new OutputWriter(attempt, context));
         OutputCollector<Object, Object> out = Steps.forOldApi(writer);
         Steps.Step reduce = () -> {
             // Hadoop's only public iterator over groups; it counts the values that are taken, as a reduce does.

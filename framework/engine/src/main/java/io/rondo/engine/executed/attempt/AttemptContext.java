@@ -176,6 +176,11 @@ public final class AttemptContext implements WorkerContext {
     }
 
     @Override
+    public void refuseLateRecord() {
+        attempt.refuseLateRecord();
+    }
+
+    @Override
     public void dropForeignInterrupt() {
         attempt.dropForeignInterrupt();
     }

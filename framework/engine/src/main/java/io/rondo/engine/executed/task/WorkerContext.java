@@ -44,4 +44,7 @@ public interface WorkerContext extends TaskContext {
 
     /** Clears an interrupt that the job's code has left on the task's thread. For a task that reads and writes by itself. */
     default void dropForeignInterrupt() {}
+
+    /** Throws, and fails the attempt or warns its job, since the calling thread has emitted a record that nothing takes any more. */
+    void refuseLateRecord();
 }
