@@ -11,7 +11,6 @@ import io.rondo.api.TaskContext;
 import io.rondo.api.Text;
 import java.io.IOException;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /** Counts lines, and misbehaves once in a task: at the place of the setting {@code where}, and in the way of {@code how}. */
@@ -26,6 +25,8 @@ public final class Misbehaving implements Program {
         REDUCE,
         CLEANUP,
         CLOSE,
+        REDUCERS_SETUP,
+        REDUCERS_CLEANUP,
         REDUCERS_CLOSE,
         OWN_THREAD
     }
@@ -122,12 +123,7 @@ public final class Misbehaving implements Program {
             out = emitter;
             reach(Where.MAP);
             if (isAt(Where.OWN_THREAD)) {
-                Thread own = new Thread(
-                        new FutureTask<>(() -> {
-                            reach(Where.OWN_THREAD);
-                            return null;
-                        }),
-                        THREAD);
+                Thread own = new Thread(this::misbehaveUncaught, THREAD);
                 own.start();
                 own.join();
             }
@@ -136,6 +132,17 @@ public final class Misbehaving implements Program {
             out.emit(line, 1L);
             if (interrupted && !Thread.currentThread().isInterrupted()) {
                 throw new IllegalStateException("Rondo has swallowed the mapper's own interrupt");
+            }
+        }
+
+        /** The thread dies of what it throws, which must not end its process. */
+        private void misbehaveUncaught() {
+            try {
+                reach(Where.OWN_THREAD);
+            } catch (RuntimeException e) {
+                throw e;
+            } catch (Exception e) {
+                throw new IllegalStateException(e);
             }
         }
 
@@ -159,8 +166,18 @@ public final class Misbehaving implements Program {
         }
 
         @Override
-        public void setup(TaskContext context) {
+        public void setup(TaskContext context) throws Exception {
             task = context;
+            if (role == Where.REDUCE) {
+                reach(Where.REDUCERS_SETUP);
+            }
+        }
+
+        @Override
+        public void cleanup(Emitter<String, Long> emitter) throws Exception {
+            if (role == Where.REDUCE) {
+                reach(Where.REDUCERS_CLEANUP);
+            }
         }
 
         @Override

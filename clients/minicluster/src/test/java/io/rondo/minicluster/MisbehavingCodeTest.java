@@ -70,8 +70,7 @@ class MisbehavingCodeTest {
         List<DynamicTest> cells = new ArrayList<>();
         for (Where where : Where.values()) {
             for (How how : How.values()) {
-                boolean ofMapper = !List.of(Where.COMBINER, Where.REDUCE, Where.REDUCERS_CLOSE)
-                        .contains(where);
+                boolean ofMapper = where != Where.COMBINER && !where.name().startsWith("REDUCE");
                 for (Next next : ofMapper && how.thrown == null ? List.of(Next.values()) : List.of(Next.COMBINER)) {
                     cells.add(dynamicTest(where + " " + how + " " + next, () -> check(rondo, where, how, next)));
                 }
