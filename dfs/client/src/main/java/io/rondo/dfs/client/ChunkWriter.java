@@ -72,6 +72,10 @@ final class ChunkWriter implements AutoCloseable {
         }
     }
 
+    boolean isEmpty() {
+        return body.length() == 0;
+    }
+
     void flush() {
         if (body.length() > 0) {
             ChunkUpload begun = upload == null ? chunks.begin(writerId, index, slots, body) : upload;

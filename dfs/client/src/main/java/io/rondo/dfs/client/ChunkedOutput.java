@@ -229,6 +229,10 @@ final class ChunkedOutput implements StoreOutput {
         record(true);
     }
 
+    boolean isSynced() {
+        return buffer.isEmpty() && unrecorded.isEmpty();
+    }
+
     boolean isBroken() {
         return broken;
     }

@@ -39,6 +39,7 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
     volatile String path;
 
     private volatile boolean discarded;
+    private volatile boolean replaced;
 
     private enum State {
         OPEN,
@@ -66,11 +67,19 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
         task.add(this);
     }
 
-    /** Says that the stream's own client has removed or replaced the file. Nobody needs to release the stream then. */
+    /** Says that the stream's own client has removed the file. Nobody needs to release the stream then. */
     void discard() {
         discarded = true;
         task.remove(this);
         streams.remove(this);
+    }
+
+    /**
+     * Says that the stream's own client has replaced the file. The tasks of a process share a client, so that need not mean that the
+     * stream's further bytes are unwanted: it can only be closed if it has none.
+     */
+    void noteReplaced() {
+        replaced = true;
     }
 
     long inode() {
@@ -125,10 +134,12 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
         } else {
             requireNoLoss();
         }
+        task.remove(this); // only now, so that another task that shares the stream waits for it, and learns of a loss
     }
 
     @Override
     public synchronized void close() {
+        task.remove(this);
         if (state == State.OPEN) {
             end(State.CLOSED);
         } else if (state == State.RELEASED) {
@@ -139,9 +150,8 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
 
     private void end(State next) {
         state = next;
-        task.remove(this);
         streams.remove(this);
-        if (discarded) {
+        if (discarded || (replaced && writer.isSynced())) {
             writer.abandon();
         } else {
             writer.close();

@@ -14,27 +14,28 @@ import java.util.concurrent.ConcurrentHashMap;
  * The open streams of one client of a connection. A client is a store, or one of Hadoop's {@code FileSystem} objects. Thread-safe.
  */
 final class ClientStreams {
+    /**
+     * The inputs of the process, each with its path, since a copy may name one store by two connections. The map's monitor guards it.
+     */
+    private static final Map<ChunkedInput, String> INPUTS = Collections.synchronizedMap(new WeakHashMap<>());
+
     private final Object client;
 
     /** The outputs of the whole connection, each with its client. */
     private final Map<ClientOutput, Object> outputs;
 
-    /** The inputs of the whole connection, each with its path. The map's monitor guards it. */
-    private final Map<ChunkedInput, String> inputs;
-
     /** For a new connection. */
     ClientStreams() {
-        this(new Object(), new ConcurrentHashMap<>(), Collections.synchronizedMap(new WeakHashMap<>()));
+        this(new Object(), new ConcurrentHashMap<>());
     }
 
-    private ClientStreams(Object client, Map<ClientOutput, Object> outputs, Map<ChunkedInput, String> inputs) {
+    private ClientStreams(Object client, Map<ClientOutput, Object> outputs) {
         this.client = client;
         this.outputs = outputs;
-        this.inputs = inputs;
     }
 
     ClientStreams of(Object otherClient) {
-        return new ClientStreams(otherClient, outputs, inputs);
+        return new ClientStreams(otherClient, outputs);
     }
 
     void add(ClientOutput output) {
@@ -45,15 +46,15 @@ final class ClientStreams {
         outputs.remove(output);
     }
 
-    void add(ChunkedInput input, String path) {
-        inputs.put(input, path);
+    static void add(ChunkedInput input, String path) {
+        INPUTS.put(input, path);
     }
 
     /** Whether the file has been opened and not yet read, as a copy does with its source before it creates its target. */
-    boolean isAboutToRead(String path) {
-        synchronized (inputs) {
-            inputs.keySet().removeIf(input -> !input.isUnused());
-            return !inputs.isEmpty() && inputs.containsValue(StorePath.of(path).toString());
+    static boolean isAboutToRead(String path) {
+        synchronized (INPUTS) {
+            INPUTS.keySet().removeIf(input -> !input.isUnused());
+            return !INPUTS.isEmpty() && INPUTS.containsValue(StorePath.of(path).toString());
         }
     }
 

@@ -232,16 +232,16 @@ public final class RondoFileStore implements FileStore {
 
     @Override
     public void replace(String from, String to) {
-        callRemoving(to, new NamespaceRequest.Replace(newRequestId(), from, to));
+        callRemoving(to, new NamespaceRequest.Replace(newRequestId(), from, to), ClientOutput::noteReplaced);
         streams.renamed(from, to);
     }
 
-    /** Makes a request that removes what is at a path. The client's own streams there can still be closed afterwards. */
-    private NamespaceReply callRemoving(String path, NamespaceRequest request) {
+    /** Makes a request that removes what is at a path. It then tells the client's own streams there. */
+    private NamespaceReply callRemoving(String path, NamespaceRequest request, Consumer<ClientOutput> telling) {
         List<ClientOutput> own =
                 streams.at(path).stream().filter(this::isInPlace).toList();
         NamespaceReply reply = namespace.call(request);
-        own.forEach(ClientOutput::discard);
+        own.forEach(telling);
         return reply;
     }
 
@@ -265,7 +265,8 @@ public final class RondoFileStore implements FileStore {
 
     @Override
     public boolean delete(String path, boolean recursive) {
-        NamespaceReply reply = callRemoving(path, new NamespaceRequest.Delete(newRequestId(), path, recursive));
+        NamespaceReply reply =
+                callRemoving(path, new NamespaceRequest.Delete(newRequestId(), path, recursive), ClientOutput::discard);
         return ((NamespaceReply.Done) reply).changed();
     }
 
@@ -333,7 +334,8 @@ public final class RondoFileStore implements FileStore {
                         settings.replication(),
                         settings.chunkSize(),
                         mode,
-                        overwrite && streams.isAboutToRead(path)));
+                        overwrite && ClientStreams.isAboutToRead(path)),
+                ClientOutput::noteReplaced);
         return new ClientOutput(
                 new ChunkedOutput(namespace, chunks, openFiles, file.status(), List.of()), streams, this::reopen);
     }
@@ -455,7 +457,7 @@ public final class RondoFileStore implements FileStore {
         NamespaceReply reply = namespace.call(new NamespaceRequest.Open(path));
         NamespaceReply.File file = whole(path, reply);
         ChunkedInput input = input(file, reply);
-        streams.add(input, file.status().path());
+        ClientStreams.add(input, file.status().path());
         return input;
     }
 

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rondo.base.error.RondoException;
 import io.rondo.base.lifecycle.TaskStreams;
 import io.rondo.base.log.Warnings;
 import io.rondo.dfs.storage.RondoStorage;
 import io.rondo.engine.data.storage.Storage;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -19,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
 import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.CreateFlag;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
@@ -157,6 +160,45 @@ class FileLifeTest {
         assertTrue(writer.delete(moved, true));
         out.close();
         assertFalse(other.exists(moved));
+    }
+
+    @Test
+    void aClientThatReplacesItsOwnOpenFileIsToldOfUnsyncedBytes() throws IOException {
+        FSDataOutputStream synced = begin("replaced");
+        synced.hflush();
+        FSDataOutputStream unsynced = begin("lost");
+        begin("last").close();
+        synced.close();
+        assertThrows(FileNotFoundException.class, unsynced::close);
+        assertClosedWith("last");
+    }
+
+    @Test
+    void eachTaskLearnsOfTheLossOfAStreamThatMayBeItsOwn() throws Exception {
+        ExecutorService pool = Executors.newSingleThreadExecutor();
+        try (TaskStreams starter = job.beginTask()) {
+            pool.submit(starter::releaseAll).get();
+        }
+        pool.submit(() -> begin("too much")).get();
+        pool.shutdown();
+        writer.setQuota(directory, -1, 1);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            try (TaskStreams task = job.beginTask()) {
+                assertThrows(RondoException.class, task::releaseAll);
+            }
+        }
+    }
+
+    @Test
+    void aMissingFileIsCreatedIfTheFlagsAllowBothCreatingAndAppending() throws IOException {
+        writer.mkdirs(directory);
+        for (String text : List.of("a", "b")) {
+            try (FSDataOutputStream out = writer.createNonRecursive(
+                    file, null, EnumSet.of(CreateFlag.CREATE, CreateFlag.APPEND), 4096, (short) 1, 1 << 20, null)) {
+                out.writeBytes(text);
+            }
+        }
+        assertClosedWith("ab");
     }
 
     @Test

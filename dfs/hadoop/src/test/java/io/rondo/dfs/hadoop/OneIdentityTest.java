@@ -196,6 +196,18 @@ class OneIdentityTest {
             source.transferTo(target);
         }
         assertArrayEquals(bytes, fs.store().readAll(file.toString()));
+
+        try (var stream = fs.create(witness)) {
+            stream.write(bytes);
+        }
+        URI byName = URI.create("rondo://localhost" + address.substring(address.lastIndexOf(':')));
+        try (FileSystem otherConnection = FileSystem.newInstance(byName, fs.getConf());
+                var source = fs.open(file);
+                var target = otherConnection.create(file, true)) {
+            awaitDeletionOf(witness);
+            source.transferTo(target);
+        }
+        assertArrayEquals(bytes, fs.store().readAll(file.toString()));
     }
 
     /** Nodes delete chunks in the order in which their files were removed. */

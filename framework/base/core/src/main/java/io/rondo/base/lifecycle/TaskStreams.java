@@ -30,7 +30,10 @@ public final class TaskStreams implements AutoCloseable {
 
     /** A stream that holds bytes, and its file. */
     public interface Stream {
-        /** Stores the bytes and frees the file. Another task may still write to the stream, as through a static field. */
+        /**
+         * Stores the bytes, frees the file, and then {@linkplain #remove removes} the stream. Another task may still write to it, as
+         * through a static field.
+         */
         void release();
     }
 
@@ -72,15 +75,13 @@ public final class TaskStreams implements AutoCloseable {
         open.remove(stream);
     }
 
-    private synchronized List<Stream> takeAll() {
-        List<Stream> streams = List.copyOf(open);
-        open.clear();
-        return streams;
+    private synchronized List<Stream> all() {
+        return List.copyOf(open);
     }
 
-    /** Throws if the bytes of a stream cannot be stored. */
+    /** Throws if the bytes of a stream cannot be stored. If nobody knows whose stream that is, it fails each task of the job. */
     public void releaseAll() {
-        takeAll().forEach(Stream::release);
+        all().forEach(Stream::release);
         if (ofJob != null) {
             ofJob.releaseAll();
         }
@@ -93,7 +94,7 @@ public final class TaskStreams implements AutoCloseable {
         CURRENT.set(outer);
         boolean interrupted = Thread.interrupted(); // as a cancelled task is, which could send no request
         try {
-            for (Stream stream : takeAll()) {
+            for (Stream stream : all()) {
                 stream.release();
             }
         } catch (RuntimeException e) {
