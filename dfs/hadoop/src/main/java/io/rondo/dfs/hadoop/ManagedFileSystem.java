@@ -39,7 +39,9 @@ abstract class ManagedFileSystem extends FileSystemWithoutAcls {
     public boolean recoverLease(Path path) throws IOException {
         String file = existingFile(path);
         return HadoopExceptions.translate(path, () -> {
-            store().endWriting(file);
+            if (store().isBeingWritten(file)) { // a closed file needs no right to write, and its output stays sealed
+                store().endWriting(file);
+            }
             return true;
         });
     }

@@ -19,6 +19,7 @@ final class SharedHdfs {
                     MiniDFSCluster.HDFS_MINIDFS_BASEDIR,
                     Files.createTempDirectory("hdfs").toString());
             configuration.setInt("dfs.blocksize", 1 << 20);
+            configuration.setBoolean("dfs.namenode.snapshot.capture.openfiles", true);
             cluster = new MiniDFSCluster.Builder(configuration).numDataNodes(1).build();
             cluster.waitActive();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> cluster.shutdown(true)));
