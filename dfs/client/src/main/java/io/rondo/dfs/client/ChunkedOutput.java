@@ -106,8 +106,9 @@ final class ChunkedOutput implements StoreOutput {
         return file;
     }
 
+    /** A writer is denied access only once it has lost the file. */
     static boolean isFenced(RondoException refusal) {
-        return refusal.code().equals("writer-replaced");
+        return refusal.code().equals("writer-replaced") || refusal.is(ErrorCode.ACCESS_DENIED);
     }
 
     @Override
@@ -200,7 +201,7 @@ final class ChunkedOutput implements StoreOutput {
                         e.code(),
                         "The file " + file.path() + " was removed or replaced while it was being written.",
                         e);
-            } else if (!isFenced(e) || !unrecorded.isEmpty()) { // a fenced writer keeps what it has synced
+            } else if (!isFenced(e) || !isSynced()) { // a fenced writer keeps what it has synced
                 throw e;
             }
         } finally {

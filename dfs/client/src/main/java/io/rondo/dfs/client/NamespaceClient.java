@@ -41,6 +41,10 @@ public final class NamespaceClient {
     private final Duration timeout;
     private final UserIdentity user;
     private final KnownLeader leader = new KnownLeader();
+
+    /** Null before the first reply. Unlike {@link #leader}, it outlasts another thread's temporary failure. */
+    private volatile Address lastAnswered;
+
     private final ClientSessions sessions = new ClientSessions();
     private final ChunkTokenCache tokens = new ChunkTokenCache();
 
@@ -110,6 +114,7 @@ public final class NamespaceClient {
                 try {
                     NamespaceReply reply = call.apply(network.client(candidate));
                     leader.answered(candidate);
+                    lastAnswered = candidate;
                     LOG.answered(candidate);
                     return tokens.take(reply);
                 } catch (RondoException e) {
@@ -147,10 +152,10 @@ public final class NamespaceClient {
         news.getAndSet(new CompletableFuture<>()).complete(null);
     }
 
-    /** Sends a change once if a leader is known, and waits for the reply. For the cleanup after a failure, so it throws none. */
+    /** Sends a change once, to the last known leader, and waits for the reply. For the cleanup after a failure, so it throws none. */
     void tryOnce(NamespaceRequest request) {
         NamespaceRequest own = new NamespaceRequest.AsUser(user, request);
-        leader.address().ifPresent(address -> {
+        leader.address().or(() -> Optional.ofNullable(lastAnswered)).ifPresent(address -> {
             RpcClient node = network.client(address);
             try (ClientSessions.Change change = sessions.begin()) {
                 change.send(stamp -> node.call(NamespaceProtocol.CALL, own, CALL_TIMEOUT, stamp))

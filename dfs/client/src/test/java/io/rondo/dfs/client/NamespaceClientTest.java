@@ -53,6 +53,22 @@ class NamespaceClientTest {
         assertEquals(ANSWER, calls.call(QUESTION));
     }
 
+    @Test
+    void aCleanupReachesTheLeaderAlthoughAnotherCallHasJustFailedThere() {
+        AtomicInteger asked = new AtomicInteger();
+        Address leader = namespace(() -> {
+            if (asked.incrementAndGet() == 2) {
+                throw RondoException.retryable("busy", "Try again.");
+            }
+            return ANSWER;
+        });
+        NamespaceClient calls = new NamespaceClient(List.of(leader), network, Duration.ZERO);
+        calls.call(QUESTION);
+        assertThrows(RondoException.class, () -> calls.call(QUESTION));
+        calls.tryOnce(QUESTION);
+        assertEquals(3, asked.get());
+    }
+
     /**
      * Each call fails at once and leaves the thread a permit that lets its next park return early, as a real call may.
      */
