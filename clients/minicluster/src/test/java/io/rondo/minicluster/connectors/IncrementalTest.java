@@ -267,6 +267,10 @@ class IncrementalTest {
         Path upload = put("in/b" + suffix, "12");
         assertEquals("1", run(strict(), Copy.class, path("in")));
         assertEquals("nothing new", copy());
+        Jobs demanding = rondo.incremental(position).setting("rondo.fail-on", "nothing-new");
+        String said = assertThrows(Exception.class, () -> run(demanding, Copy.class, path("in")))
+                .getMessage();
+        assertTrue(said.contains("may still be growing: " + upload), said);
         Files.move(put("in/b" + suffix, "1234\n"), upload.resolveSibling("b"));
         assertEquals("1234", run(strict(), Copy.class, path("in")));
     }

@@ -58,7 +58,7 @@ final class Increments {
     /** By the URI of their position; empty unless the job is to run. */
     private final Map<String, AppendedOutputs> appended = new LinkedHashMap<>();
 
-    private int waiting;
+    private final List<String> waiting = new ArrayList<>();
 
     /** Null without an incremental input. */
     private final Routes routes;
@@ -329,7 +329,7 @@ final class Increments {
             if (found.changed()) {
                 overdue.add(move.uri());
             }
-            waiting += found.waiting();
+            waiting.addAll(found.waiting());
             List<String> uris =
                     found.files().stream().map(one -> one.file().uri()).toList();
             return new News(input.name(), path, reserved, !uris.isEmpty(), found.summary(), uris);
@@ -384,7 +384,7 @@ final class Increments {
                             + (overdue.isEmpty()
                                     ? ", so no job has run and no output has changed."
                                     : ", so only the position moves, and no output has changed.")
-                            + (waiting == 0 ? "" : " Left for a later run: " + NewFiles.waiting(waiting) + "."),
+                            + (waiting.isEmpty() ? "" : " " + NewFiles.leftForLater(waiting)),
                     moves.stream().filter(move -> overdue.contains(move.uri())).toList());
         }
     }

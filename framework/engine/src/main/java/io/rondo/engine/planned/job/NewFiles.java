@@ -24,10 +24,10 @@ import java.util.TreeMap;
  *
  * @param next what has been read once they have
  * @param old how many of the listed files are left out since they were read before
- * @param waiting how many are left out since they may still be growing
+ * @param waiting the files that are left out since they may still be growing
  * @param changed whether a file has changed since it was read
  */
-record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting, boolean changed) {
+record NewFiles(List<Found> files, ConsumedFiles next, int old, List<String> waiting, boolean changed) {
     private static final int MAX_NAMED = 3;
 
     /** What a run does with a file that has changed since it was read. */
@@ -44,7 +44,7 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting, boo
         ConsumedFiles next = new ConsumedFiles();
         List<String> overdue = new ArrayList<>();
         int old = 0;
-        int waiting = 0;
+        List<String> waiting = new ArrayList<>();
         for (Found found : listed) {
             String uri = found.file().uri();
             Optional<Version> before = consumed.find(uri);
@@ -57,7 +57,7 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting, boo
                     ? uploads.hasTemporaryName(found.file()) || uploads.mayGrow(found)
                     : changed && policy == Changed.READ && uploads.mayGrow(found);
             if (waits) {
-                waiting++;
+                waiting.add(PositionDirectory.readable(uri));
                 before.ifPresent(read -> next.add(uri, read));
                 if (uploads.isOverdue(found)) {
                     overdue.add(PositionDirectory.readable(uri));
@@ -190,7 +190,8 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting, boo
     String summary() {
         long bytes = files.stream().mapToLong(found -> found.file().length()).sum();
         return Quantities.count(files.size(), "new file") + " with " + Quantities.bytes(bytes) + ", beside "
-                + Quantities.count(old, "file") + " read before" + (waiting == 0 ? "" : " and " + waiting(waiting));
+                + Quantities.count(old, "file") + " read before"
+                + (waiting.isEmpty() ? "" : " and " + waiting(waiting.size()));
     }
 
     /** A sentence on the files if they are only marked as read. */
@@ -198,7 +199,12 @@ record NewFiles(List<Found> files, ConsumedFiles next, int old, int waiting, boo
         return "Of " + owner + ", no run reads the " + summary() + ".";
     }
 
-    static String waiting(int files) {
+    /** A sentence that names the files, since one whose writer has died must be freed by hand. */
+    static String leftForLater(List<String> files) {
+        return "Left for a later run: " + waiting(files.size()) + ": " + some(files);
+    }
+
+    private static String waiting(int files) {
         return Quantities.count(files, "file") + " that may still be growing";
     }
 }
