@@ -7,6 +7,7 @@ import org.apache.hadoop.fs.FileAlreadyExistsException;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.ParentNotDirectoryException;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.security.AccessControlException;
 
 /** Implements {@code FileSystem.rename}: to a new name, or into an existing directory. */
 final class Renaming {
@@ -26,7 +27,20 @@ final class Renaming {
         if (from.equals(to)) {
             return files.find(source).filter(moved -> !moved.directory()).isPresent();
         }
-        return renamed(source, to) || renamedInto(source, target);
+        try {
+            if (renamed(source, to)) {
+                return true;
+            }
+        } catch (AccessControlException e) {
+            if (!isDirectory(target)) { // a move into a directory needs no right to its parent
+                throw e;
+            }
+        }
+        return isDirectory(target) && renamedInto(source, target);
+    }
+
+    private boolean isDirectory(Path path) throws IOException {
+        return files.find(path).filter(PathStatus::directory).isPresent();
     }
 
     /** Returns false if the target exists, or in the other cases in which HDFS does. */
@@ -43,11 +57,7 @@ final class Renaming {
         }
     }
 
-    /** Renames into the target if that is a directory. */
     private boolean renamedInto(Path source, Path target) throws IOException {
-        if (files.find(target).filter(PathStatus::directory).isEmpty()) {
-            return false;
-        }
         String directory = files.inStore(target);
         String from = files.inStore(source);
         String to = (directory.equals("/") ? "" : directory) + "/" + source.getName();

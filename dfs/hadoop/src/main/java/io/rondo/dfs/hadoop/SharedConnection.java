@@ -117,7 +117,8 @@ final class SharedConnection {
                     .filter(connection -> connection.remote.isDone() && !connection.remote.isCompletedExceptionally())
                     .flatMap(connection -> connection.remote.join().store().openPaths().stream())
                     .forEach(path -> Warnings.give("The program ends while the stream of " + path
-                            + " is open. Unless a shutdown hook closes it, its bytes since the last hflush are lost."));
+                            + " is open. Unless a shutdown hook closes it, its bytes since the last hflush are lost,"
+                            + " and the file stays open for a day."));
         }
     }
 }

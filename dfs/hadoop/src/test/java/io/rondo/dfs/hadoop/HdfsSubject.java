@@ -12,6 +12,7 @@ import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.hdfs.DFSOutputStream;
 import org.apache.hadoop.hdfs.DFSTestUtil;
 import org.apache.hadoop.hdfs.DistributedFileSystem;
@@ -68,9 +69,17 @@ final class HdfsSubject extends Subject {
         }
     }
 
+    /** See {@link KnownDifference#NEW_PARENTS}. */
     @Override
     FSDataOutputStream create(String client, Path path, boolean overwrite) throws IOException {
-        return withAllAncestorsOrNone(path, () -> super.create(client, path, overwrite));
+        Path missing = firstMissing(path);
+        FSDataOutputStream out = withAllAncestorsOrNone(path, () -> super.create(client, path, overwrite));
+        if (admin.getFileStatus(missing.getParent()).getPermission().getStickyBit()) {
+            for (Path made = path.getParent(); made.depth() >= missing.depth(); made = made.getParent()) {
+                admin.setPermission(made, new FsPermission("755"));
+            }
+        }
+        return out;
     }
 
     @Override
@@ -78,12 +87,14 @@ final class HdfsSubject extends Subject {
         return withAllAncestorsOrNone(path, () -> super.mkdirs(client, path));
     }
 
+    /** The highest of the path's ancestors that does not exist, or else the path. */
+    private Path firstMissing(Path path) throws IOException {
+        return find(path.getParent()).isPresent() ? path : firstMissing(path.getParent());
+    }
+
     /** See {@link KnownDifference#QUOTAS}. */
     private <T> T withAllAncestorsOrNone(Path path, HadoopExceptions.Call<T> making) throws IOException {
-        Path missing = path;
-        while (find(missing.getParent()).isEmpty()) {
-            missing = missing.getParent();
-        }
+        Path missing = firstMissing(path);
         FileStatus above = admin.getFileStatus(missing.getParent());
         try {
             return making.run();

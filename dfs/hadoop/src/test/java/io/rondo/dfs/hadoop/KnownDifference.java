@@ -32,6 +32,12 @@ enum KnownDifference {
     /** {@link Subject} does not compare how such a stream ends. */
     OWN_REMOVAL("Removing an open file"),
 
+    /** {@link Subject} lets the superuser make these. */
+    NO_EFFECT("Changes without effect"),
+
+    /** {@link HdfsSubject} narrows their mode. */
+    NEW_PARENTS("New parent directories"),
+
     CONCAT("Concat") {
         @Override
         boolean skips(Object onHdfs) {
@@ -55,6 +61,7 @@ enum KnownDifference {
         }
     },
 
+    /** {@link Subject} compares neither the times in a snapshot, which HDFS does not always keep, nor the time of its directory. */
     SNAPSHOTS("Snapshots") {
         @Override
         boolean skips(Object onHdfs) {

@@ -166,6 +166,16 @@ class OneIdentityTest {
     }
 
     @Test
+    void aMoveIntoADirectoryNeedsNoRightToItsParent() throws Exception {
+        assertEquals(0, shell("-chown", "-R", "ada", out.toString()));
+        try (FileSystem ada = FileSystem.newInstance(fs.getUri(), fs.getConf(), "ada")) {
+            assertTrue(ada.rename(new Path(out, "a/x"), out));
+            assertThrows(AccessControlException.class, () -> ada.rename(new Path(out, "x"), new Path(top)));
+        }
+        assertTrue(status("x").isFile());
+    }
+
+    @Test
     void allSpellingsNameOneFileSystem() throws Exception {
         String byName = "rondo://localhost" + address.substring(address.lastIndexOf(':'));
         assertTrue(fs.rename(out, new Path(byName + top + "/first")));

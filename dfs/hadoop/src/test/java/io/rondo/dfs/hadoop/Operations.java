@@ -199,8 +199,7 @@ final class Operations {
         }
         return new Operation(
                 client + " renames " + path + " to " + to + (flag ? " in the other spelling" : ""),
-                subject -> subject.client(client)
-                        .rename(subject.path(path), flag ? subject.respelled(subject.path(to)) : subject.path(to)));
+                subject -> subject.rename(client, subject.path(path), subject.path(to), flag));
     }
 
     private Operation changeChunks(String client) {

@@ -44,12 +44,12 @@ abstract class Subject implements AutoCloseable {
     private final Map<String, FileSystem> clients = new HashMap<>();
     private final Map<Integer, Writer> writers = new HashMap<>();
     private final Map<Integer, Reader> readers = new HashMap<>();
-    private final List<Path> snapshots = new ArrayList<>();
+    private boolean tookSnapshots;
 
     /** The inode numbers in the order of their first sight, in which both file systems must agree. */
     private final List<Long> inodes = new ArrayList<>();
 
-    /** The inodes of the files that have had a stream. HDFS sets their time at the close, and the store at each sync. */
+    /** The files that have had a stream and the directories that have had a snapshot, whose times are not compared. */
     private final Set<Long> untimed = new HashSet<>();
 
     record Writer(String client, FSDataOutputStream out, long inode) {}
@@ -125,7 +125,13 @@ abstract class Subject implements AutoCloseable {
     }
 
     void truncate(String client, Path path, long length) throws IOException {
-        client(client).truncate(path, length);
+        boolean noEffect = find(path).filter(file -> file.getLen() == length).isPresent();
+        (noEffect ? admin : client(client)).truncate(path, length);
+    }
+
+    final boolean rename(String client, Path from, Path to, boolean respelled) throws IOException {
+        boolean noEffect = to.equals(from) || to.equals(from.getParent());
+        return (noEffect ? admin : client(client)).rename(from, respelled ? respelled(to) : to);
     }
 
     void concat(String client, Path target, Path source) throws IOException {
@@ -137,7 +143,9 @@ abstract class Subject implements AutoCloseable {
     }
 
     void createSnapshot(Path directory, String name) throws IOException {
-        snapshots.add(admin.createSnapshot(directory, name));
+        admin.createSnapshot(directory, name);
+        tookSnapshots = true;
+        untimed.add(inode(admin.getFileStatus(directory)));
     }
 
     void deleteSnapshot(Path directory, String name) throws IOException {
@@ -145,7 +153,7 @@ abstract class Subject implements AutoCloseable {
     }
 
     final boolean hasTakenSnapshots() {
-        return !snapshots.isEmpty();
+        return tookSnapshots;
     }
 
     final void keep(int stream, String client, Path path, FSDataOutputStream out) throws IOException {
@@ -314,14 +322,15 @@ abstract class Subject implements AutoCloseable {
     }
 
     final String describe(FileStatus status) {
+        boolean timed = status.getModificationTime() < SET_TIMES
+                && !untimed.contains(inode(status))
+                && !status.getPath().toString().contains("/.snapshot/");
         return String.join(
                 " ",
                 relative(status.getPath()) + (status.isDirectory() ? "/" : " of " + status.getLen()),
                 status.getPermission().toString(),
                 status.getOwner() + ":" + status.getGroup(),
-                status.getModificationTime() < SET_TIMES && !untimed.contains(inode(status))
-                        ? "at " + status.getModificationTime()
-                        : "recent");
+                timed ? "at " + status.getModificationTime() : "recent");
     }
 
     private String relative(Path path) {
