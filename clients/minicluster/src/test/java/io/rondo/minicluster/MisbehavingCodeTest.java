@@ -47,6 +47,9 @@ class MisbehavingCodeTest {
     @TempDir
     Path directory;
 
+    /** A task process ends when any of its threads dies for lack of memory. */
+    private boolean inTaskProcesses;
+
     @TestFactory
     @Tag("slow")
     Stream<DynamicTest> withoutACluster() throws IOException {
@@ -59,6 +62,7 @@ class MisbehavingCodeTest {
     Stream<DynamicTest> inTheTaskProcessesOfACluster() throws IOException {
         ProcessCluster cluster = ProcessCluster.start(
                 new MiniClusterSettings(directory.resolve("cluster"), false, 1, 1, 1, Settings.of(SETTINGS)));
+        inTaskProcesses = true;
         Rondo rondo = Rondo.connect(cluster.addresses());
         return table(rondo).onClose(rondo::close).onClose(cluster::close);
     }
@@ -88,7 +92,7 @@ class MisbehavingCodeTest {
     }
 
     /** What the failure must name; empty if the job must succeed. */
-    private static Optional<String> cause(Where where, How how) {
+    private Optional<String> cause(Where where, How how) {
         boolean inClose = where == Where.CLOSE || where == Where.REDUCERS_CLOSE;
         if (how == How.SETS_INTERRUPT_FLAG) {
             return Optional.empty();
@@ -96,7 +100,9 @@ class MisbehavingCodeTest {
             return inClose
                     ? Optional.of("after cleanup")
                     : Optional.of(Misbehaving.THREAD).filter(thread -> where == Where.OWN_THREAD);
-        } else if (where == Where.OWN_THREAD || (inClose && how.thrown.get() instanceof Exception)) {
+        } else if (where == Where.OWN_THREAD) {
+            return Optional.of("out of memory").filter(cause -> how == How.OUT_OF_MEMORY && inTaskProcesses);
+        } else if (inClose && how.thrown.get() instanceof Exception) {
             return Optional.empty();
         }
         return Optional.of(
