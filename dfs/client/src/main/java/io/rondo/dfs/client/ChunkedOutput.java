@@ -106,9 +106,8 @@ final class ChunkedOutput implements StoreOutput {
         return file;
     }
 
-    /** A writer is denied access only once it has lost the file. */
     static boolean isFenced(RondoException refusal) {
-        return refusal.code().equals("writer-replaced") || refusal.is(ErrorCode.ACCESS_DENIED);
+        return refusal.code().equals("writer-replaced");
     }
 
     @Override
@@ -201,7 +200,9 @@ final class ChunkedOutput implements StoreOutput {
                         e.code(),
                         "The file " + file.path() + " was removed or replaced while it was being written.",
                         e);
-            } else if (!isFenced(e) || !isSynced()) { // a fenced writer keeps what it has synced
+            }
+            // A fenced writer keeps what it has synced. It is denied access if it may no longer see its file.
+            if (!isSynced() || !(isFenced(e) || e.is(ErrorCode.ACCESS_DENIED))) {
                 throw e;
             }
         } finally {

@@ -6,6 +6,8 @@ import io.rondo.base.lifecycle.TaskStreams;
 import io.rondo.base.log.Warnings;
 import io.rondo.dfs.client.FileStore.StoreOutput;
 import io.rondo.dfs.model.PathStatus;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -29,8 +31,11 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
 
     private State state;
 
-    /** The task that has written last. Earlier ones release the stream too, if it is still open when they end. */
-    private volatile TaskStreams task;
+    /** The task that has written last. */
+    private TaskStreams task;
+
+    /** The tasks that have written since the last release. Whichever of them ends first releases the stream. */
+    private final Set<TaskStreams> tasks = ConcurrentHashMap.newKeySet();
 
     /** Why a release has lost bytes, or null. */
     private RondoException loss;
@@ -64,13 +69,19 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
 
     private void joinTask() {
         task = TaskStreams.current();
+        tasks.add(task);
         task.add(this);
+    }
+
+    private void leaveTasks() {
+        tasks.forEach(joined -> joined.remove(this));
+        tasks.clear();
     }
 
     /** Says that the stream's own client has removed the file. Nobody needs to release the stream then. */
     void discard() {
         discarded = true;
-        task.remove(this);
+        leaveTasks();
         streams.remove(this);
     }
 
@@ -134,12 +145,12 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
         } else {
             requireNoLoss();
         }
-        task.remove(this); // only now, so that another task that shares the stream waits for it, and learns of a loss
+        leaveTasks(); // only now, so that another task that shares the stream waits for it, and learns of a loss
     }
 
     @Override
     public synchronized void close() {
-        task.remove(this);
+        leaveTasks();
         if (state == State.OPEN) {
             end(State.CLOSED);
         } else if (state == State.RELEASED) {

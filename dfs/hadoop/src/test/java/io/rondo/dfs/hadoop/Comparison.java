@@ -68,13 +68,14 @@ final class Comparison {
         try (Subject oracle = new HdfsSubject(hdfs);
                 Subject tested = new StoreSubject(store)) {
             for (int i = 0; i < all.size(); i++) {
-                Object expected = outcome(all.get(i), oracle);
-                if (Stream.of(KnownDifference.values()).anyMatch(known -> known.skips(expected))) {
+                Operation operation = all.get(i);
+                Object expected = outcome(operation, oracle);
+                if (Stream.of(KnownDifference.values()).anyMatch(known -> known.skips(operation, expected))) {
                     continue;
                 } else if (Stream.of(KnownDifference.values()).anyMatch(known -> known.ends(expected, oracle))) {
                     break;
                 }
-                Object actual = outcome(all.get(i), tested);
+                Object actual = outcome(operation, tested);
                 if (!agree(expected, actual)
                         && Stream.of(KnownDifference.values()).noneMatch(known -> known.excuses(expected, actual))) {
                     return Optional.of(new Difference(all.subList(0, i + 1), expected, actual));

@@ -190,6 +190,18 @@ class FileLifeTest {
     }
 
     @Test
+    void aLostStreamKeepsNoOtherOpen() throws IOException {
+        try (TaskStreams task = job.beginTask()) {
+            Path full = directory.suffix("-full");
+            writer.create(new Path(full, "lost")).writeBytes("too much");
+            writer.setQuota(full, -1, 1);
+            begin("kept");
+            assertThrows(RondoException.class, task::releaseAll);
+        }
+        assertClosedWith("kept");
+    }
+
+    @Test
     void aMissingFileIsCreatedIfTheFlagsAllowBothCreatingAndAppending() throws IOException {
         writer.mkdirs(directory);
         for (String text : List.of("a", "b")) {

@@ -1,5 +1,6 @@
 package io.rondo.dfs.hadoop;
 
+import io.rondo.dfs.hadoop.Operations.Operation;
 import org.apache.hadoop.hdfs.protocol.NSQuotaExceededException;
 import org.apache.hadoop.security.AccessControlException;
 
@@ -40,10 +41,13 @@ enum KnownDifference {
 
     CONCAT("Concat") {
         @Override
-        boolean skips(Object onHdfs) {
+        boolean skips(Operation operation, Object onHdfs) {
             return says(onHdfs, HdfsSubject.EMPTY_SOURCE);
         }
     },
+
+    /** {@link Comparison} lists the classes that must agree. */
+    EXCEPTIONS("Classes of exceptions"),
 
     BELOW_FILE("Paths below a file") {
         @Override
@@ -64,8 +68,10 @@ enum KnownDifference {
     /** {@link Subject} compares neither the times in a snapshot, which HDFS does not always keep, nor the time of its directory. */
     SNAPSHOTS("Snapshots") {
         @Override
-        boolean skips(Object onHdfs) {
-            return says(onHdfs, "Nested snapshottable") || says(onHdfs, "snapshottable and already has snapshots");
+        boolean skips(Operation operation, Object onHdfs) {
+            return says(onHdfs, "Nested snapshottable")
+                    || (operation.text().contains(" renames ")
+                            && says(onHdfs, "snapshottable and already has snapshots"));
         }
     };
 
@@ -76,7 +82,7 @@ enum KnownDifference {
     }
 
     /** Whether HDFS has refused what the store allows, so that the store must not be given the operation. */
-    boolean skips(Object onHdfs) {
+    boolean skips(Operation operation, Object onHdfs) {
         return false;
     }
 

@@ -1,5 +1,7 @@
 package io.rondo.base.lifecycle;
 
+import io.rondo.base.error.ErrorKind;
+import io.rondo.base.error.RondoException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -81,9 +83,27 @@ public final class TaskStreams implements AutoCloseable {
 
     /** Throws if the bytes of a stream cannot be stored. If nobody knows whose stream that is, it fails each task of the job. */
     public void releaseAll() {
-        all().forEach(Stream::release);
+        releaseOwn();
         if (ofJob != null) {
             ofJob.releaseAll();
+        }
+    }
+
+    /** Goes on after a refusal, and throws the first failure. It waits only once for a store that does not answer. */
+    private void releaseOwn() {
+        RondoException first = null;
+        for (Stream stream : all()) {
+            try {
+                stream.release();
+            } catch (RondoException e) {
+                first = first == null ? e : first;
+                if (e.kind() == ErrorKind.RETRYABLE) {
+                    break;
+                }
+            }
+        }
+        if (first != null) {
+            throw first;
         }
     }
 
@@ -94,9 +114,7 @@ public final class TaskStreams implements AutoCloseable {
         CURRENT.set(outer);
         boolean interrupted = Thread.interrupted(); // as a cancelled task is, which could send no request
         try {
-            for (Stream stream : all()) {
-                stream.release();
-            }
+            releaseOwn();
         } catch (RuntimeException e) {
             LoggerFactory.getLogger(TaskStreams.class).warn("A stream of the task was not closed: {}", e.toString());
         } finally {
