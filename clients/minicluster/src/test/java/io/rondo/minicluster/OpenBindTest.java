@@ -10,6 +10,7 @@ import io.rondo.base.rpc.Address;
 import io.rondo.base.rpc.PeerRole;
 import io.rondo.base.security.Secrets;
 import io.rondo.dfs.client.RemoteStore;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,13 +29,15 @@ class OpenBindTest {
             MiniClusterSettings.small().with(Settings.of(Map.of("rondo.bind", "0.0.0.0")));
 
     @Test
-    void onlyCallersWithItsSecretsAreServed() {
+    void onlyCallersWithItsSecretsAreServed() throws IOException {
         Secrets.generate(directory.resolve("others"), List.of("client"));
         Settings others =
                 Settings.of(Map.of("rondo.secrets", directory.resolve("others").toString()));
         try (ThreadCluster cluster = ThreadCluster.start(shape.with(Settings.of(Map.of())))) {
             String port = String.valueOf(Address.parse(cluster.addresses()).port());
-            // There is no secret for this name of the host.
+            // Another user does not find the secret that the cluster has left in this user's home.
+            Path left = RemoteStore.secretsDirectory(Address.parse(cluster.addresses()));
+            Path hidden = Files.move(left, left.resolveSibling(left.getFileName() + "-hidden"));
             for (Settings stranger : List.of(others, Settings.of(Map.of()))) {
                 RondoException refused = assertThrows(
                         RondoException.class,
@@ -42,9 +45,12 @@ class OpenBindTest {
                                 .mustAnswer());
                 assertEquals("not-authenticated", refused.code());
             }
-            RemoteStore.open(PeerRole.CLIENT, cluster.addresses(), Settings.of(Map.of()))
-                    .mustAnswer()
-                    .close();
+            Files.move(hidden, left);
+            for (String address : List.of(cluster.addresses(), "localhost:" + port)) {
+                RemoteStore.open(PeerRole.CLIENT, address, Settings.of(Map.of()))
+                        .mustAnswer()
+                        .close();
+            }
         }
     }
 
