@@ -135,7 +135,7 @@ public final class Misbehaving implements Program {
             }
         }
 
-        /** The thread dies of what it throws, which must not end its process. */
+        /** The thread dies of what it throws, which ends a task process only if it is an {@code OutOfMemoryError}. */
         private void misbehaveUncaught() {
             try {
                 reach(Where.OWN_THREAD);

@@ -86,8 +86,8 @@ final class ClientOutput implements StoreOutput, TaskStreams.Stream {
     }
 
     /**
-     * Says that the stream's own client has replaced the file. The tasks of a process share a client, so that need not mean that the
-     * stream's further bytes are unwanted: it can only be closed if it has none.
+     * Says that the stream's own client has replaced the file. Closing the stream then fails if it has unsynced bytes: the
+     * tasks of a process share a client, so the task that has replaced the file may not be the one that writes it.
      */
     void noteReplaced() {
         replaced = true;
