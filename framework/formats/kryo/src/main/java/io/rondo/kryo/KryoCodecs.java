@@ -123,8 +123,8 @@ public final class KryoCodecs implements FallbackCodecs {
         private final TimestampSerializer timestamps = new TimestampSerializer();
         private final Encoding encoding = new Encoding();
         private final Kryo kryo;
-        private final Output output = new Output(256, -1);
-        private final Input input = new Input();
+        private final Output output = new WordBuffers.WordOutput();
+        private final Input input = new WordBuffers.WordInput();
 
         private long values;
 
