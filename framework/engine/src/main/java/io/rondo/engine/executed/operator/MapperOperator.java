@@ -4,6 +4,7 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.engine.planned.physical.Layout;
 import io.rondo.engine.planned.physical.OperatorKind;
+import io.rondo.engine.recorded.Combining;
 import io.rondo.engine.recorded.CounterNames;
 import io.rondo.engine.recorded.graph.Action;
 import io.rondo.engine.recorded.pipe.PipeMapper;
@@ -26,7 +27,12 @@ class MapperOperator extends ObjectOperator {
 
     static MapperOperator of(OperatorContext context) {
         Action.Each each = context.action(Action.Each.class);
-        return new MapperOperator(context, each.mapper().get(), each.code());
+        return new MapperOperator(
+                context,
+                each.mapper() instanceof Combining step && !step.leftOut()
+                        ? new CombiningMapper(step)
+                        : each.mapper().get(),
+                each.code());
     }
 
     static MapperOperator pipe(OperatorContext context) {

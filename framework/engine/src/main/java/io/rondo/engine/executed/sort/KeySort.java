@@ -1,7 +1,9 @@
 package io.rondo.engine.executed.sort;
 
+import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.codec.EncodedOrder;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Sorts pointers to encoded keys. Equal keys keep their order. For one thread. */
 public interface KeySort {
@@ -22,6 +24,13 @@ public interface KeySort {
     /** @param order empty for that of the keys' bytes */
     static KeySort of(Keys keys, Optional<EncodedOrder> order) {
         return order.isPresent() ? new ComparingSort(keys, order.get()) : new PointerSort(keys);
+    }
+
+    /** The first rows of a column of keys, in the order of their bytes. */
+    static int[] inOrder(Column keys, int count) {
+        int[] rows = IntStream.range(0, count).toArray();
+        new PointerSort(new RowOrder.Spans(keys)).sort(rows, 0, count);
+        return rows;
     }
 
     /** Sorts {@code pointers[from..to)} in place. */

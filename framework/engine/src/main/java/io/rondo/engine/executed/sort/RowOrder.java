@@ -8,7 +8,6 @@ import io.rondo.engine.executed.table.SpareArrays;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.stream.IntStream;
 
 /**
  * The numbers of rows in the order of their normalised keys. Rows with equal keys keep their order.
@@ -132,8 +131,7 @@ final class RowOrder {
         }
         table.release();
         Column distinct = table.columns()[0];
-        int[] inOrder = IntStream.range(0, table.size()).toArray();
-        new PointerSort(new Spans(distinct)).sort(inOrder, 0, inOrder.length);
+        int[] inOrder = KeySort.inOrder(distinct, table.size());
         int[] next = new int[inOrder.length];
         for (int from = 0; from < size; from += found.length) {
             count(groups, from, Math.min(size, from + found.length), next);

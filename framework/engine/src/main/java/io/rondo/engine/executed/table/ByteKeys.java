@@ -46,6 +46,8 @@ public final class ByteKeys implements KeyTable {
     private static final int OVERHEAD = 52;
 
     private static final int FIRST_SLOTS = 1 << 8;
+    /** A table with this many slots for each key shrinks when it is cleared. */
+    private static final int SPARSE = 64;
     /** A table of this size fits into a core's own cache. */
     private static final int CACHED_SLOTS = 1 << 14;
     /** The slots of this many rows are read ahead, and stay in the first cache until they are searched. */
@@ -66,7 +68,8 @@ public final class ByteKeys implements KeyTable {
     private final Column texts = Column.ofNumbers(Column.BATCH_ROWS);
 
     private final RecentStrings recent = new RecentStrings();
-    private final long[] hashes = new long[READ_AHEAD];
+    /** The keys that are being searched, each as the slot that it would have without its number. */
+    private final long[] wanted = new long[SLOT * READ_AHEAD];
     /** The sum of the slots that were read ahead. Without it, the compiler would not read them. */
     @SuppressWarnings("unused")
     private long touched;
@@ -135,13 +138,13 @@ public final class ByteKeys implements KeyTable {
             Column keys = packed(batch, rows, from, some);
             byte[] bytes = keys.packed.bytes;
             for (int i = 0; i < some; i++) {
-                hashes[i] = hash(bytes, keys.start(rows[from + i]), keys.length(rows[from + i]));
+                hash(i, bytes, keys.start(rows[from + i]), keys.length(rows[from + i]));
             }
             if (mask >= CACHED_SLOTS) {
                 readAhead(some);
             }
             for (int i = 0; i < some; i++) {
-                found[from + i] = search(bytes, keys.start(rows[from + i]), keys.length(rows[from + i]), hashes[i]);
+                found[from + i] = search(i, bytes, keys.numbers[rows[from + i]]);
             }
         }
     }
@@ -185,30 +188,32 @@ public final class ByteKeys implements KeyTable {
     private void readAhead(int count) {
         long sum = 0;
         for (int i = 0; i < count; i++) {
-            int slot = SLOT * home(hashes[i]);
+            int slot = SLOT * home(wanted[SLOT * i]);
             sum += slots[slot] + slots[slot + SECOND];
         }
         touched += sum;
     }
 
-    private int search(byte[] bytes, int start, int length, long hash) {
-        long first = word(bytes, start, length);
-        long second = word(bytes, start + Long.BYTES, length - Long.BYTES);
-        long mark = hash & HASH | (long) Math.min(length, LONG_KEY) << Integer.SIZE;
-        for (int index = home(hash); ; index = index + 1 & mask) {
+    /** @param span of the key that has this place in {@link #wanted} */
+    private int search(int place, byte[] bytes, long span) {
+        long mark = wanted[SLOT * place];
+        long first = wanted[SLOT * place + FIRST];
+        long second = wanted[SLOT * place + SECOND];
+        int start = (int) (span >>> Integer.SIZE);
+        int length = (int) span;
+        for (int index = home(mark); ; index = index + 1 & mask) {
             int slot = SLOT * index;
             long tag = slots[slot];
+            long different =
+                    (tag ^ mark) >>> Integer.SIZE | slots[slot + FIRST] ^ first | slots[slot + SECOND] ^ second;
+            int key = (int) tag - 1;
             if (tag == 0) {
                 known.write(bytes, start, length);
                 slots[slot] = mark | size + 1;
                 slots[slot + FIRST] = first;
                 slots[slot + SECOND] = second;
                 return endKey();
-            }
-            long different =
-                    (tag ^ mark) >>> Integer.SIZE | slots[slot + FIRST] ^ first | slots[slot + SECOND] ^ second;
-            int key = (int) tag - 1;
-            if (different == 0
+            } else if (different == 0
                     && (length <= INLINE
                             || Arrays.equals(
                                     known.bytes, starts[key], starts[key + 1], bytes, start, start + length))) {
@@ -226,16 +231,24 @@ public final class ByteKeys implements KeyTable {
         return size++;
     }
 
-    /** Up to eight bytes, padded with zeros. */
-    private static long word(byte[] bytes, int start, int length) {
+    /** Up to eight bytes, padded with zeros. The array must have eight from the start on. */
+    public static long word(byte[] bytes, int start, int length) {
         return ByteScan.word(bytes, start) & MASKS[Math.max(0, Math.min(length, Long.BYTES))];
     }
 
-    /** @param bytes has {@link #INLINE} bytes from the key's start at least */
-    private static long hash(byte[] bytes, int start, int length) {
-        long hash = TableHash.add(TableHash.SEED + length, word(bytes, start, length));
-        hash = TableHash.add(hash, word(bytes, start + Long.BYTES, length - Long.BYTES));
-        return length <= INLINE ? hash : TableHash.add(hash, bytes, start + INLINE, length - INLINE);
+    /**
+     * Fills a place in {@link #wanted}.
+     *
+     * @param bytes has {@link #INLINE} bytes from the key's start at least
+     */
+    private void hash(int place, byte[] bytes, int start, int length) {
+        long first = word(bytes, start, length);
+        long second = word(bytes, start + Long.BYTES, length - Long.BYTES);
+        long hash = TableHash.add(TableHash.add(TableHash.SEED + length, first), second);
+        hash = length <= INLINE ? hash : TableHash.add(hash, bytes, start + INLINE, length - INLINE);
+        wanted[SLOT * place] = hash & HASH | (long) Math.min(length, LONG_KEY) << Integer.SIZE;
+        wanted[SLOT * place + FIRST] = first;
+        wanted[SLOT * place + SECOND] = second;
     }
 
     /** The first slot to try. Its bits are in the tag, so the table grows without reading a key. */
@@ -281,6 +294,7 @@ public final class ByteKeys implements KeyTable {
 
     @Override
     public void clear() {
+        mask = size < mask / SPARSE ? FIRST_SLOTS - 1 : mask;
         Arrays.fill(slots, 0, SLOT * (mask + 1), 0);
         recent.clear();
         known.position = 0;
