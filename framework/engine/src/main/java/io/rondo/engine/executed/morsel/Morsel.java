@@ -3,6 +3,7 @@ package io.rondo.engine.executed.morsel;
 import io.rondo.engine.data.loop.Cursor;
 import io.rondo.plan.cores.Fork;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 
 /**
@@ -10,11 +11,14 @@ import java.util.Deque;
  * thread runs it.
  */
 final class Morsel implements Cursor.Origins {
-    final Object[] keys;
-    final Object[] values;
-    private final Object[] places;
-    private final long[] offsets;
-    private final long[] positions;
+    private Object[] keys = {};
+    private Object[] values = {};
+    private Object[] places = {};
+    private long[] offsets = {};
+    private long[] positions = {};
+
+    /** Null unless its rows are the groups of a range. The arrays are then empty. */
+    Morsels.Range range;
 
     int size;
 
@@ -32,15 +36,15 @@ final class Morsel implements Cursor.Origins {
     /** The results that wait for the task's thread. {@link Backlog} guards them. */
     final Deque<ResultBlock> results = new ArrayDeque<>(2);
 
-    Morsel(int capacity) {
-        keys = new Object[capacity];
-        values = new Object[capacity];
-        places = new Object[capacity];
-        offsets = new long[capacity];
-        positions = new long[capacity];
-    }
-
     void add(Object key, Object value, Cursor origin) {
+        if (size == keys.length) {
+            int capacity = 4 * size + 16;
+            keys = Arrays.copyOf(keys, capacity);
+            values = Arrays.copyOf(values, capacity);
+            places = Arrays.copyOf(places, capacity);
+            offsets = Arrays.copyOf(offsets, capacity);
+            positions = Arrays.copyOf(positions, capacity);
+        }
         keys[size] = key;
         values[size] = value;
         places[size] = origin.place();
@@ -48,23 +52,33 @@ final class Morsel implements Cursor.Origins {
         positions[size++] = origin.position();
     }
 
+    /** To be called for each row in turn. */
+    void run(int index, Morsels.Steps steps) throws Exception {
+        if (range != null) {
+            steps.run(null, range);
+        } else {
+            steps.run(keys[index], values[index]);
+        }
+    }
+
     @Override
     public Object place(int index) {
-        return places[index];
+        return range != null ? range.key(index) : places[index];
     }
 
     @Override
     public long offset(int index) {
-        return offsets[index];
+        return range != null ? Cursor.BY_KEY : offsets[index];
     }
 
     @Override
     public long position(int index) {
-        return positions[index];
+        return range != null ? Cursor.BY_KEY : positions[index];
     }
 
     @Override
     public long progress(int index) {
-        return index < values.length && values[index] instanceof Morsels.Group group ? group.taken() : 0;
+        Object[] all = values;
+        return (index < all.length ? all[index] : range) instanceof Morsels.Group group ? group.taken() : 0;
     }
 }

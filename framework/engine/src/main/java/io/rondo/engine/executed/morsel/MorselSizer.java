@@ -10,7 +10,7 @@ final class MorselSizer {
     /** Long enough to hide the waking of a thread, and short enough to give a core back soon. */
     private static final long MORSEL_NANOS = 2_000_000;
 
-    private static final int MAX_RECORDS = 1 << 15;
+    private static final int MAX_RECORDS = 1 << 20;
 
     /** The idle cores' time that a step leaves to the JIT compiler first. */
     private static final long WARM_UP_NANOS = 800_000_000;
@@ -19,7 +19,7 @@ final class MorselSizer {
     private static final int COMPILERS = 4;
 
     /** What the task's thread spends on a record that it gives to another thread, or gets from one. */
-    private static final long NANOS_PER_RECORD = 30;
+    private static final long NANOS_PER_RECORD = 60;
 
     /** The same for a result whose thread must wait until it is passed on. */
     private static final long NANOS_PER_HANDOVER = 100_000;
@@ -82,11 +82,10 @@ final class MorselSizer {
         // A handover stops its thread, so the morsel's further records could not run beside those of others.
         records = cost.handovers() > 0 ? 1 : Math.max(1, Math.min(Math.min(fitting, MAX_RECORDS), 4 * morsel.records));
         gainedNanos += cost.nanos()
-                - NANOS_PER_RECORD * (morsel.records + cost.results())
+                - NANOS_PER_RECORD * ((morsel.range == null ? morsel.records : 0) + cost.results())
                 - NANOS_PER_HANDOVER * cost.handovers();
         if (++morsels == MORSELS_PER_VERDICT) {
             if (gainedNanos < 0) {
-
                 notBefore = cores.nanoTime() + PAUSE_NANOS;
             }
             morsels = 0;

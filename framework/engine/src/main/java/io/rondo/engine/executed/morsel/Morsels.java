@@ -76,6 +76,18 @@ public final class Morsels {
         int taken();
     }
 
+    /** Groups that the thread which runs them decodes. The steps get the range as the value, once for each of its groups. */
+    public interface Range extends Group {
+        int groups();
+
+        long records();
+
+        long bytes();
+
+        /** Null until the group has begun. */
+        Object key(int group);
+    }
+
     /** The steps, and the operators around them. As {@link Steps}, it runs the task's own copy. */
     public interface Pipeline extends Steps {
         /** Makes and sets up the steps of the calling thread, which is lent. All other methods are for the task's thread. */
@@ -125,7 +137,7 @@ public final class Morsels {
                     Math.min(Runtime.getRuntime().maxMemory() / PARTS_OF_HEAP, BYTES_PER_THREAD * (cores.count() + 1)));
             pipeline.reserve(backlog.limit());
         }
-        filling = new Morsel((int) Math.min(MAX_ROWS, sizer.records()));
+        filling = new Morsel();
         return true;
     }
 
@@ -150,24 +162,50 @@ public final class Morsels {
     /** Adds a record, or a group of so many records. */
     public void add(Object key, Object value, long records, long bytes) throws Exception {
         if (bytes > maxBytes()) {
-            drain();
-            Morsel alone = new Morsel(1);
+            Morsel alone = new Morsel();
             alone.add(key, value, cursor);
-            window.add(alone);
-            passOn(0);
+            runAlone(alone);
             return;
         }
         Morsel morsel = filling;
         morsel.add(key, value, cursor);
         morsel.records += records;
         morsel.bytes += bytes;
-        if (morsel.size == morsel.keys.length
-                || morsel.records >= sizer.records()
-                || morsel.bytes >= MAX_MORSEL_BYTES) {
-            submit();
-            long perThread = Math.max(MIN_PER_THREAD, Math.min(MAX_PER_THREAD, CACHED_BYTES / morsel.bytes));
-            passOn(begin() ? (int) perThread * (cores.count() + 1) : 0);
+        if (morsel.size == MAX_ROWS || morsel.records >= sizer.records() || morsel.bytes >= MAX_MORSEL_BYTES) {
+            endMorsel();
         }
+    }
+
+    /** How many records the next range should have. */
+    public long wantedRecords() {
+        return sizer.records();
+    }
+
+    /** Adds a range, as a morsel of its own. A pipeline takes either ranges or records. */
+    public void add(Range range) throws Exception {
+        Morsel morsel = new Morsel();
+        morsel.range = range;
+        morsel.size = range.groups();
+        morsel.records = range.records();
+        if (range.bytes() > maxBytes()) {
+            runAlone(morsel);
+        } else {
+            morsel.bytes = range.bytes();
+            filling = morsel;
+            endMorsel();
+        }
+    }
+
+    private void runAlone(Morsel morsel) throws Exception {
+        drain();
+        window.add(morsel);
+        passOn(0);
+    }
+
+    private void endMorsel() throws Exception {
+        long perThread = Math.max(MIN_PER_THREAD, Math.min(MAX_PER_THREAD, CACHED_BYTES / filling.bytes));
+        submit();
+        passOn(begin() ? (int) perThread * (cores.count() + 1) : 0);
     }
 
     /** Passes on the results of all records so far, unless one has failed already. */
@@ -252,7 +290,7 @@ public final class Morsels {
         long began = cores.nanoTime();
         for (int row = 0; row < morsel.size; row++) {
             cursor.row = row;
-            pipeline.run(morsel.keys[row], morsel.values[row]);
+            morsel.run(row, pipeline);
         }
         sizer.saw(morsel, new MorselSizer.Cost(cores.nanoTime() - began, 0, 0));
         return true;

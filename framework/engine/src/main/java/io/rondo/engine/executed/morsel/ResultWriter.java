@@ -40,7 +40,7 @@ public final class ResultWriter {
             for (int row = 0; row < next.size; row++) {
                 backlog.checkCancelled();
                 next.row = row;
-                steps.run(next.keys[row], next.values[row]);
+                next.run(row, steps);
                 Thread.interrupted(); // the steps' own. The task cancels the backlog before it interrupts
             }
         } finally {

@@ -3,13 +3,10 @@ package io.rondo.engine.executed.operator;
 import io.rondo.api.CurrentTask;
 import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
-import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
-import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.shuffle.EncodedKey;
 import io.rondo.engine.executed.morsel.Morsels;
 import io.rondo.engine.executed.morsel.ResultWriter;
-import io.rondo.engine.executed.shuffle.DetachedGroup;
 import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.Pipeline;
 import io.rondo.engine.recorded.graph.Action;
@@ -27,6 +24,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * shared by all threads. A step that is only declared stateless gets an instance for each.
  */
 final class LentLine implements Morsels.Pipeline {
+    /** Earlier planners have not asked whether any thread may decode the keys. */
+    private static final int RANGES_SINCE_LEVEL = 8;
+
     private final Pipeline plan;
     private final TaskHost host;
     private final List<OperatorContext> line = new ArrayList<>();
@@ -64,6 +64,11 @@ final class LentLine implements Morsels.Pipeline {
 
     Pipeline plan() {
         return plan;
+    }
+
+    /** Whether the line begins with a reducer whose threads decode their groups. */
+    boolean takesRanges() {
+        return plan.decodes() && line.get(0).task().graph().physical().version() >= RANGES_SINCE_LEVEL;
     }
 
     Morsels morsels() {
@@ -184,6 +189,7 @@ final class LentLine implements Morsels.Pipeline {
         private Mapper<Object, Object, Object, Object> mapperOf(OperatorContext operator) {
             Action action = definition.steps().get(operator.node().step()).action();
             if (operator.operator() instanceof SourceOperator source) {
+                ShuffleFormat received = operator.shuffle().format(operator.plan());
                 return new GroupMapper(
                         hasOwnInstance(operator)
                                 ? ((Action.Gather) action)
@@ -191,12 +197,7 @@ final class LentLine implements Morsels.Pipeline {
                                         .orElseThrow()
                                         .get()
                                 : source.reducer(),
-                        plan.decodes()
-                                ? operator.shuffle()
-                                        .format(operator.plan())
-                                        .copy()
-                                        .values()
-                                : null);
+                        takesRanges() ? received.copy() : received);
             } else if (operator.operator() instanceof MapperOperator mapping) {
                 return hasOwnInstance(operator)
                         ? ((Action.Each) action).mapper().get()
@@ -253,25 +254,6 @@ final class LentLine implements Morsels.Pipeline {
                 throw Unchecked.rethrow(e);
             }
             next.check();
-        }
-    }
-
-    /** Gives a reducer the groups of a morsel. */
-    private record GroupMapper(Reducer<Object, Object, Object, Object> reducer, Codec<Object> values)
-            implements Mapper<Object, Object, Object, Object> {
-        @Override
-        public void setup(TaskContext context) throws Exception {
-            reducer.setup(context);
-        }
-
-        @Override
-        public void map(Object key, Object group, Emitter<Object, Object> out) throws Exception {
-            reducer.reduce(key, ((DetachedGroup) group).decodedBy(values), out);
-        }
-
-        @Override
-        public void cleanup(Emitter<Object, Object> out) throws Exception {
-            reducer.cleanup(out);
         }
     }
 }

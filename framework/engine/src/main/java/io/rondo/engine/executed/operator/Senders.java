@@ -60,8 +60,10 @@ final class Senders {
         if (!groups(context)) {
             return new SinkOperator(context.host().guard(context.shuffle(), sender), sender::flush);
         }
-        GroupingSender<Object, Object> grouping =
-                sender.grouping(Math.min(MAX_BLOCK_BYTES, 2 * allowed(context)), context.host()::reserve);
+        GroupingSender<Object, Object> grouping = sender.grouping(
+                context.task().graph().physical().version(),
+                Math.min(MAX_BLOCK_BYTES, 2 * allowed(context)),
+                context.host()::reserve);
         return new SinkOperator(context.host().guard(context.shuffle(), grouping), grouping::finish);
     }
 

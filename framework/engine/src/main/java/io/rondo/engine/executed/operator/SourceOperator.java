@@ -5,6 +5,7 @@ import io.rondo.api.Reducer;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.executed.morsel.Morsels;
 import io.rondo.engine.executed.shuffle.DetachedGroup;
+import io.rondo.engine.executed.shuffle.KeyRange;
 import io.rondo.engine.executed.shuffle.Received;
 import io.rondo.engine.executed.shuffle.ReduceInput;
 import io.rondo.engine.recorded.graph.Action;
@@ -49,10 +50,14 @@ public final class SourceOperator extends ObjectOperator {
         if (reducer != null) {
             long began = System.nanoTime();
             reducer.setup(context.host().context());
-            Morsels.Steps own = (key, group) -> reducer.reduce(key, (DetachedGroup) group, out);
-            line = context.pipeline()
-                    .map(pipeline -> new LentLine(context, pipeline, own, System.nanoTime() - began))
-                    .orElse(null);
+            if (context.pipeline().isPresent()) {
+                GroupMapper own = new GroupMapper(reducer, context.shuffle().format(context.plan()));
+                line = new LentLine(
+                        context,
+                        context.pipeline().get(),
+                        (key, group) -> own.map(key, group, out),
+                        System.nanoTime() - began);
+            }
         }
     }
 
@@ -60,15 +65,21 @@ public final class SourceOperator extends ObjectOperator {
         return reducer;
     }
 
-    /** Takes the present group of a partition for a lent core. Returns false if the caller must give it to {@link #receive}. */
+    /** Takes the present group of a partition, and perhaps the next ones, for a lent core. Returns false if the caller must give it to {@link #receive}. */
     public boolean lend(Received partition) throws Exception {
         if (line == null || !line.morsels().isLending()) {
             return false;
         }
-        rows++;
-        DetachedGroup group = ((ReduceInput<?, ?>) partition)
-                .detach(line.morsels().maxBytes(), line.plan().decodes());
-        line.morsels().add(partition.key(), group, 1L + group.size(), group.bytes());
+        Morsels morsels = line.morsels();
+        if (line.takesRanges()) {
+            KeyRange range = ((ReduceInput<?, ?>) partition).detachRange(morsels.wantedRecords(), morsels.maxBytes());
+            rows += range.groups();
+            morsels.add(range);
+        } else {
+            rows++;
+            DetachedGroup group = ((ReduceInput<?, ?>) partition).detach(morsels.maxBytes());
+            morsels.add(partition.key(), group, 1L + group.size(), group.bytes());
+        }
         return true;
     }
 

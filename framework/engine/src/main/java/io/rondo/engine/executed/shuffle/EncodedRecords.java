@@ -13,6 +13,14 @@ final class EncodedRecords {
     private final Column values = Column.ofCompact(Compact.TEXT, Column.BATCH_ROWS);
     private int size;
 
+    /** The last number among the values, or null. Counting jobs emit the same box for every record, so it is encoded once. */
+    private Object number;
+
+    private long spanOfNumber;
+
+    /** The bytes that its repetitions would have taken. */
+    private int saved;
+
     /** @param maxKeptBytes a larger array, which a very large record has left, is not used again */
     EncodedRecords(long maxKeptBytes) {
         this.maxKeptBytes = maxKeptBytes;
@@ -20,6 +28,7 @@ final class EncodedRecords {
     }
 
     /** Adds a record, unless a codec throws. */
+    @SuppressWarnings("ReferenceEquality")
     <K, V> void encode(ShuffleShape<K, V> shape, K key, V value) {
         if (size == keys.numbers.length) {
             keys.resize(2 * size);
@@ -29,9 +38,18 @@ final class EncodedRecords {
         int start = out.position;
         shape.writeKey(key, out);
         int middle = out.position;
-        shape.writeValue(value, out);
         keys.numbers[size] = Column.span(start, middle);
+        if (value == number && value != null) {
+            saved += (int) spanOfNumber;
+            values.numbers[size++] = spanOfNumber;
+            return;
+        }
+        shape.writeValue(value, out);
         values.numbers[size++] = Column.span(middle, out.position);
+        if (value instanceof Integer || value instanceof Long) {
+            number = value;
+            spanOfNumber = Column.span(middle, out.position);
+        }
     }
 
     int partition(ShuffleShape<?, ?> shape, int row) {
@@ -48,7 +66,7 @@ final class EncodedRecords {
     }
 
     int bytes() {
-        return keys.packed.position;
+        return keys.packed.position + saved;
     }
 
     Column[] columns() {
@@ -57,6 +75,8 @@ final class EncodedRecords {
 
     void clear() {
         size = 0;
+        number = null;
+        saved = 0;
         keys.packed.position = 0;
         if (keys.packed.limit > maxKeptBytes) {
             keys.packed = new ByteOutput(Column.BATCH_ROWS);

@@ -5,8 +5,6 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.executed.table.Scatter;
-import io.rondo.plan.cores.Fork;
-import io.rondo.plan.cores.IdleCores;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.LongConsumer;
@@ -14,12 +12,15 @@ import java.util.function.LongConsumer;
 /**
  * Sends records through a {@link GroupedBlock} as long as their keys repeat, and otherwise row by row. For one thread.
  *
- * <p>The task's thread encodes a piece of records, and an idle core adds that to the block while the next is encoded. All
- * decisions are made between two pieces, after the earlier has been added, so the chunks do not depend on the threads.
+ * <p>It encodes a piece of records, and adds that to the block while it is in the cache. All decisions are made between two
+ * pieces, and follow from the records alone.
  */
 public final class GroupingSender<K, V> implements Emitter<K, V> {
     /** Workers of earlier feature levels cannot read lists. */
     public static final int SINCE_LEVEL = 7;
+
+    /** Those of earlier levels cannot read runs, and expect a repeated task to write the bytes that they would write. */
+    private static final int RUNS_SINCE_LEVEL = 8;
 
     private static final int PIECE_BYTES = 256 << 10;
     private static final int PIECE_ROWS = 16 * Column.BATCH_ROWS;
@@ -36,13 +37,11 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
     private final Scatter.Buckets target;
     private final long blockBytes;
     private final LongConsumer account;
+    private final boolean countsRuns;
+    private final EncodedRecords piece = new EncodedRecords(4 * PIECE_BYTES);
 
-    /** Null until a piece is full. It and the earlier piece belong to {@link #adding} until that has been joined. */
+    /** Null until a piece is full. */
     private GroupedBlock block;
-
-    private Fork<Void> adding;
-    private EncodedRecords earlier = new EncodedRecords(4 * PIECE_BYTES);
-    private EncodedRecords piece = new EncodedRecords(4 * PIECE_BYTES);
 
     /** The records that are still to go row by row. */
     private long paused;
@@ -52,12 +51,14 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
             ShuffleShape<K, V> shape,
             FlatRows flat,
             RowSender<K, V> rows,
+            int level,
             long blockBytes,
             LongConsumer account,
             Scatter.Buckets target) {
         this.shape = shape;
         this.flat = flat;
         this.rows = rows;
+        this.countsRuns = level >= RUNS_SINCE_LEVEL;
         this.blockBytes = blockBytes;
         this.account = account;
         this.target = target;
@@ -83,7 +84,6 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
     }
 
     private void endPiece() throws IOException {
-        awaitBlock();
         boolean large = piece.bytes() > (long) MAX_AVERAGE_BYTES * piece.size();
         paused = large ? PIECE_ROWS : 0;
         if (block != null && (large || block.isComplete())) {
@@ -95,33 +95,15 @@ public final class GroupingSender<K, V> implements Emitter<K, V> {
             return;
         } else if (block == null) {
             account.accept(blockBytes);
-            block = new GroupedBlock(shape, flat, blockBytes);
+            block = new GroupedBlock(shape, flat, blockBytes, countsRuns);
         }
-        EncodedRecords full = piece;
-        piece = earlier;
-        earlier = full;
-        adding = IdleCores.current().fork(() -> {
-            block.add(full.columns(), full.size());
-            full.clear();
-            return null;
-        });
-        if (IdleCores.current().count() == 0) {
-            awaitBlock(); // while the piece is in the cache
-        }
-    }
-
-    private void awaitBlock() throws IOException {
-        Fork<Void> open = adding;
-        adding = null;
-        if (open != null) {
-            open.join();
-        }
+        block.add(piece.columns(), piece.size());
+        piece.clear();
     }
 
     /** Sends the records that wait. To be called last. */
     public void finish() {
         try {
-            awaitBlock();
             if (block != null) {
                 block.send(target);
                 block = null;

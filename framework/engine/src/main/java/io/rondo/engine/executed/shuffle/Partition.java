@@ -45,6 +45,7 @@ public final class Partition implements Closeable {
     /** A key belongs to the present group if it shares this many bytes with the key before it. */
     private int groupLength;
 
+    private boolean keepsLists;
     private long rows;
     private long groups;
     private IOException failure;
@@ -94,6 +95,12 @@ public final class Partition implements Closeable {
 
     FlatRows flat() {
         return flat;
+    }
+
+    /** Lets the batches keep their {@linkplain FlatRows#withLists lists}. To be called before the first. */
+    Partition withLists() {
+        keepsLists = true;
+        return this;
     }
 
     /** The next chunk, which is valid until the next call, or null after the last. */
@@ -146,7 +153,7 @@ public final class Partition implements Closeable {
         Run sorted = order == Order.SORT
                 ? sorter.sort(segments, recoding)
                 : order == Order.MERGE ? sorter.merge(segments) : sorter.mergeFolded(segments);
-        return flat.layout().values().isPacked() ? new UngroupedRun(sorted) : sorted;
+        return flat.layout().values().isPacked() && !keepsLists ? new UngroupedRun(sorted) : sorted;
     }
 
     private SortedBatch withChanges(Column[] columns, int count) {
@@ -160,6 +167,10 @@ public final class Partition implements Closeable {
         SortedBatch batch = new SortedBatch(columns, changes, count);
         lastKey = batch.key(count - 1);
         rows += count;
+        long[] further = batch.further(flat);
+        for (int row = 0; further != null && row < count; row++) {
+            rows += further[row];
+        }
         return batch;
     }
 
@@ -175,7 +186,7 @@ public final class Partition implements Closeable {
         return SortedBatch.NEW_GROUP;
     }
 
-    /** The rows of the chunks or batches so far. */
+    /** The rows of the chunks so far, or the records of the batches. */
     public long rows() {
         return rows;
     }

@@ -1,10 +1,11 @@
 package io.rondo.engine.executed.shuffle;
 
 import io.rondo.engine.data.codec.Codec;
+import io.rondo.engine.data.codec.ImmutableTypes;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.morsel.ObjectWeights;
-import io.rondo.plan.bytes.ByteOutput;
+import io.rondo.plan.bytes.ByteInput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -26,7 +27,8 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
 
     private final RowCursor<K, V> rows;
     private final Codec<V> codec;
-    private final ByteOutput encoded = new ByteOutput(64);
+    private final ValueList list = new ValueList();
+    private final ByteInput in = new ByteInput();
     private final ObjectWeights keyWeights = new ObjectWeights();
     private final ObjectWeights valueWeights = new ObjectWeights();
     private K key;
@@ -34,16 +36,26 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
     /** Whether the cursor still stands at the group's first row. */
     private boolean atFirst;
 
+    /** The value of a run, if no reducer can change it, and the records that are still to get it. Other values are decoded afresh. */
+    private V repeated;
+
+    private long repetitions;
     private boolean iterated;
     private long taken;
 
     public ReduceInput(Partition partition, ShuffleShape<K, V> shape) {
-        this.rows = new RowCursor<>(partition, shape);
+        this(new RowCursor<>(partition.withLists(), shape), shape);
+    }
+
+    ReduceInput(RowCursor<K, V> rows, ShuffleShape<K, V> shape) {
+        this.rows = rows;
         this.codec = shape.values();
     }
 
     @Override
     public boolean nextGroup() throws IOException {
+        repetitions = 0;
+        list.left = 0;
         for (; isInGroup(); atFirst = false) {
             rows.advance();
         }
@@ -57,7 +69,7 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
     }
 
     private boolean isInGroup() throws IOException {
-        return atFirst || (rows.hasRow() && rows.change() != SortedBatch.NEW_GROUP);
+        return list.left > 0 || atFirst || (rows.hasRow() && rows.change() != SortedBatch.NEW_GROUP);
     }
 
     /**
@@ -86,35 +98,44 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
         };
     }
 
-    /**
-     * Takes the group's values out of the partition, until they exceed a number of bytes.
-     *
-     * @param mayStayEncoded whether another thread may decode them
-     */
-    @SuppressWarnings("unchecked") // the codec is only given what it has written
-    public DetachedGroup detach(long maxBytes, boolean mayStayEncoded) throws IOException {
-        List<Object> objects = mayStayEncoded && rows.hasEncodedValues() ? null : new ArrayList<>();
-        long ofKey = GROUP_BYTES + keyWeights.of(key, null);
-        long bytes = ofKey;
-        int size = 0;
-        encoded.position = 0;
-        for (; bytes <= maxBytes && isInGroup(); atFirst = false) {
-            if (objects == null) {
-                size += rows.copyValuesOfGroup(encoded);
-                bytes = ofKey + encoded.position;
-            } else {
-                objects.add(rows.hasEncodedValues() ? rows.takeDetached() : rows.take());
-                bytes += valueWeights.of(null, objects.get(size++));
-            }
+    /** @param detached whether the value must stay valid, even if it is a view of its encoding */
+    private V take(boolean detached) throws IOException {
+        atFirst = false;
+        taken++;
+        if (list.left == 0 && !rows.takeList(list)) {
+            return detached && rows.hasEncodedValues() ? rows.takeDetached() : rows.take();
         }
-        taken += size;
-        return new DetachedGroup(
-                objects == null ? Arrays.copyOf(encoded.bytes, encoded.position) : null,
-                (Codec<Object>) codec,
-                objects,
-                size,
-                bytes,
-                bytes > maxBytes ? new Values() : Collections.emptyIterator());
+        list.next();
+        if (detached) {
+            return codec.decode(Arrays.copyOfRange(list.bytes(), list.start, list.start + list.length));
+        }
+        V value = codec.read(in.reset(list.bytes(), list.start, list.length));
+        if (list.left > 0 && list.isInRun() && (value == null || ImmutableTypes.isImmutable(value))) {
+            repeated = value;
+            repetitions = list.left;
+            taken += list.left;
+            list.left = 0;
+        }
+        return value;
+    }
+
+    /** Takes the group's values out of the partition, until they exceed a number of bytes. */
+    public DetachedGroup detach(long maxBytes) throws IOException {
+        List<Object> objects = new ArrayList<>();
+        long bytes = GROUP_BYTES + keyWeights.of(key, null);
+        while (bytes <= maxBytes && isInGroup()) {
+            objects.add(take(true));
+            bytes += valueWeights.of(null, objects.get(objects.size() - 1));
+        }
+        return new DetachedGroup(objects, bytes, bytes > maxBytes ? new Values() : Collections.emptyIterator());
+    }
+
+    /** Takes the group and the next ones out of the partition, with about so many records. */
+    public KeyRange detachRange(long records, long maxBytes) throws IOException {
+        atFirst = false;
+        KeyRange range = new KeyRange(rows, records, maxBytes);
+        taken += range.records();
+        return range;
     }
 
     @Override
@@ -131,7 +152,7 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
         @Override
         public boolean hasNext() {
             try {
-                return isInGroup();
+                return repetitions > 0 || isInGroup();
             } catch (IOException e) {
                 throw unreadable(e);
             }
@@ -139,13 +160,14 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
 
         @Override
         public V next() {
-            if (!hasNext()) {
+            if (repetitions > 0) {
+                repetitions--;
+                return repeated;
+            } else if (!hasNext()) {
                 throw new NoSuchElementException("the group has no further value");
             }
-            atFirst = false;
-            taken++;
             try {
-                return rows.take();
+                return take(false);
             } catch (IOException e) {
                 throw unreadable(e);
             }

@@ -7,29 +7,47 @@ import io.rondo.engine.data.codec.LongValueCodec;
 import io.rondo.engine.data.loop.RowGetter;
 import io.rondo.engine.data.loop.Shape;
 import io.rondo.engine.data.shuffle.ShuffleShape;
+import io.rondo.engine.executed.table.ColumnBuffer;
 import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.engine.recorded.aggregate.Spillable;
 import io.rondo.plan.bytes.ByteInput;
-import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
+import java.util.Arrays;
 
 /** Goes through the batches of a partition row by row, and makes objects on request. For one thread. */
 public final class RowCursor<K, V> {
-    private final Partition partition;
+    private final Batches source;
+    private final FlatRows flat;
     private final ShuffleShape<K, V> shape;
     private final ByteInput in = new ByteInput();
 
     /** Null if the values are encoded whole. */
     private final RowGetter components;
 
+    /** Whether {@link #components} reads the present batch. A batch that only passes on to a range makes no objects. */
+    private boolean isBound;
+
     private SortedBatch batch;
     private int count;
     private int row;
 
+    /** See {@link SortedBatch#further}. */
+    private long[] further;
+
+    /** Gives batches as {@link Partition#nextBatch} does. */
+    interface Batches {
+        SortedBatch next() throws IOException;
+    }
+
     public RowCursor(Partition partition, ShuffleShape<K, V> shape) {
-        this.partition = partition;
+        this(partition::nextBatch, partition.flat(), shape);
+    }
+
+    RowCursor(Batches source, FlatRows flat, ShuffleShape<K, V> shape) {
+        this.source = source;
+        this.flat = flat;
         this.shape = shape;
-        Shape values = partition.flat().layout().values();
+        Shape values = flat.layout().values();
         this.components = values.isPacked() ? null : values.getter();
     }
 
@@ -39,12 +57,11 @@ public final class RowCursor<K, V> {
     }
 
     private boolean nextBatch() throws IOException {
-        batch = partition.nextBatch();
+        batch = source.next();
         row = 0;
         count = batch == null ? 0 : batch.count();
-        if (batch != null && components != null) {
-            components.bind(partition.flat().restore(batch.columns(), count));
-        }
+        further = batch == null ? null : batch.further(flat);
+        isBound = false;
         return batch != null;
     }
 
@@ -73,6 +90,10 @@ public final class RowCursor<K, V> {
     @SuppressWarnings("unchecked") // the columns are those of the shuffle's values
     V take() throws IOException {
         if (components != null) {
+            if (!isBound) {
+                components.bind(flat.restore(batch.columns(), count));
+                isBound = true;
+            }
             return (V) components.get(row++);
         } else if (shape.fold().isEmpty()) {
             return takeAs(shape.values());
@@ -91,18 +112,33 @@ public final class RowCursor<K, V> {
         return components == null && shape.fold().isEmpty();
     }
 
-    /** Moves past the rows of this group in this batch, and writes each value after its length. Returns their number. */
-    int copyValuesOfGroup(ByteOutput out) {
-        Column values = batch.columns()[FlatRows.VALUES];
-        byte[] changes = batch.changes();
+    /** If the row has a list, opens that and moves past the row. The list is valid until the next {@link #hasRow}. */
+    boolean takeList(ValueList list) {
+        if (further == null || further[row] == 0) {
+            return false;
+        }
+        list.open(batch.columns()[FlatRows.VALUES], row, further[row]);
+        row++;
+        return true;
+    }
+
+    /**
+     * Moves past some rows of this batch, and returns a copy of them. They end before the first group that begins after so many
+     * records, and are at least one.
+     */
+    SortedBatch takeRows(long records) {
         int first = row;
-        int at = first;
+        long taken = 0;
         do {
-            out.writeLength(values.length(at));
-            out.write(values.packed.bytes, values.start(at), values.length(at));
-        } while (++at < count && changes[at] != SortedBatch.NEW_GROUP);
-        row = at;
-        return at - first;
+            taken += further == null ? 1 : 1 + further[row];
+        } while (++row < count && (taken < records || change() != SortedBatch.NEW_GROUP));
+        ColumnBuffer copy = new ColumnBuffer(batch.columns().length, row - first);
+        copy.append(batch.columns(), Arrays.copyOfRange(Column.ALL_ROWS, first, row), row - first);
+        return new SortedBatch(copy.columns(), Arrays.copyOfRange(batch.changes(), first, row), row - first);
+    }
+
+    FlatRows flat() {
+        return flat;
     }
 
     <T> T takeAs(Codec<T> codec) {

@@ -53,11 +53,12 @@ public final class RowSender<K, V> implements Emitter<K, V> {
      * Returns a sender that takes this one's place, and sends a repeated key once for each block of records. The shape
      * must have no partitioner, which would have to see each record.
      *
+     * @param level the job's feature level
      * @param blockBytes decides where chunks end
      * @param account is told the memory of a block before the first is made
      */
-    public GroupingSender<K, V> grouping(long blockBytes, LongConsumer account) {
-        return new GroupingSender<>(shape, flat, this, blockBytes, account, target);
+    public GroupingSender<K, V> grouping(int level, long blockBytes, LongConsumer account) {
+        return new GroupingSender<>(shape, flat, this, level, blockBytes, account, target);
     }
 
     /** That of the waiting rows, of their arrays' room to grow, and of their chunks. */

@@ -27,6 +27,14 @@ public record SortedBatch(Column[] columns, byte[] changes, int count) {
         return Arrays.copyOfRange(keys.packed.bytes, keys.start(row), keys.start(row) + keys.length(row));
     }
 
+    /** For each row, its records beyond the first. Null if no row has a {@linkplain FlatRows#withLists list}. */
+    long[] further(FlatRows flat) {
+        boolean hasLists = flat.layout().values().isPacked()
+                && columns.length > FlatRows.FURTHER
+                && columns[FlatRows.FURTHER] != null;
+        return hasLists ? columns[FlatRows.FURTHER].numbers : null;
+    }
+
     /** A batch of one of its rows, which shares its bytes. */
     public SortedBatch only(int row) {
         Column[] one = new Column[columns.length];

@@ -4,7 +4,6 @@ import io.rondo.engine.data.batch.Column;
 import io.rondo.engine.data.batch.Compact;
 import io.rondo.engine.executed.sort.Run;
 import io.rondo.engine.executed.table.FlatRows;
-import io.rondo.plan.bytes.ByteInput;
 import java.io.IOException;
 
 /**
@@ -18,7 +17,7 @@ final class UngroupedRun implements Run {
     private final Column[] batch = new Column[2];
 
     /** The rest of the list in the present row of the source's batch. */
-    private final ByteInput list = new ByteInput();
+    private final ValueList list = new ValueList();
 
     private int row;
     private int rows;
@@ -54,16 +53,15 @@ final class UngroupedRun implements Run {
                 keys.numbers[count] = key;
                 values.numbers[count++] = lists.numbers[row++];
                 continue;
-            } else if (list.remaining() == 0) {
-                list.reset(lists.packed.bytes, lists.start(row), lists.length(row));
+            } else if (list.left == 0) {
+                list.open(lists, row, further[row]);
             }
-            for (; list.remaining() > 0 && count < Column.BATCH_ROWS; count++) {
-                int length = list.readLength();
+            for (; list.left > 0 && count < Column.BATCH_ROWS; count++) {
+                list.next();
                 keys.numbers[count] = key;
-                values.numbers[count] = Column.span(list.position, list.position + length);
-                list.position += length;
+                values.numbers[count] = Column.span(list.start, list.start + list.length);
             }
-            row += list.remaining() == 0 ? 1 : 0;
+            row += list.left == 0 ? 1 : 0;
         }
         return count;
     }

@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.job;
 
+import io.rondo.engine.data.codec.DataType;
 import io.rondo.engine.planned.physical.OperatorKind;
 import io.rondo.engine.planned.physical.Pipeline;
 import io.rondo.engine.planned.physical.PlanNode;
@@ -185,16 +186,24 @@ final class Pipelines {
                 !reduces
                         && graph.plan().input(step, 0).types().mayChange()
                         && !producersOf(first).allMatch(this::leavesFreshObjects),
-                reduces
-                        && formatOf(first).copies().isPresent()
-                        && PlainData.is(beforeShuffle(step).types().values()),
+                reduces && anyThreadDecodes(first),
                 resultsOf(line),
                 line.stream().map(graph::step).anyMatch(this::needsDefinition));
     }
 
-    private Step beforeShuffle(Step step) {
-        Step before = graph.plan().input(step, 0);
-        return before.form() instanceof Form.SortKey ? graph.plan().input(before, 0) : before;
+    /** Whether the groups of a reducer can be made without the user's code, and with codecs that each thread can have. */
+    private boolean anyThreadDecodes(PlanNode reduce) {
+        ShuffleFormat format = formatOf(reduce);
+        Step before = graph.plan().input(graph.step(reduce), 0);
+        if (format.copies().isEmpty()
+                || format.callsFunctions()
+                || format.receivedKeys().isPresent()) {
+            return false;
+        }
+        return before.form() instanceof Form.SortKey order
+                ? isPlain(graph.plan().input(before, 0).types())
+                        && PlainData.is(() -> DataType.of(order.rank().type()))
+                : isPlain(before.types());
     }
 
     private Pipeline.Results resultsOf(List<PlanNode> line) {

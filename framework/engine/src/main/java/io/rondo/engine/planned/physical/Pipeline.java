@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param nodes in the order in which they get a record
  * @param inputMayChange whether the operator before them may use a record's objects again
- * @param decodes whether each thread decodes the values of its groups
+ * @param decodes whether each thread decodes the keys and values of its groups
  * @param redefines whether each thread defines the program again, to get its own instances
  */
 public record Pipeline(

@@ -352,6 +352,46 @@ class MorselsTest {
                         .reduce(Growing.class)));
     }
 
+    /** Each key begins with a run, and most go on with other values. */
+    static final class Runs implements Mapper<Long, String, Integer, Integer> {
+        @Override
+        public void map(Long offset, String line, Emitter<Integer, Integer> out) {
+            int number = Integer.parseInt(line);
+            for (int i = 0; i < 40; i++) {
+                int key = number * i % 2_503;
+                out.emit(key, number < key ? 1 : number);
+            }
+        }
+    }
+
+    /** Leaves the last values of some groups unread. */
+    static final class Hashing implements Reducer<Integer, Integer, Integer, Integer> {
+        @Override
+        public void reduce(Integer key, Iterable<Integer> values, Emitter<Integer, Integer> out) {
+            int hash = 0;
+            for (int value : values) {
+                hash = 31 * hash + value;
+                if (hash % 97 == 0) {
+                    break;
+                }
+            }
+            out.emit(key, hash);
+        }
+    }
+
+    @Test
+    void rangesOfKeysHaveRunsListsAndUnreadValues() {
+        assertContains(
+                "\n2502\t",
+                sameOnLentCores((plan, lines) -> lines.map(Runs.class).reduce(Hashing.class)));
+        assertContains(
+                "line 2400 at the group of key 2400",
+                sameOnLentCores((plan, lines) -> lines.map(Runs.class)
+                        .reduce(Hashing.class)
+                        .mapWithKey((key, hash) -> failFrom(2_400, key.toString()))
+                        .perTask()));
+    }
+
     /** Two lines give more bytes than may wait, and their groups are too large for a morsel. */
     static final class Exploding implements Mapper<Long, String, Integer, byte[]> {
         private final long bytes;

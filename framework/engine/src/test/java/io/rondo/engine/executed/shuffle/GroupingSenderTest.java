@@ -15,15 +15,18 @@ import io.rondo.engine.executed.segment.SegmentWriter;
 import io.rondo.engine.executed.segment.TestSegments;
 import io.rondo.engine.executed.sort.Sorter;
 import io.rondo.engine.executed.table.FlatRows;
+import io.rondo.engine.planned.stage.JobLevel;
 import io.rondo.plan.cores.IdleCores;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,18 +49,31 @@ class GroupingSenderTest {
 
     /** Keys that repeat, then some large values, keys that repeat again, and at last unique keys among them. */
     private static void map(Emitter<String, String> out) {
-        Random random = new Random(SEED);
+        map(SEED, out);
+    }
+
+    /** The first keys begin with a run of one value. */
+    private static void map(long seed, Emitter<String, String> out) {
+        Random random = new Random(seed);
         for (int i = 0; i < RECORDS; i++) {
             int key = i > 120_000 && i % 8 > 0 ? i : random.nextInt(1 + random.nextInt(300));
             String value =
                     i / 4 == 10_000 ? "v".repeat(300_000) : i % 997 == 0 ? "w".repeat(200) : Integer.toString(i, 36);
+            if (i < 30_000 && random.nextInt(500) > 0) {
+                value = List.of("", "1", "1\0", "12345678", "123456789").get(key % 5);
+            }
             out.emit(
                     key == 0 ? null : key == 1 ? "" : "a long key " + key,
-                    i % 50 == 7 ? null : i % 50 == 8 ? "" : value);
+                    i < 30_000 || i % 50 > 1 ? value : i % 50 == 0 ? null : "");
         }
     }
 
     private List<SegmentWriter.Written> sent(int cores) throws IOException {
+        return sent(shape, JobLevel.CURRENT, cores, GroupingSenderTest::map);
+    }
+
+    private <V> List<SegmentWriter.Written> sent(
+            ShuffleShape<String, V> shape, int level, int cores, Consumer<Emitter<String, V>> map) throws IOException {
         PagedBytes bytes = TestSegments.memory();
         List<SegmentWriter> writers = List.of(new SegmentWriter(bytes), new SegmentWriter(bytes));
         IdleCores lent = IdleCores.open(() -> cores, System::nanoTime);
@@ -66,8 +82,8 @@ class GroupingSenderTest {
                             shape,
                             flat,
                             (partition, chunk) -> writers.get(partition).write(0, chunk))
-                    .grouping(500_000, memory -> {});
-            map(sender);
+                    .grouping(level, 500_000, memory -> {});
+            map.accept(sender);
             sender.finish();
         }
         List<SegmentWriter.Written> segments =
@@ -112,6 +128,65 @@ class GroupingSenderTest {
             }
             assertTrue(expected().equals(groups), memory + " bytes, seed " + SEED);
         }
+    }
+
+    /** Such a job may run on workers of 0.6.0 too, and fails if a repeated task writes other bytes. The digests are theirs. */
+    @Test
+    void aJobOfFeatureLevel7GetsTheBytesOfThatLevel() throws IOException {
+        assertEquals(1143908684, sent(shape, 7, 0, out -> map(1, out)).get(0).digest());
+        assertEquals(
+                -2044608135,
+                sent(TestSegments.words(null, 2), 7, 0, out -> ones(400_000, out))
+                        .get(0)
+                        .digest());
+    }
+
+    private static void ones(int records, Emitter<String, Long> out) {
+        for (int i = 0; i < records; i++) {
+            out.emit(i % 2 == 0 ? "frequent" : Integer.toString(i % 1_000), 1L);
+        }
+    }
+
+    @Test
+    void aRunTravelsAsACount() throws IOException {
+        ShuffleShape<String, Long> words = TestSegments.words(null, 1);
+        int records = 140 << 14; // more for one key than a row may have
+        SegmentWriter.Written segment =
+                sent(words, JobLevel.CURRENT, 0, out -> ones(records, out)).get(0);
+        Map<String, Long> sums = new HashMap<>();
+        try (Partition partition =
+                TestSegments.sorting(List.of(segment.source()), words, TestSegments.settings(1 << 20, scratch))) {
+            for (var input = new ReduceInput<>(partition, words); input.nextGroup(); ) {
+                input.values().forEach(one -> sums.merge(input.key(), one, Long::sum));
+            }
+        }
+
+        assertEquals(records, segment.rows());
+        assertEquals(records / 2, sums.get("frequent"));
+        assertEquals(records, sums.values().stream().mapToLong(sum -> sum).sum());
+        assertTrue(segment.source().length() < 20_000);
+    }
+
+    @Test
+    void aReducerMayChangeTheValuesOfARunAndLeaveSomeUnread() throws IOException {
+        ShuffleShape<String, byte[]> arrays = new ShuffleShape<>(
+                shape.keys(), Codecs.value(byte[].class), Optional.empty(), Optional.empty(), List.of(), 1);
+        SegmentWriter.Written segment = sent(arrays, JobLevel.CURRENT, 0, out -> {
+                    for (int i = 0; i < 40_000; i++) {
+                        out.emit("key" + i % 3, new byte[] {(byte) (i % 3)});
+                    }
+                })
+                .get(0);
+        List<Byte> seen = new ArrayList<>();
+        try (Partition partition =
+                TestSegments.sorting(List.of(segment.source()), arrays, TestSegments.settings(1 << 20, scratch))) {
+            for (var input = new ReduceInput<>(partition, arrays); input.nextGroup(); ) {
+                Iterator<byte[]> values = input.values().iterator();
+                seen.add(values.next()[0]++);
+                seen.add(values.next()[0]++);
+            }
+        }
+        assertEquals("[0, 0, 1, 1, 2, 2]", seen.toString());
     }
 
     /** A join or a lookup of the same records shares the reducer's shuffle. */
