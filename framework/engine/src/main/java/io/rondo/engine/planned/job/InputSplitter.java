@@ -253,6 +253,22 @@ final class InputSplitter {
         }
     }
 
+    /** The slots for which splits may get smaller. */
+    int slots() {
+        return slots;
+    }
+
+    /** Whether neither its name nor its first bytes say that a slice's file is compressed. */
+    boolean isPlain(FileSlice slice) {
+        try {
+            return Compressions.declared(slice).isEmpty()
+                    && (slice.length() < slice.fileLength()
+                            || !compressed(storages.apply(slice.uri()), List.of(slice)));
+        } catch (IOException | RuntimeException unreadable) {
+            return false; // its task says what is wrong with the file
+        }
+    }
+
     /** Files of one slice are recognised by the task that reads them. */
     private static boolean compressed(Storage storage, List<FileSlice> blocks) throws IOException {
         FileSlice first = blocks.get(0);
@@ -303,17 +319,12 @@ final class InputSplitter {
                 length = ahead.isEmpty() ? length : Math.max(length, ahead.first() + 1 - start);
                 length = ahead.isEmpty() || ahead.last() < start + length ? end - start : length;
             }
-            packer.add(
-                    new FileSlice(
-                            block.uri(),
-                            block.identity(),
-                            start,
-                            length,
-                            block.fileLength(),
-                            block.hosts(),
-                            compression),
-                    growth * length);
+            packer.add(part(block, start, length, compression), growth * length);
         }
+    }
+
+    static FileSlice part(FileSlice of, long start, long length, Optional<String> compression) {
+        return new FileSlice(of.uri(), of.identity(), start, length, of.fileLength(), of.hosts(), compression);
     }
 
     /**

@@ -58,6 +58,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -341,7 +342,12 @@ public final class JobPlanner {
             ofTasks = fewer.splits(byInput, stateful::fixesSplitsOf);
             sizes = fewer.partitions(sizes(stateful, ofTasks, objectSteps, request));
         }
-        StageGraph graph = Pipelines.addTo(cut(plan, effects, ofTasks, sizes, request), stateful);
+        sizes = withRanges(plan, effects, ofTasks, sizes, request);
+        StageGraph graph = cut(plan, sizes);
+        InputSplitter splitter = splitter(request);
+        ofTasks = new MoreTasks(graph, stateful, objectSteps).splits(ofTasks, splitter.slots(), splitter::isPlain);
+        List<Integer> tasks = ofTasks.stream().map(List::size).toList();
+        graph = Pipelines.addTo(tasks.equals(sizes.splits()) ? graph : cut(plan, sizes.withSplits(tasks)), stateful);
         PlannedJob job = new PlannedJob(
                 graph,
                 inOrder(graph, ofTasks),
@@ -362,13 +368,20 @@ public final class JobPlanner {
         return SizeEstimates.of(stateful.plan(), splits, request.reducers(), limit, foldBuffer, objectSteps, stateful);
     }
 
-    private StageGraph cut(
+    private JobSizes withRanges(
             JobPlan plan, PlanEffects effects, List<List<InputSplit>> splits, JobSizes sizes, JobRequest request) {
+        return withCodecs(
+                () -> sampler.withRanges(plan, sizes, new RangeSampler.Sources(request, storages, splits), effects));
+    }
+
+    private StageGraph cut(JobPlan plan, JobSizes sizes) {
+        return withCodecs(() -> PhysicalPlanner.plan(plan, sizes));
+    }
+
+    private <T> T withCodecs(Supplier<T> planning) {
         JobStorages.Use files = JobStorages.use(storages);
         try (files) {
-            return PhysicalPlanner.plan(
-                    plan,
-                    sampler.withRanges(plan, sizes, new RangeSampler.Sources(request, storages, splits), effects));
+            return planning.get();
         } catch (NoCodecException e) {
             throw new IllegalPlan(e.getMessage(), e);
         }

@@ -40,6 +40,11 @@ public record JobSizes(
         return new JobSizes(splits, others, buffers, objectSteps, presorted);
     }
 
+    /** The same sizes for other numbers of map tasks. */
+    public JobSizes withSplits(List<Integer> tasks) {
+        return new JobSizes(tasks, steps, buffers, objectSteps, presorted);
+    }
+
     /** Whether all records of a step must go through one task, and it has no shuffle of its own to get them there. */
     boolean isAlone(Step step) {
         return !step.action().movesRecords() && ObjectStep.isAlone(step.id(), objectSteps);
