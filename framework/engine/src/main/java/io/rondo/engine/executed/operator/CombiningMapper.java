@@ -29,6 +29,7 @@ final class CombiningMapper implements Mapper<Object, Object, Object, Object> {
     private static final int MAX_BYTES = 8 << 20;
     private static final int GROUP_BYTES = 128;
     private static final int WAITING = 128;
+    private static final int SHORT_TEXT = 256;
     private static final int WAITING_BYTES = 64 << 10;
 
     private final Reducer<Object, Object, Object, Object> reducer;
@@ -67,9 +68,11 @@ final class CombiningMapper implements Mapper<Object, Object, Object, Object> {
         keys.write(key, waitingKeys.packed);
         waitingKeys.numbers[waiting] = Column.span(start, waitingKeys.packed.position);
         waitingValues[waiting++] = value;
-        // Any other value might change while it waits, or fail to be encoded when its record has passed.
-        boolean mayWait =
-                value instanceof Integer || value instanceof Long || value instanceof Double || value instanceof String;
+        // Any other value might change while it waits, fill the heap, or fail to be encoded when its record has passed.
+        boolean mayWait = value instanceof Integer
+                || value instanceof Long
+                || value instanceof Double
+                || (value instanceof String text && text.length() <= SHORT_TEXT);
         if (!mayWait || waiting == WAITING || start > WAITING_BYTES) {
             addWaiting(out);
         }
@@ -85,6 +88,7 @@ final class CombiningMapper implements Mapper<Object, Object, Object, Object> {
             }
         }
         waitingKeys.packed.position = 0;
+        Arrays.fill(waitingValues, 0, count, null);
     }
 
     /** Adds a range of the waiting records until the table is full, and returns the first that is left. */

@@ -4,17 +4,18 @@ import io.rondo.api.Emitter;
 import io.rondo.api.Mapper;
 import io.rondo.api.Reducer;
 import io.rondo.api.TaskContext;
+import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.executed.shuffle.DetachedGroup;
 import io.rondo.engine.executed.shuffle.KeyRange;
 import io.rondo.engine.recorded.graph.ShuffleFormat;
 
 /** Gives a reducer the groups of a morsel. For one thread. */
-record GroupMapper(Reducer<Object, Object, Object, Object> reducer, KeyRange.Reader ranges)
+record GroupMapper(Reducer<Object, Object, Object, Object> reducer, Codec<Object> values, KeyRange.Reader ranges)
         implements Mapper<Object, Object, Object, Object> {
-    /** @param format has the thread's own codecs, if it is given ranges */
+    /** @param format has the thread's own codecs, if it is to decode anything */
     GroupMapper(Reducer<Object, Object, Object, Object> reducer, ShuffleFormat format) {
-        this(reducer, new KeyRange.Reader(format));
+        this(reducer, format.values(), new KeyRange.Reader(format));
     }
 
     @Override
@@ -28,7 +29,7 @@ record GroupMapper(Reducer<Object, Object, Object, Object> reducer, KeyRange.Rea
             Groups<Object, Object> next = ranges.next(range);
             reducer.reduce(next.key(), next.values(), out);
         } else {
-            reducer.reduce(key, (DetachedGroup) group, out);
+            reducer.reduce(key, ((DetachedGroup) group).decodedBy(values), out);
         }
     }
 

@@ -24,9 +24,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * shared by all threads. A step that is only declared stateless gets an instance for each.
  */
 final class LentLine implements Morsels.Pipeline {
-    /** Earlier planners have not asked whether any thread may decode the keys. */
-    private static final int RANGES_SINCE_LEVEL = 8;
-
     private final Pipeline plan;
     private final TaskHost host;
     private final List<OperatorContext> line = new ArrayList<>();
@@ -64,11 +61,6 @@ final class LentLine implements Morsels.Pipeline {
 
     Pipeline plan() {
         return plan;
-    }
-
-    /** Whether the line begins with a reducer whose threads decode their groups. */
-    boolean takesRanges() {
-        return plan.decodes() && line.get(0).task().graph().physical().version() >= RANGES_SINCE_LEVEL;
     }
 
     Morsels morsels() {
@@ -197,7 +189,7 @@ final class LentLine implements Morsels.Pipeline {
                                         .orElseThrow()
                                         .get()
                                 : source.reducer(),
-                        takesRanges() ? received.copy() : received);
+                        plan.decodes() ? received.copy() : received);
             } else if (operator.operator() instanceof MapperOperator mapping) {
                 return hasOwnInstance(operator)
                         ? ((Action.Each) action).mapper().get()

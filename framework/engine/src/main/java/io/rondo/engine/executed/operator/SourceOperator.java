@@ -71,13 +71,14 @@ public final class SourceOperator extends ObjectOperator {
             return false;
         }
         Morsels morsels = line.morsels();
-        if (line.takesRanges()) {
+        if (line.plan().takesRanges()) {
             KeyRange range = ((ReduceInput<?, ?>) partition).detachRange(morsels.wantedRecords(), morsels.maxBytes());
             rows += range.groups();
             morsels.add(range);
         } else {
             rows++;
-            DetachedGroup group = ((ReduceInput<?, ?>) partition).detach(morsels.maxBytes());
+            DetachedGroup group = ((ReduceInput<?, ?>) partition)
+                    .detach(morsels.maxBytes(), line.plan().decodes());
             morsels.add(partition.key(), group, 1L + group.size(), group.bytes());
         }
         return true;

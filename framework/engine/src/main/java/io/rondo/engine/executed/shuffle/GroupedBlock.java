@@ -157,7 +157,7 @@ final class GroupedBlock {
             int start = values.position;
             values.writeLength(batch.length(i));
             values.write(bytes, batch.start(i), batch.length(i));
-            batch.numbers[i] = values.position - start;
+            batch.numbers[i] = (long) values.position - start;
         }
         for (int i = 0; i < count; i++) { // a loop of its own, in which cache misses overlap
             places[found[i]] += (int) batch.numbers[i];

@@ -1,11 +1,14 @@
 package io.rondo.engine.executed.shuffle;
 
+import io.rondo.api.codec.ByteView;
 import io.rondo.engine.data.codec.Codec;
 import io.rondo.engine.data.codec.ImmutableTypes;
 import io.rondo.engine.data.shuffle.Groups;
 import io.rondo.engine.data.shuffle.ShuffleShape;
 import io.rondo.engine.executed.morsel.ObjectWeights;
+import io.rondo.engine.executed.table.FlatRows;
 import io.rondo.plan.bytes.ByteInput;
+import io.rondo.plan.bytes.ByteOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -29,6 +32,8 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
     private final Codec<V> codec;
     private final ValueList list = new ValueList();
     private final ByteInput in = new ByteInput();
+    private final ByteView view = new ByteView();
+    private final ByteOutput encoded = new ByteOutput(64);
     private final ObjectWeights keyWeights = new ObjectWeights();
     private final ObjectWeights valueWeights = new ObjectWeights();
     private K key;
@@ -98,36 +103,63 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
         };
     }
 
-    /** @param detached whether the value must stay valid, even if it is a view of its encoding */
-    private V take(boolean detached) throws IOException {
+    private V take() throws IOException {
         atFirst = false;
-        taken++;
         if (list.left == 0 && !rows.takeList(list)) {
-            return detached && rows.hasEncodedValues() ? rows.takeDetached() : rows.take();
+            return rows.take();
         }
         list.next();
-        if (detached) {
-            return codec.decode(Arrays.copyOfRange(list.bytes(), list.start, list.start + list.length));
-        }
         V value = codec.read(in.reset(list.bytes(), list.start, list.length));
         if (list.left > 0 && list.isInRun() && (value == null || ImmutableTypes.isImmutable(value))) {
             repeated = value;
             repetitions = list.left;
-            taken += list.left;
             list.left = 0;
         }
         return value;
     }
 
-    /** Takes the group's values out of the partition, until they exceed a number of bytes. */
-    public DetachedGroup detach(long maxBytes) throws IOException {
-        List<Object> objects = new ArrayList<>();
-        long bytes = GROUP_BYTES + keyWeights.of(key, null);
-        while (bytes <= maxBytes && isInGroup()) {
-            objects.add(take(true));
-            bytes += valueWeights.of(null, objects.get(objects.size() - 1));
+    /** Moves past a record, and points {@link #view} at its value. */
+    private ByteView takeEncoded() {
+        if (list.left == 0 && !rows.takeList(list)) {
+            rows.view(FlatRows.VALUES, view);
+            rows.advance();
+            return view;
         }
-        return new DetachedGroup(objects, bytes, bytes > maxBytes ? new Values() : Collections.emptyIterator());
+        list.next();
+        return view.set(list.bytes(), list.start, list.length);
+    }
+
+    /**
+     * Takes the group's values out of the partition, until they exceed a number of bytes.
+     *
+     * @param mayStayEncoded whether another thread may decode them
+     */
+    @SuppressWarnings("unchecked") // the codec is only given what it has written
+    public DetachedGroup detach(long maxBytes, boolean mayStayEncoded) throws IOException {
+        List<Object> objects = mayStayEncoded && rows.hasEncodedValues() ? null : new ArrayList<>();
+        long ofKey = GROUP_BYTES + keyWeights.of(key, null);
+        long bytes = ofKey;
+        int size = 0;
+        encoded.position = 0;
+        for (; bytes <= maxBytes && isInGroup(); atFirst = false, size++) {
+            if (objects == null) {
+                ByteView value = takeEncoded();
+                encoded.writeLength(value.length);
+                encoded.write(value.bytes, value.offset, value.length);
+                bytes = ofKey + encoded.position;
+            } else {
+                objects.add(rows.hasEncodedValues() ? codec.decode(takeEncoded().copy()) : rows.take());
+                bytes += valueWeights.of(null, objects.get(size));
+            }
+        }
+        taken += size;
+        return new DetachedGroup(
+                objects == null ? Arrays.copyOf(encoded.bytes, encoded.position) : null,
+                (Codec<Object>) codec,
+                objects,
+                size,
+                bytes,
+                bytes > maxBytes ? new Values() : Collections.emptyIterator());
     }
 
     /** Takes the group and the next ones out of the partition, with about so many records. */
@@ -160,6 +192,7 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
 
         @Override
         public V next() {
+            taken++;
             if (repetitions > 0) {
                 repetitions--;
                 return repeated;
@@ -167,7 +200,7 @@ public final class ReduceInput<K, V> implements Groups<K, V>, Received {
                 throw new NoSuchElementException("the group has no further value");
             }
             try {
-                return take(false);
+                return take();
             } catch (IOException e) {
                 throw unreadable(e);
             }

@@ -149,7 +149,7 @@ public final class RowCursor<K, V> {
     }
 
     /** A value may be a view of its encoding, and a fold keeps it beyond its batch. */
-    V takeDetached() {
+    private V takeDetached() {
         if (shape.values() instanceof LongValueCodec) {
             return takeAs(shape.values());
         }

@@ -117,7 +117,8 @@ public final class FlatRows {
     /**
      * The same rows, where one may stand for several records with equal keys. The column {@link #FURTHER} counts a row's
      * records beyond the first. Unless that is 0, the row's value is a list of encodings, each with its length before it.
-     * If the list has fewer values than the row has records, its last value is that of the remaining ones. Sorts, spills and merges treat a list like any other value.
+     * If the list has fewer values than the row has records, its last value is that of the remaining ones.
+     * Sorts, spills and merges treat a list like any other value.
      *
      * @return this object, unless the values are encoded whole
      */

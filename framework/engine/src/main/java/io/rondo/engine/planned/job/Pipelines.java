@@ -79,7 +79,12 @@ final class Pipelines {
             found.add(
                     loops
                             ? new Pipeline(
-                                    List.of(node.id()), false, false, Pipeline.Results.OBJECTS, needsDefinition(step))
+                                    List.of(node.id()),
+                                    false,
+                                    false,
+                                    Pipeline.Results.OBJECTS,
+                                    needsDefinition(step),
+                                    false)
                             : lineFrom(node));
         } else if (step.state() == StateScope.UNDECLARED || step.state() == StateScope.STATELESS) {
             boolean declarable =
@@ -181,29 +186,34 @@ final class Pipelines {
         line.forEach(node -> inLines.set(node.id()));
         Step step = graph.step(first);
         boolean reduces = first.operator() == OperatorKind.REDUCE;
+        boolean decodes = reduces
+                && formatOf(first).copies().isPresent()
+                && PlainData.is(beforeShuffle(step).types().values());
         return new Pipeline(
                 line.stream().map(PlanNode::id).toList(),
                 !reduces
                         && graph.plan().input(step, 0).types().mayChange()
                         && !producersOf(first).allMatch(this::leavesFreshObjects),
-                reduces && anyThreadDecodes(first),
+                decodes,
                 resultsOf(line),
-                line.stream().map(graph::step).anyMatch(this::needsDefinition));
+                line.stream().map(graph::step).anyMatch(this::needsDefinition),
+                decodes && anyThreadDecodesKeys(first));
     }
 
-    /** Whether the groups of a reducer can be made without the user's code, and with codecs that each thread can have. */
-    private boolean anyThreadDecodes(PlanNode reduce) {
+    private Step beforeShuffle(Step step) {
+        Step before = graph.plan().input(step, 0);
+        return before.form() instanceof Form.SortKey ? graph.plan().input(before, 0) : before;
+    }
+
+    /** The task's thread checks each key against a partitioner, and a copy of a format lacks its received keys. */
+    private boolean anyThreadDecodesKeys(PlanNode reduce) {
         ShuffleFormat format = formatOf(reduce);
-        Step before = graph.plan().input(graph.step(reduce), 0);
-        if (format.copies().isEmpty()
-                || format.callsFunctions()
-                || format.receivedKeys().isPresent()) {
-            return false;
-        }
-        return before.form() instanceof Form.SortKey order
-                ? isPlain(graph.plan().input(before, 0).types())
-                        && PlainData.is(() -> DataType.of(order.rank().type()))
-                : isPlain(before.types());
+        Step step = graph.step(reduce);
+        return !format.callsFunctions()
+                && format.receivedKeys().isEmpty()
+                && PlainData.is(beforeShuffle(step).types().keys())
+                && (!(graph.plan().input(step, 0).form() instanceof Form.SortKey order)
+                        || PlainData.is(() -> DataType.of(order.rank().type())));
     }
 
     private Pipeline.Results resultsOf(List<PlanNode> line) {

@@ -7,11 +7,17 @@ import java.util.List;
  *
  * @param nodes in the order in which they get a record
  * @param inputMayChange whether the operator before them may use a record's objects again
- * @param decodes whether each thread decodes the keys and values of its groups
+ * @param decodes whether each thread decodes the values of its groups
  * @param redefines whether each thread defines the program again, to get its own instances
+ * @param takesRanges whether it decodes their keys too; never in the plans of 0.6.0
  */
 public record Pipeline(
-        List<Integer> nodes, boolean inputMayChange, boolean decodes, Results results, boolean redefines) {
+        List<Integer> nodes,
+        boolean inputMayChange,
+        boolean decodes,
+        Results results,
+        boolean redefines,
+        boolean takesRanges) {
     /** The form in which results wait for their turn. Stored by ordinal. */
     public enum Results {
         /** As they are, since nothing changes them. */

@@ -11,6 +11,7 @@ import io.rondo.engine.planned.usage.code.Walker;
 import io.rondo.engine.planned.usage.code.Walker.Path;
 import io.rondo.engine.recorded.aggregate.Statistics;
 import io.rondo.engine.recorded.graph.Step;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -55,22 +56,31 @@ public final class ExactFolds implements Walker.PathRules<ExactFolds.Value, Void
 
     /** Whether the step that starts an aggregation computes only such aggregates. */
     public static boolean isExact(Step start) {
-        return (start.verb().equals("count") || start.verb().equals("aggregate")) && hasOnlyExact(start.functions());
+        List<Aggregate<?, ?>> aggregates = new ArrayList<>();
+        collect(start.functions(), aggregates);
+        return aggregates.isEmpty()
+                ? start.verb().equals("count")
+                : aggregates.stream().allMatch(ExactFolds::isExact);
     }
 
-    private static boolean hasOnlyExact(Object functions) {
+    private static void collect(Object functions, List<Aggregate<?, ?>> found) {
         if (functions instanceof Aggregate<?, ?> aggregate) {
-            return switch (aggregate.kind()) {
-                case COUNT, COUNT_OF -> true;
-                case SUM, MIN, MAX ->
-                    Set.of(Long.class, Integer.class)
-                            .contains(Statistics.typeOf(aggregate).type());
-                default -> false;
-            };
+            found.add(aggregate);
         } else if (functions instanceof Object[] array) {
-            return hasOnlyExact(Arrays.asList(array));
+            collect(Arrays.asList(array), found);
+        } else if (functions instanceof List<?> list) {
+            list.forEach(element -> collect(element, found));
         }
-        return !(functions instanceof List<?> list) || list.stream().allMatch(ExactFolds::hasOnlyExact);
+    }
+
+    private static boolean isExact(Aggregate<?, ?> aggregate) {
+        return switch (aggregate.kind()) {
+            case COUNT, COUNT_OF -> true;
+            case SUM, MIN, MAX ->
+                Set.of(Long.class, Integer.class)
+                        .contains(Statistics.typeOf(aggregate).type());
+            default -> false;
+        };
     }
 
     /** False if the combiner may do anything else. */

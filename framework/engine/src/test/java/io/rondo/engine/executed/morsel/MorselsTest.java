@@ -392,6 +392,30 @@ class MorselsTest {
                         .perTask()));
     }
 
+    /** The receiver encodes such keys again, so its threads get single groups in place of ranges. */
+    @Test
+    void groupsOfListKeysHaveRunsToo() {
+        assertContains(
+                "\n[2502]\t",
+                sameOnLentCores((plan, lines) -> lines.map(Runs.class)
+                        .map(ListKeys.class)
+                        .byKey()
+                        .mapGroups(group -> {
+                            int hash = 0;
+                            for (int value : group) {
+                                hash = 31 * hash + value;
+                            }
+                            return hash;
+                        })));
+    }
+
+    static final class ListKeys implements Mapper<Integer, Integer, List<Integer>, Integer> {
+        @Override
+        public void map(Integer key, Integer value, Emitter<List<Integer>, Integer> out) {
+            out.emit(List.of(key), value);
+        }
+    }
+
     /** Two lines give more bytes than may wait, and their groups are too large for a morsel. */
     static final class Exploding implements Mapper<Long, String, Integer, byte[]> {
         private final long bytes;

@@ -157,7 +157,11 @@ class GroupingSenderTest {
         try (Partition partition =
                 TestSegments.sorting(List.of(segment.source()), words, TestSegments.settings(1 << 20, scratch))) {
             for (var input = new ReduceInput<>(partition, words); input.nextGroup(); ) {
-                input.values().forEach(one -> sums.merge(input.key(), one, Long::sum));
+                long before = input.taken();
+                for (long one : input.values()) {
+                    // A slow reducer is alive as long as this number grows.
+                    assertEquals(before + sums.merge(input.key(), one, Long::sum), input.taken());
+                }
             }
         }
 
