@@ -1,5 +1,6 @@
 package io.rondo.minicluster;
 
+import io.rondo.api.Internal;
 import io.rondo.base.config.SettingKey;
 import io.rondo.base.config.Settings;
 import io.rondo.base.error.ErrorKind;
@@ -21,6 +22,7 @@ import io.rondo.engine.data.disk.LocalStorage;
 import io.rondo.engine.data.storage.Storage;
 import io.rondo.engine.planned.job.JobRequest;
 import io.rondo.engine.planned.job.PathResolution;
+import io.rondo.engine.planned.job.PlanningListener;
 import io.rondo.jobmaster.client.JobClient;
 import io.rondo.jobmaster.client.protocol.ClientProtocol.JobStatus;
 import io.rondo.jobmaster.client.protocol.JobSubmission;
@@ -70,6 +72,12 @@ public final class EmbeddedEngine implements Engine {
 
     /** Returns at once. The caller closes the engine. */
     public static Engine start(Settings settings) {
+        return new EmbeddedEngine(settings);
+    }
+
+    /** As {@link #start}, for a caller that listens to the planning of its jobs. */
+    @Internal
+    public static EmbeddedEngine open(Settings settings) {
         return new EmbeddedEngine(settings);
     }
 
@@ -156,9 +164,15 @@ public final class EmbeddedEngine implements Engine {
 
     @Override
     public PreparedJob prepare(JobRequest request) {
+        return prepare(request, PlanningListener.NONE);
+    }
+
+    /** Prepares a job, and tells the listener before any dead run is recovered. */
+    @Internal
+    public PreparedJob prepare(JobRequest request, PlanningListener listener) {
         RunStart start = new RunStart(new RunSites(this::storage, settings, Clock.SYSTEM), lastStep);
         JobSubmission submission = new JobPreparation(() -> cluster().store(), this::storage, paths)
-                .prepare(request.without(SettingKey.QUEUE), start); // it has no named queues
+                .prepare(request.without(SettingKey.QUEUE), listener.andThen(start)); // it has no named queues
         return new PreparedJob(
                 submission.outputs(),
                 () -> outcomes.begin(runs.start(

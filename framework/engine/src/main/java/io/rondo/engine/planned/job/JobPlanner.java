@@ -176,7 +176,7 @@ public final class JobPlanner {
             listener.nothingNew();
             throw new NothingNew(plan.name(), "Nothing was new when the run began, so no job has run.", List.of());
         }
-        List<PlannedOutput> outputs = outputs(plan, request.mode(), writable, recovered);
+        List<PlannedOutput> outputs = outputs(plan, request.mode(), writable, recovered, listener);
         increments.outputs().forEach(writable.andThen(outputs::add));
         if (outputs.isEmpty()) {
             throw new IllegalPlan("The program has checks, but nothing to commit if they hold. Write a dataset too.");
@@ -537,11 +537,16 @@ public final class JobPlanner {
     }
 
     private List<PlannedOutput> outputs(
-            JobPlan plan, SaveMode given, Consumer<PlannedOutput> writable, boolean mayExist) {
+            JobPlan plan,
+            SaveMode given,
+            Consumer<PlannedOutput> writable,
+            boolean mayExist,
+            PlanningListener listener) {
         List<PlannedOutput> targets = new ArrayList<>();
         for (OutputPlan<?, ?> output : plan.outputs()) {
             PlannedOutput target = output.files()
-                    .map(files -> files(output, files, modeOf(files, given), mayExist))
+                    .map(files -> files(
+                            output, files, listener.mode(paths.uri(files.path()), modeOf(files, given)), mayExist))
                     .orElseGet(() -> PlannedOutput.sink(
                             output.name(), output.destination().name()));
             writable.accept(target);

@@ -1,5 +1,6 @@
 package io.rondo.engine.planned.job;
 
+import io.rondo.api.SaveMode;
 import io.rondo.engine.recorded.graph.JobPlan;
 import java.util.List;
 
@@ -20,8 +21,52 @@ public interface PlanningListener {
     /** Called before {@link #defined} if the job has incremental inputs, with the URIs of their positions. */
     default void incremental(List<String> positions) {}
 
+    /**
+     * Called after {@link #defined} for each of the program's outputs that is no sink, and returns the mode in which it is written.
+     *
+     * @param asked by the program, or else by the submitter
+     */
+    default SaveMode mode(String uri, SaveMode asked) {
+        return asked;
+    }
+
     /** Called instead of {@link #planned}, before {@link NothingNew} is thrown. */
     default void nothingNew() {}
 
     default void planned(JobPlanner.PlannedJob job) {}
+
+    /** A listener that tells this one first, so that the next hears nothing of what this one refuses. */
+    default PlanningListener andThen(PlanningListener next) {
+        PlanningListener first = this;
+        return new PlanningListener() {
+            @Override
+            public boolean defined(JobPlan plan, List<String> directories) {
+                boolean goesOn = first.defined(plan, directories);
+                return next.defined(plan, directories) || goesOn;
+            }
+
+            @Override
+            public void incremental(List<String> positions) {
+                first.incremental(positions);
+                next.incremental(positions);
+            }
+
+            @Override
+            public SaveMode mode(String uri, SaveMode asked) {
+                return next.mode(uri, first.mode(uri, asked));
+            }
+
+            @Override
+            public void nothingNew() {
+                first.nothingNew();
+                next.nothingNew();
+            }
+
+            @Override
+            public void planned(JobPlanner.PlannedJob job) {
+                first.planned(job);
+                next.planned(job);
+            }
+        };
+    }
 }
