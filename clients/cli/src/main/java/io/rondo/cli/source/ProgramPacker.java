@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /**
  * Makes a temporary jar of a source file, or of a directory of sources or classes, and finds the class to run. The same
- * files give the same bytes, so a cluster stores the jar once. Closing removes it. Thread-safe.
+ * files give the same bytes, so a cluster stores the jar once. Closing removes it, and another may then be made. Thread-safe.
  */
 public final class ProgramPacker implements AutoCloseable {
     /**
@@ -32,7 +32,11 @@ public final class ProgramPacker implements AutoCloseable {
 
     private final boolean quiet;
     private final CompilationCache cache;
+
+    // This packer's monitor guards these three.
     private LocalDirectory directory;
+    private boolean repeats;
+    private SourceCompiler compiler;
 
     /** @param quiet whether the compiler's warnings are dropped, and not printed on standard error */
     public ProgramPacker(boolean quiet) {
@@ -43,6 +47,11 @@ public final class ProgramPacker implements AutoCloseable {
     ProgramPacker(boolean quiet, Path cache) {
         this.quiet = quiet;
         this.cache = new CompilationCache(cache, CACHE_BYTES);
+    }
+
+    /** Says that this packer will compile again and again, so that it keeps Rondo's jars open until the process ends. */
+    public synchronized void expectEdits() {
+        repeats = true;
     }
 
     /** Whether a program is given in a form that has to be packed. */
@@ -119,7 +128,10 @@ public final class ProgramPacker implements AutoCloseable {
             requireCompiler(program);
             LoadedProgram.classLoader(libraries, null).close(); // explains a damaged jar better than the compiler
             Path classes = Files.createDirectory(scratch().resolve("classes"));
-            String printed = SourceCompiler.compile(files.sources(), libraries, classes, cache);
+            if (compiler == null) {
+                compiler = new SourceCompiler(repeats);
+            }
+            String printed = compiler.compile(files.sources(), libraries, classes, cache);
             if (!quiet && !printed.isEmpty()) {
                 System.err.println(printed);
             }

@@ -23,7 +23,7 @@ import javax.tools.ToolProvider;
 
 /**
  * Compiles a program's sources with the JDK's compiler, in this process. They may use all of the running Java, but are
- * compiled for an older one if that accepts them, so that they also run on older workers.
+ * compiled for an older one if that accepts them, so that they also run on older workers. For one thread at a time.
  */
 final class SourceCompiler {
     /** The oldest Java that a cluster may run. */
@@ -34,15 +34,22 @@ final class SourceCompiler {
 
     private static final int RUNNING = Runtime.version().feature();
 
-    private SourceCompiler() {}
+    private final boolean keepsJars;
+
+    /** Has Rondo's jars open. Null until a compiler that keeps them has run. */
+    private StandardJavaFileManager kept;
+
+    /** @param keepsJars whether Rondo's jars stay open until the process ends. Opening them is most of a warm compiler's work. */
+    SourceCompiler(boolean keepsJars) {
+        this.keepsJars = keepsJars;
+    }
 
     /**
      * Returns the compiler's warnings, or throws USER {@code compile-failed} with its errors.
      *
      * @param classes the directory for the result
      */
-    static String compile(List<Path> sources, List<Path> libraries, Path classes, CompilationCache cache)
-            throws IOException {
+    String compile(List<Path> sources, List<Path> libraries, Path classes, CompilationCache cache) throws IOException {
         List<SourceFile> units = new ArrayList<>();
         for (Path source : sources) {
             units.add(new SourceFile(source));
@@ -53,13 +60,14 @@ final class SourceCompiler {
         return key.isPresent() ? cache.compile(key.get(), javac, classes) : javac.into(classes);
     }
 
-    private static String javac(List<SourceFile> units, List<Path> libraries, List<Path> own, Path classes)
+    private String javac(List<SourceFile> units, List<Path> libraries, List<Path> own, Path classes)
             throws IOException {
         List<Path> classPath = new ArrayList<>(libraries);
         classPath.addAll(own);
+        boolean keep = keepsJars && libraries.isEmpty(); // a library may have been built anew
         for (int release = RELEASE; ; release = Math.min(release + LTS_INTERVAL, RUNNING)) {
             StringWriter printed = new StringWriter();
-            boolean compiled = compileFor(release, units, classPath, classes, printed);
+            boolean compiled = compileFor(release, units, classPath, keep, classes, printed);
             String messages = ControlCharacters.escapedLines(printed.toString().stripTrailing());
             if (compiled) {
                 return messages;
@@ -69,12 +77,14 @@ final class SourceCompiler {
         }
     }
 
-    private static boolean compileFor(
-            int release, List<SourceFile> units, List<Path> classPath, Path classes, StringWriter printed)
+    private boolean compileFor(
+            int release, List<SourceFile> units, List<Path> classPath, boolean keep, Path classes, StringWriter printed)
             throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        try (StandardJavaFileManager files =
-                compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8)) {
+        StandardJavaFileManager files = keep && kept != null
+                ? kept
+                : compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
+        try {
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
             files.setLocationFromPaths(StandardLocation.CLASS_PATH, classPath);
             // Otherwise the compiler looks for sources and plugins in the libraries.
@@ -82,6 +92,12 @@ final class SourceCompiler {
             files.setLocationFromPaths(StandardLocation.ANNOTATION_PROCESSOR_PATH, List.of());
             return compiler.getTask(printed, files, null, options(release), null, units)
                     .call();
+        } finally {
+            if (keep) {
+                kept = files;
+            } else {
+                files.close();
+            }
         }
     }
 
