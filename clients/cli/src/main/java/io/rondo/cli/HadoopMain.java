@@ -35,6 +35,7 @@ final class HadoopMain {
             Map.entry("reject-files", OWN_INPUT),
             Map.entry("fail-on-nothing-new", OWN_INPUT),
             Map.entry("fail-on-nothing-good", OWN_INPUT),
+            Map.entry("watch", OWN_OUTPUT),
             Map.entry("explain", "Its jobs are known only when it runs."),
             Map.entry(
                     "detach",

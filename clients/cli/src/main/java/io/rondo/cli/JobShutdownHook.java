@@ -96,6 +96,11 @@ final class JobShutdownHook implements AutoCloseable {
         over = true;
     }
 
+    /** Does not return while the hook stops the command, so that the caller neither reports what that causes nor goes on. */
+    synchronized void holdIfStopping() {
+        // The monitor is the wait.
+    }
+
     /** Leaves the end of the process to the caller, who gets what removes the command's temporary files. */
     synchronized Runnable handOver() {
         over = true;

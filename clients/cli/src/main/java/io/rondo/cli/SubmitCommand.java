@@ -8,6 +8,7 @@ import io.rondo.base.log.Warnings;
 import io.rondo.base.text.ShellWords;
 import io.rondo.base.time.Clock;
 import io.rondo.cli.source.ProgramPacker;
+import io.rondo.cli.source.SavedSources;
 import io.rondo.client.Job;
 import io.rondo.client.JobFailed;
 import io.rondo.client.JobOptions;
@@ -144,7 +145,10 @@ public final class SubmitCommand extends Command {
         options.addOption(option("fail-on-nothing-good", null, "fail if all rows that are read of an input are bad"));
         options.addOption(option("explain", null, "print the job's stages with the program's lines, and start no job"));
         options.addOption(option("quiet", null, "print nothing but errors and warnings"));
-
+        options.addOption(option(
+                "watch",
+                null,
+                "run the job again whenever its source is saved, and replace its earlier result; until Ctrl-C"));
         options.addOption(option(
                 "detach",
                 null,
@@ -171,6 +175,9 @@ public final class SubmitCommand extends Command {
 
     @Override
     protected ExitCode run(CommandLine line) throws Exception {
+        if (line.hasOption("watch")) {
+            return watch(line);
+        }
         boolean spark = onSpark(line);
         mode(line); // refuses two of them before anything starts
         Queue<Runnable> lastSteps = new ConcurrentLinkedQueue<>();
@@ -184,6 +191,55 @@ public final class SubmitCommand extends Command {
         } finally {
             // Whoever sees this process killed runs it again, and only the record keeps that from appending twice.
             lastSteps.forEach(Runnable::run);
+        }
+    }
+
+    /** Ends only with the process, or with a refusal. */
+    private ExitCode watch(CommandLine line) throws Exception {
+        Map<String, String> job = new HashMap<>();
+        Settings settings = SettingOptions.with(engineSettings(line, job));
+        WatchedEngine.checkOptions(line, settings);
+        onSpark(line); // refuses an unknown engine, and --master
+        String program = line.getArgList().isEmpty() ? "" : line.getArgList().get(0);
+        SavedSources sources = SavedSources.of(program.equals(EXAMPLES) ? "" : program)
+                .orElseThrow(() -> new UsageException(
+                        "--watch needs a .java file or a directory of sources on this machine. Name the job's source,"
+                                + " and its libraries with --libjars.",
+                        null));
+        try (JobShutdownHook interruption = JobShutdownHook.guard(document -> {}, "The watch was interrupted.");
+                FetchedFiles fetched = new FetchedFiles(located);
+                ProgramPacker packer = new ProgramPacker(line.hasOption("quiet"));
+                EmbeddedEngine embedded = EmbeddedEngine.open(settings)) {
+            interruption.runsWorkflow();
+            interruption.connected(embedded, () -> {});
+            interruption.cleansUp(embedded::close);
+            interruption.cleansUp(packer::close);
+            interruption.cleansUp(fetched::close);
+            packer.expectEdits();
+            WatchedEngine engine = new WatchedEngine(embedded, line.hasOption("overwrite"));
+            for (boolean first = true; ; first = false) {
+                try (fetched;
+                        packer) {
+                    Arguments words = words(line, fetched, packer);
+                    if (submit(line, words, job, settings, () -> engine, interruption, Runnable::run)
+                            == ExitCode.SUCCEEDED) {
+                        engine.noteOutputs();
+                    }
+                } catch (Exception | Error e) {
+                    interruption.holdIfStopping();
+                    if (first && WatchedEngine.isRefusal(e)) {
+                        throw e;
+                    }
+                    report(e, line);
+                }
+                interruption.holdIfStopping();
+                Thread.interrupted(); // the program's code may have set the flag
+                if (!line.hasOption("quiet")) {
+                    System.err.println("Watching " + program + ". Save to run the job again; Ctrl-C ends the watch.");
+                }
+                sources.awaitSave();
+                Warnings.beginCommand(); // each run prints its own
+            }
         }
     }
 
@@ -458,6 +514,12 @@ public final class SubmitCommand extends Command {
             throw new UsageException(
                     "A workflow makes its jobs while it runs, so --mark-read cannot find their inputs. Give it to one"
                             + " of its programs.",
+                    null);
+        }
+        if (line.hasOption("watch")) {
+            throw new UsageException(
+                    "A workflow makes its jobs while it runs, so --watch cannot check them before the first has written."
+                            + " Watch one of its programs.",
                     null);
         }
         if (line.hasOption("detach")) {

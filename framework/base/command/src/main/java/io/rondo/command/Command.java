@@ -144,6 +144,11 @@ public abstract class Command {
         }
     }
 
+    /** Prints an error as one that ends the command is printed, for a command that goes on. */
+    protected final void report(Throwable e, CommandLine line) {
+        report(reworded(message(allOptions(), e)), e, line.hasOption("stack-trace"));
+    }
+
     private CommandLine parse(Options options, String[] args) throws ParseException {
         CommandLine line = DefaultParser.builder()
                 .setAllowPartialMatching(false)
