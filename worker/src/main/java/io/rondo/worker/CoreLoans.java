@@ -1,17 +1,14 @@
 package io.rondo.worker;
 
-import io.rondo.jobmaster.client.protocol.StageKind;
 import io.rondo.worker.attempt.RunningAttempt;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Lends the cores of a worker's free slots to its running tasks, in equal parts, and takes them back when further tasks
- * begin. A reducer that waits for a map of its job here needs no core. This object's monitor guards its state.
+ * begin. A task that waits for its input needs no core. This object's monitor guards its state.
  */
 final class CoreLoans {
     private final int cores;
@@ -25,6 +22,7 @@ final class CoreLoans {
 
     synchronized void begin(RunningAttempt task, boolean mayBorrow) {
         running.put(task, mayBorrow);
+        task.whenWaitingChanges(this::share);
         share();
     }
 
@@ -35,19 +33,11 @@ final class CoreLoans {
         share();
     }
 
-    private void share() {
-        Set<String> mapping = new HashSet<>();
-        for (RunningAttempt task : running.keySet()) {
-            if (task.id().kind() == StageKind.MAP) {
-                mapping.add(task.id().job());
-            }
-        }
+    private synchronized void share() {
         List<RunningAttempt> borrowers = new ArrayList<>();
         int idle = cores;
         for (RunningAttempt task : running.keySet()) {
-            boolean works = !task.cancelled()
-                    && (task.id().kind() == StageKind.MAP
-                            || !mapping.contains(task.id().job()));
+            boolean works = !task.cancelled() && !task.isWaiting();
             idle -= works ? 1 : 0;
             if (works && running.get(task)) {
                 borrowers.add(task);

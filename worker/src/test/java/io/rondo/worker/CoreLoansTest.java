@@ -37,8 +37,19 @@ class CoreLoansTest {
     void aReducerThatWaitsForAMapLeavesItsCoreToThatMap() {
         RunningAttempt map = begin("a", StageKind.MAP, true);
         RunningAttempt reducer = begin("a", StageKind.REDUCE, true);
+        reducer.setWaiting(true);
         assertEquals(List.of(7, 0), List.of(map.offeredCores(), reducer.offeredCores()));
         loans.end(map);
+        reducer.setWaiting(false);
         assertEquals(7, reducer.offeredCores());
+    }
+
+    @Test
+    void aReducerThatHasItsInputBorrowsBesideTheMapsOfAnotherBranch() {
+        RunningAttempt map = begin("a", StageKind.MAP, false);
+        RunningAttempt reducer = begin("a", StageKind.REDUCE, true);
+        reducer.setWaiting(true);
+        reducer.setWaiting(false);
+        assertEquals(List.of(0, 6), List.of(map.offeredCores(), reducer.offeredCores()));
     }
 }

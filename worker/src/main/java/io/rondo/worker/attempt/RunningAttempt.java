@@ -27,6 +27,9 @@ public final class RunningAttempt extends AttemptState {
     /** Null unless the attempt runs, since its thread may then work for another user. */
     private Supplier<CompletableFuture<TaskStack>> stacks;
 
+    private volatile boolean waiting;
+    private volatile Runnable waitingChanged = () -> {};
+
     private Runnable stop;
     private long lastReport = System.nanoTime();
 
@@ -76,6 +79,21 @@ public final class RunningAttempt extends AttemptState {
     /** What the attempt does now. It does not complete if the attempt's process does not answer. */
     public synchronized CompletableFuture<TaskStack> stack() {
         return stacks == null ? CompletableFuture.completedFuture(TaskStack.notRunning(id)) : stacks.get();
+    }
+
+    /** Says whether the attempt waits for what other tasks make, and so leaves its core to them. */
+    public void setWaiting(boolean waits) {
+        waiting = waits;
+        waitingChanged.run();
+    }
+
+    public boolean isWaiting() {
+        return waiting;
+    }
+
+    /** @param listener runs on the thread that calls {@link #setWaiting} */
+    public void whenWaitingChanges(Runnable listener) {
+        waitingChanged = listener;
     }
 
     /** Passes on a report of the running attempt. */

@@ -154,10 +154,12 @@ final class WorkerAttempt implements AttemptHost {
             throws IOException, InterruptedException {
         ShuffleReader.Wanted wanted = new ShuffleReader.Wanted(id, numbers.of(sender), sender.tasks(), segment);
         pass.fetches(true);
+        attempt.setWaiting(true);
         try {
             return shuffles.fetch(wanted, attempt::report, progress);
         } finally {
             pass.fetches(false);
+            attempt.setWaiting(false);
         }
     }
 

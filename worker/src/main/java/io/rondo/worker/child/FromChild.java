@@ -15,7 +15,8 @@ public sealed interface FromChild
                 FromChild.Vacated,
                 FromChild.AskGrant,
                 FromChild.Stack,
-                FromChild.SharesObjects {
+                FromChild.SharesObjects,
+                FromChild.Waiting {
     /** A report of a running attempt. */
     record InterimReport(Report report) implements FromChild {}
 
@@ -49,4 +50,7 @@ public sealed interface FromChild
 
     /** The job has shared objects to close, so the process should get {@link ToChild.End} before it is killed. */
     record SharesObjects() implements FromChild {}
+
+    /** An attempt has begun or ceased to wait for its input. */
+    record Waiting(AttemptId attempt, boolean waits) implements FromChild {}
 }

@@ -170,6 +170,7 @@ final class JobProcess {
         if (message instanceof ToChild.Run run) {
             Assignment assignment = run.assignment();
             RunningAttempt attempt = new RunningAttempt(assignment.attempt(), this::passOn);
+            attempt.whenWaitingChanges(() -> send(new FromChild.Waiting(attempt.id(), attempt.isWaiting())));
             Running one = new Running(
                     attempt,
                     new AttemptOutput(

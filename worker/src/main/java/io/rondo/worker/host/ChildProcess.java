@@ -461,6 +461,11 @@ final class ChildProcess {
             if (pending.containsKey(hold.map())) {
                 outputs.add(hold.map(), MapOutput.decode(Path.of(hold.file()), hold.index()));
             }
+        } else if (message instanceof FromChild.Waiting sent) {
+            Pending known = pending.get(sent.attempt());
+            if (known != null) {
+                known.attempt().setWaiting(sent.waits());
+            }
         } else if (message instanceof FromChild.SharesObjects) {
             sharesObjects = true;
         } else if (message instanceof FromChild.Vacated answer) {
