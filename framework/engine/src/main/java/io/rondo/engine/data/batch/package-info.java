@@ -14,8 +14,8 @@
  * digits goes to the function itself.
  *
  * <p>The texts of a larger dictionary stay bytes, with their codes beside them. Thanks to the codes, functions share
- * one string for each entry, and the Parquet writer looks each entry up only once. A fold finds a compound key of small
- * dictionaries by its codes, without a hash ({@code RecentCodes}).
+ * one string for each entry, and the Parquet writer looks each entry up only once. A fold finds a key of small
+ * dictionaries by its codes, without a hash ({@code KeyGrid}).
  *
  * <p>Often a function only copies components into a new value or key. {@code CopiedComponents} finds those components,
  * and {@code PassingColumns} routes their columns around the function. The function is then called with records in

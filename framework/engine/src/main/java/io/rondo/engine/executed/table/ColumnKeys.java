@@ -29,9 +29,6 @@ final class ColumnKeys implements KeyTable {
     private final ColumnBuffer keys;
     private final ColumnBuffer range;
 
-    /** Null unless the keys are records with components. */
-    private final RecentCodes recent;
-
     private KeyHashes function = KeyHashes.QUICK;
     private long[] hashes;
     private int[] slots;
@@ -54,7 +51,6 @@ final class ColumnKeys implements KeyTable {
 
     ColumnKeys(Shape shape, int expected) {
         this.shape = shape;
-        this.recent = shape.isRecord() && shape.width() > 1 ? new RecentCodes(shape.width() - 1) : null;
         this.schema = new Schema(List.of(shape));
         this.keys = new ColumnBuffer(shape.width(), expected);
         this.range = new ColumnBuffer(shape.width(), 0);
@@ -82,15 +78,7 @@ final class ColumnKeys implements KeyTable {
     }
 
     @Override
-    public void add(Column[] batch, int[] rows, int count, int[] found) {
-        if (recent == null) {
-            search(batch, rows, count, found);
-        } else {
-            recent.find(batch, rows, count, found, (others, some, places) -> search(batch, others, some, places));
-        }
-    }
-
-    private void search(Column[] given, int[] rows, int count, int[] found) {
+    public void add(Column[] given, int[] rows, int count, int[] found) {
         Column[] batch = canonical(given, rows, count);
         function.hash(shape, batch, rows, count, batchHashes);
         reserve(count);
@@ -282,9 +270,6 @@ final class ColumnKeys implements KeyTable {
         weighed = 0;
         bytes = 0;
         keys.clear();
-        if (recent != null) {
-            recent.clear();
-        }
         Arrays.fill(slots, 0);
         numbers = true;
     }

@@ -251,7 +251,7 @@ public final class FoldTable extends GroupTable {
     }
 
     @Override
-    public void clear() {
+    void clearStates() {
         for (Part part : parts) {
             part.loop.clear();
             for (Column column : part.states()) {
@@ -260,7 +260,6 @@ public final class FoldTable extends GroupTable {
                 }
             }
         }
-        keys.clear();
         rowsInAll = 0;
         weighAgain();
     }

@@ -21,11 +21,13 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
     final Schema ofStates;
     private final List<Shape> shapes = new ArrayList<>();
     private final Schema schema;
+    private final KeyGrid grid;
 
     GroupTable(Shape keyShape, List<Shape> states) {
         this.keys = ByteKeys.holds(keyShape)
                 ? new ByteKeys(!keyShape.isPacked())
                 : new ColumnKeys(keyShape, Column.BATCH_ROWS);
+        this.grid = new KeyGrid(keyShape, keys);
         shapes.add(keyShape);
         shapes.addAll(states);
         this.schema = Schema.ofGroups(shapes);
@@ -67,7 +69,7 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
     public final void group(Column[] batch, int[] rows, int count, boolean search) {
         int before = size();
         if (search) {
-            keys.add(batch, rows, count, groups);
+            grid.add(batch, rows, count, groups);
         } else {
             keys.addUnsearched(batch, rows, count, groups);
         }
@@ -111,7 +113,13 @@ public abstract sealed class GroupTable permits FoldTable, TopTable {
     }
 
     /** Removes all groups, and keeps the arrays. */
-    public abstract void clear();
+    public final void clear() {
+        clearStates();
+        keys.clear();
+        grid.clear();
+    }
+
+    abstract void clearStates();
 
     /** Leaves its large arrays to later tables. To be called last. */
     public final void release() {

@@ -219,8 +219,7 @@ final class TopTable extends GroupTable {
     }
 
     @Override
-    public void clear() {
-        keys.clear();
+    void clearStates() {
         kept.clear();
         bytes = 0;
         given = 0;
