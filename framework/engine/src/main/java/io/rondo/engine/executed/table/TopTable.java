@@ -28,6 +28,9 @@ final class TopTable extends GroupTable {
     private final ColumnBuffer range;
 
     private int[] places = {};
+    /** By group: no row with a lower {@link #score} can enter it. */
+    private long[] bars = {};
+
     private int[] groupOfRow = {};
     private long[] bytesOfRow = {};
     /** The bytes of the kept rows. */
@@ -41,6 +44,7 @@ final class TopTable extends GroupTable {
     private long touched;
 
     // Of the batch that is being merged.
+    private final int[] candidates = new int[Column.BATCH_ROWS];
     private final int[] changedGroups = new int[Column.BATCH_ROWS];
     private final int[] rivals = new int[Column.BATCH_ROWS];
     private final int[] losers = new int[Column.BATCH_ROWS];
@@ -88,32 +92,76 @@ final class TopTable extends GroupTable {
     void grouped(int firstNew, int rows) {
         if (places.length < size() * perGroup) {
             places = Arrays.copyOf(places, Math.multiplyExact(size() + size() / 2, perGroup));
+            bars = Arrays.copyOf(bars, size() + size() / 2);
         }
         Arrays.fill(places, firstNew * perGroup, size() * perGroup, FREE);
+        Arrays.fill(bars, firstNew, size(), Long.MIN_VALUE);
     }
 
     @Override
     public void mergeStates(Column[] states, int[] rows, int count, Cursor cursor) {
         batchSide.bind(states);
+        int found = findCandidates(rows, count);
         if (kept.size() > 0) {
             keptSide.bind(kept.columns);
             if (size() > FoldTable.CACHED_GROUPS && keptSide.rank != null) {
-                readAhead(count);
+                readAhead(found);
             }
         }
         int changed = 0;
-        for (int i = 0; i < count; i++) {
-            cursor.row = rows[i];
-            changedGroups[changed] = groups[i];
-            changed += enters(rows[i], groups[i] * perGroup) ? 1 : 0;
+        for (int i = 0; i < found; i++) {
+            int row = rows[candidates[i]];
+            int group = groups[candidates[i]];
+            cursor.row = row;
+            changedGroups[changed] = group;
+            changed += enters(row, group * perGroup) ? 1 : 0;
         }
-        copyWinners(states, changed);
+        if (changed > 0) {
+            copyWinners(states, changed);
+            raiseBars(changed);
+        }
     }
 
-    /** Brings the last place of each row's group into the cache, and then the rank that the row has to beat. */
+    /** Lists the places in the batch's list whose rows reach the bar of their group. */
+    private int findCandidates(int[] rows, int count) {
+        if (!hasScores(batchSide) || batchSide.rank.hasNull(rows, count)) {
+            System.arraycopy(Column.ALL_ROWS, 0, candidates, 0, count);
+            return count;
+        }
+        touched += size() > FoldTable.CACHED_GROUPS ? Column.readAhead(bars, groups, count) : 0;
+        long[] ranks = batchSide.rank.numbers;
+        int found = 0;
+        for (int i = 0; i < count; i++) {
+            candidates[found] = i;
+            found += score(ranks[rows[i]]) >= bars[groups[i]] ? 1 : 0;
+        }
+        return found;
+    }
+
+    private void raiseBars(int changed) {
+        keptSide.bind(kept.columns);
+        for (int i = 0; i < changed && hasScores(keptSide); i++) {
+            int last = places[changedGroups[i] * perGroup + perGroup - 1];
+            if (last != FREE && !keptSide.rank.isNull(last)) {
+                bars[changedGroups[i]] = score(keptSide.rank.numbers[last]);
+            }
+        }
+    }
+
+    private boolean hasScores(Side side) {
+        return wholeNumbers || doubles || side.hasTimes;
+    }
+
+    /** A long that has the order of a rank, which is not null. */
+    private long score(long rank) {
+        long bits = doubles ? Double.doubleToLongBits(Double.longBitsToDouble(rank)) : rank;
+        return doubles ? bits ^ (bits >> (Long.SIZE - 1) & Long.MAX_VALUE) : bits;
+    }
+
+    /** Brings the last place of each candidate's group into the cache, and then the rank that it has to beat. */
     private void readAhead(int count) {
         for (int i = 0; i < count; i++) {
-            rivals[i] = Math.max(0, places[groups[i] * perGroup + perGroup - 1]);
+            rivals[i] = Math.max(0, places[groups[candidates[i]] * perGroup + perGroup - 1]);
         }
         touched += keptSide.rank.readAhead(rivals, count);
     }
@@ -138,14 +186,8 @@ final class TopTable extends GroupTable {
         Side side = named < 0 ? batchSide : keptSide;
         int other = named < 0 ? ~named : named;
         int sign;
-        if ((wholeNumbers || doubles || (batchSide.hasTimes && side.hasTimes))
-                && !batchSide.rank.isNull(row)
-                && !side.rank.isNull(other)) {
-            long left = batchSide.rank.numbers[row];
-            long right = side.rank.numbers[other];
-            sign = doubles
-                    ? Double.compare(Double.longBitsToDouble(left), Double.longBitsToDouble(right))
-                    : Long.compare(left, right);
+        if (hasScores(batchSide) && hasScores(side) && !batchSide.rank.isNull(row) && !side.rank.isNull(other)) {
+            sign = Long.compare(score(batchSide.rank.numbers[row]), score(side.rank.numbers[other]));
         } else {
             sign = ranking.order().compare(batchSide.ranks.get(row), side.ranks.get(other));
         }
